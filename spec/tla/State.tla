@@ -138,9 +138,10 @@ Answer(e) ==
 WantedAt(g, e) ==
     /\ e \in Covers(g)
     /\ g > LiveGeneration(e)
-    /\ \A h \in Sealed : h > g => e \notin Covers(h)
+    /\ \A h \in DOMAIN plans : h > g /\ plans[h].status = "sealed" => e \notin Covers(h)
 
-IsWanted(g) == g \in Sealed /\ \E e \in Covers(g) : WantedAt(g, e)
+IsWanted(g) ==
+    g \in DOMAIN plans /\ plans[g].status = "sealed" /\ \E e \in Covers(g) : WantedAt(g, e)
 
 NothingAnswers == \A e \in Endpoints : Answer(e) = NoAddress
 

@@ -16,8 +16,9 @@ Drawn   == lastGeneration + 1
 -----------------------------------------------------------------------------
 (* What is cleaned, by CleanUp or to make room for another plan            *)
 
+\* TLC evaluates a bound variable once, and a definition at each use: traces have 1000 plans.
 NewestSealed(keep) ==
-    {g \in Sealed : Cardinality({h \in Sealed : h > g}) < keep}
+    UNION {{g \in all : Cardinality({h \in all : h > g}) < keep} : all \in {Sealed}}
 
 Spared(keep) ==
     UNION { NewestSealed(keep),
@@ -44,7 +45,7 @@ Deletable(keep, expired) ==
 Surplus ==
     LET cleanable == Sealed \ Spared(0)
         tooMany   == Cardinality(Sealed) - SealedLimit + 1
-    IN  IF OpenMakesRoom
+    IN  IF OpenMakesRoom /\ tooMany > 0
         THEN {g \in cleanable : Cardinality({h \in cleanable : h < g}) < tooMany}
         ELSE {}
 
