@@ -61,6 +61,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <awssdk.version>2.59.7</awssdk.version>
     <axe-core.version>4.6.3</axe-core.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.50.0</errorprone.version>
     <gson.version>2.14.0</gson.version>
@@ -236,6 +237,12 @@
         <groupId>de.hhu.stups</groupId>
         <artifactId>tlatools</artifactId>
         <version>${tlatools.version}</version>
+      </dependency>
+      <dependency>
+        <!-- For deterministic ECDSA (RFC 6979), which the JDK lacks. -->
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

@@ -125,3 +125,45 @@ tests:
             exp_annotations:
               summary: 'No planner reports backends any more: those that fail stay in the answers'
               runbook: runbook.md#HoldfastNoHealthChecks
+
+  - name: a parent has a wrong DS
+    interval: 1h
+    input_series:
+      - {series: 'holdfast_signing_zones_rejected{instance="n1"}', values: '0 0 2x30'}
+    alert_rule_test:
+      - {eval_time: 1h, alertname: HoldfastZoneBogus, exp_alerts: []}
+      - eval_time: 2h
+        alertname: HoldfastZoneBogus
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: 'Resolvers reject 2 signed zones: the DS at the parent names none of their keys'
+              runbook: runbook.md#HoldfastZoneBogus
+
+  - name: keys wait for a day
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_signing_zones_waiting{instance="n1"}', values: '0x60 3x1500'}
+    alert_rule_test:
+      - {eval_time: 24h, alertname: HoldfastSigningWaits, exp_alerts: []}
+      - eval_time: 26h
+        alertname: HoldfastSigningWaits
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'The keys of 3 zones wait for a node, a secondary or the parent'
+              runbook: runbook.md#HoldfastSigningWaits
+
+  - name: signatures of one node are not renewed
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_signatures_validity_left_ratio{instance="n1"}', values: '0.5x20'}
+      - {series: 'holdfast_signatures_validity_left_ratio{instance="n2"}', values: '0.72x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HoldfastSignaturesEnd
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations:
+              summary: Signatures of n1 have 50% of their validity left
+              runbook: runbook.md#HoldfastSignaturesEnd

@@ -2,7 +2,8 @@
 #
 #   holdfast certs init --cluster main
 #   for i in 0 1 2; do holdfast certs node holdfast-$i --host holdfast-$i.holdfast,127.0.0.1; done
-#   kubectl create secret generic holdfast-certs --from-file=certs/ca.crt $(for i in 0 1 2; do
+#   (umask 077; openssl rand -hex 32 > certs/cluster.secret)
+#   kubectl create secret generic holdfast-certs --from-file=certs/ca.crt --from-file=certs/cluster.secret $(for i in 0 1 2; do
 #     echo --from-file=certs/holdfast-$i.crt --from-file=certs/holdfast-$i.key; done)
 #
 # Once all nodes run, set 'initialise' to false: a node that lost its data must not start empty.
@@ -14,6 +15,7 @@ data:
   node.yaml: |
     cluster: main
     data: /data/store
+    secret_file: /certs/cluster.secret
     initialise: true
     members:
       - {id: holdfast-0, raft: "holdfast-0.holdfast:7101", grpc: "holdfast-0.holdfast:7201", dns: "holdfast-0.holdfast:5300", http: "holdfast-0.holdfast:7301"}

@@ -128,6 +128,29 @@ groups:
           summary: '{{ $labels.instance }} answers {{ $value | humanizePercentage }} of the DNS queries with SERVFAIL'
           runbook: runbook.md#HoldfastDnsServfail
 
+      - alert: HoldfastZoneBogus
+        expr: max(holdfast_signing_zones_rejected) > 0
+        labels: {severity: page}
+        annotations:
+          summary: 'Resolvers reject {{ $value }} signed zones: the DS at the parent names none of their keys'
+          runbook: runbook.md#HoldfastZoneBogus
+
+      - alert: HoldfastSignaturesEnd
+        expr: holdfast_signatures_validity_left_ratio < 0.6
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'Signatures of {{ $labels.instance }} have {{ $value | humanizePercentage }} of their validity left'
+          runbook: runbook.md#HoldfastSignaturesEnd
+
+      - alert: HoldfastSigningWaits
+        expr: max(holdfast_signing_zones_waiting) > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The keys of {{ $value }} zones wait for a node, a secondary or the parent'
+          runbook: runbook.md#HoldfastSigningWaits
+
       - alert: HoldfastBug
         expr: >-
           increase(holdfast_dns_failed_total[1h]) > 0

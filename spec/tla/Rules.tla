@@ -31,6 +31,11 @@ ASSUME Without \subseteq
       "own sides", "serials outlive", "leases only" }
     \cup
     { "open makes room", "caller limit", "idle given up", "abandon" }
+    \cup
+    { "all servers first", "this version", "signatures first", "past TTLs count",
+      "key first", "old signatures end", "TTLs capped", "parent asked",
+      "every parent server", "old DS ends", "longest DS TTL", "parent stays",
+      "DS gone first", "steady time counts" }
 
 \* An endpoint takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -222,4 +227,46 @@ SerialsOutlive == "serials outlive" \notin Without
 
 \* An override without an end lets DHCP leases end, and nothing else.
 LeasesOnly == "leases only" \notin Without
+
+\* A wait begins when all nodes and secondaries have its step.
+AllServersFirst == "all servers first" \notin Without
+
+\* A report that all servers have a step counts for that step only.
+ThisVersion == "this version" \notin Without
+
+\* The parent gets no DS while caches can hold answers without signatures.
+SignaturesFirst == "signatures first" \notin Without
+
+\* That wait is as long as the longest TTL that the zone has or had.
+PastTtlsCount == "past TTLs count" \notin Without
+
+\* A new key is used when all caches have it.
+KeyFirst == "key first" \notin Without
+
+\* An old key stays until no cache has its signatures.
+OldSignaturesEnd == "old signatures end" \notin Without
+
+\* Signed records have no longer TTL than that wait.
+TtlsCapped == "TTLs capped" \notin Without
+
+\* An old key stays until the parent has the DS of the new one.
+ParentAsked == "parent asked" \notin Without
+
+\* All servers of the parent must have it.
+EveryParentServer == "every parent server" \notin Without
+
+\* Keys stay until no cache has an earlier DS.
+OldDsEnds == "old DS ends" \notin Without
+
+\* That wait is as long as the longest TTL that the DS has had.
+LongestDsTtl == "longest DS TTL" \notin Without
+
+\* That wait begins again if the parent falls back.
+ParentStays == "parent stays" \notin Without
+
+\* A zone stays signed until the parent has no DS.
+DsGoneFirst == "DS gone first" \notin Without
+
+\* A wait counts only time that a leader has seen pass on its monotonic clock.
+SteadyTimeCounts == "steady time counts" \notin Without
 =============================================================================

@@ -55,6 +55,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new ZoneClient(calls);
   }
 
+  public SigningClient signing() {
+    return new SigningClient(calls);
+  }
+
   public RecordSetClient recordSets() {
     return new RecordSetClient(calls);
   }

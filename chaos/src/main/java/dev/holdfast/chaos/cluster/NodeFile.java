@@ -33,6 +33,7 @@ final class NodeFile {
         cluster: %s
         node: %s
         data: data
+        secret_file: secret
         initialise: %b
         join: %b
         replication:

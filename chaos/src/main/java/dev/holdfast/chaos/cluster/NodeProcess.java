@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.cluster;
 
+import dev.holdfast.record.Digest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +81,11 @@ public final class NodeProcess {
     return folder.resolve("data");
   }
 
+  /// Has the cluster's secret, unless a test removes it.
+  public Path secretFile() {
+    return folder.resolve("secret");
+  }
+
   public Path configFile() {
     return folder.resolve("node.yaml");
   }
@@ -86,6 +93,9 @@ public final class NodeProcess {
   void writeConfig(Map<String, NodePorts> members, NodeFile.Start start, ClusterOptions options)
       throws IOException {
     Files.createDirectories(folder);
+    // The same at all nodes; it protects only keys that end with the cluster.
+    Files.writeString(
+        secretFile(), Digest.ofContent(options.name().getBytes(StandardCharsets.UTF_8)) + "\n");
     Files.writeString(configFile(), NodeFile.text(id, members, start, options, certificates));
   }
 

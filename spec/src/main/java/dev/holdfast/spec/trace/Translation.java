@@ -85,6 +85,15 @@ final class Translation {
     }
   }
 
+  /// The first keys of a zone delete its old signatures.
+  private void changeKeys(Event event) {
+    if (event.lastGeneration() > rows.known.lastGeneration) {
+      rows.addAsLogged(event, "a change of keys and records, followed as it was recorded");
+    } else {
+      rows.addNothing(event, "keys, which Signing.tla is about");
+    }
+  }
+
   private void addFirst(Event event) {
     if (plans.add(event) || live.add(event) || operations.add(event) || zones.add(event)) {
       return;
@@ -93,6 +102,7 @@ final class Translation {
       case "Transact" -> transact(event);
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
+      case "ChangeKeys" -> changeKeys(event);
       case "ReportBackends" ->
           rows.addNothing(event, "the health of backends, which Backends.tla is about");
       default ->

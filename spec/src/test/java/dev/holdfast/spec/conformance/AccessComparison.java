@@ -134,6 +134,7 @@ final class AccessComparison {
               new Principal("anybody"),
               Digest.ofContent(arguments.getFirst().getBytes(StandardCharsets.US_ASCII)),
               Optional.empty(),
+              Optional.empty(),
               Optional.empty());
       case "RevokeToken" -> new Command.RevokeToken(arguments.getFirst());
       case "Write" -> write(arguments.getFirst().equals("inside") ? INSIDE : OUTSIDE);

@@ -41,6 +41,11 @@ final class RulesInReach {
           Rule.ROLE_NOT_GRANTED,
           Rule.TOKEN_EXISTS,
           Rule.NO_SUCH_TOKEN,
+          // Keys are in spec/tla/SigningSteps.tla, which SigningEqualityTest compares.
+          Rule.NOT_SIGNED,
+          Rule.KEYS_IN_USE,
+          // Checked before a command enters the log.
+          Rule.NO_SECRET,
           // Request ids are in spec/tla/LateRequests.tla.
           Rule.REQUEST_ID_REUSED,
           Rule.REQUEST_FORGOTTEN);

@@ -39,8 +39,8 @@ final class ZoneMutations {
             "ImportZone",
             edit(
                 "protocol/ZoneTransitions.java",
-                "Command.Mode.ATOMIC)\n            .importing(name);",
-                "Command.Mode.INDEPENDENT)\n            .importing(name);"),
+                "Command.Mode.ATOMIC)\n            .importing(",
+                "Command.Mode.INDEPENDENT)\n            .importing("),
             edit(
                 "protocol/ZoneTransitions.java",
                 """

@@ -7,6 +7,7 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
@@ -83,7 +84,8 @@ class FollowedSignaturesIT {
               transfers.incrementAndGet();
               return Optional.empty();
             },
-            new ZoneHistory(1, _ -> false));
+            new ZoneHistory(1, _ -> false),
+            Signer.withoutSecret());
     return DnsServer.start(
         DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .withTransfers(responder),

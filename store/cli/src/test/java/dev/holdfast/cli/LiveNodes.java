@@ -30,8 +30,7 @@ final class LiveNodes {
 
   /// Runs a command against all three nodes, as `ada`.
   static Cli run(String... arguments) {
-    String servers = String.join(",", CLUSTER.grpcAddresses());
-    return Cli.run(with(arguments, "--server", servers, "--caller", "ada"));
+    return Cli.at(CLUSTER, arguments);
   }
 
   /// Runs a command that has to succeed.

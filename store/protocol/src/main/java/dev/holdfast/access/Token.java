@@ -2,6 +2,7 @@ package dev.holdfast.access;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
+import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Stored;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -15,22 +16,35 @@ import java.util.regex.Pattern;
 /// cannot be guessed from its digest; salt and slow hashes protect only passwords that people
 /// choose. A TSIG key is stored itself, because verifying a signature needs it.
 ///
-/// @param hash of the secret; of a TSIG key, the 32 octets of the key
+/// @param hash of the secret; of a TSIG key that is not encrypted, the 32 octets of the key
 /// @param tsig how the key signs; absent for a bearer token
 /// @param expiresAt absent if it does not expire
 /// @param by who added it, when, and why
+/// @param key the TSIG key, where the cluster has a secret
 public record Token(
     String id,
     Principal principal,
     Digest hash,
     @Stored(6) Optional<TsigAlgorithm> tsig,
     @Stored(4) Optional<Instant> expiresAt,
-    @Stored(5) Change by) {
+    @Stored(5) Change by,
+    Optional<Encrypted> key) {
 
   private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
 
   public Token {
     checkId(id);
+  }
+
+  /// A token, or a TSIG key that is not encrypted.
+  public Token(
+      String id,
+      Principal principal,
+      Digest hash,
+      Optional<TsigAlgorithm> tsig,
+      Optional<Instant> expiresAt,
+      Change by) {
+    this(id, principal, hash, tsig, expiresAt, by, Optional.empty());
   }
 
   /// @throws IllegalArgumentException if `id` is none
@@ -50,5 +64,20 @@ public record Token(
   /// Whether this is the bearer token with a secret of this hash. Compares in constant time.
   public boolean isOf(Digest shown) {
     return tsig.isEmpty() && MessageDigest.isEqual(hash.toBytes(), shown.toBytes());
+  }
+
+  /// The SHA-256 of a TSIG key, whether it is stored encrypted or not.
+  public Digest keyHash() {
+    return key.isPresent() ? hash : Digest.ofContent(hash.toBytes());
+  }
+
+  /// This TSIG key, stored as `encrypted`.
+  public Token with(Encrypted encrypted) {
+    return new Token(id, principal, keyHash(), tsig, expiresAt, by, Optional.of(encrypted));
+  }
+
+  /// This TSIG key with its octets in place of the encrypted ones.
+  public Token decrypted(byte[] octets) {
+    return new Token(id, principal, Digest.of(octets), tsig, expiresAt, by, Optional.empty());
   }
 }

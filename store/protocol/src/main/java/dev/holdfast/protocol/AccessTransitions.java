@@ -10,7 +10,7 @@ import dev.holdfast.endpoint.Change;
 import java.time.Instant;
 import java.util.Optional;
 
-/// EnableAccess, DisableAccess, GrantRole, RevokeRole, AddToken, RevokeToken.
+/// EnableAccess, DisableAccess, GrantRole, RevokeRole, AddToken, RevokeToken, EncryptToken.
 ///
 /// Repeating a setting changes nothing.
 final class AccessTransitions {
@@ -115,7 +115,8 @@ final class AccessTransitions {
             command.hash(),
             command.tsig(),
             expiresAt,
-            change);
+            change,
+            command.key());
     return Transition.of(
         state.with(access.with(token)), new Outcome.TokenAdded(command.token(), expiresAt));
   }
@@ -129,5 +130,18 @@ final class AccessTransitions {
     return Transition.of(
         state.with(access.withoutToken(command.token())),
         new Outcome.TokenRevoked(command.token()));
+  }
+
+  /// Changes nothing if the key has been revoked meanwhile.
+  static Transition encryptToken(State state, KeyChange.EncryptToken command) {
+    return state
+        .access()
+        .token(command.token())
+        .filter(token -> token.tsig().isPresent() && token.keyHash().equals(command.hash()))
+        .map(token ->
+            Transition.of(
+                state.with(state.access().with(token.with(command.key()))),
+                new Outcome.KeysChanged("encrypted with secret " + command.key().secret())))
+        .orElseGet(() -> Transition.of(state, new Outcome.KeysChanged("")));
   }
 }

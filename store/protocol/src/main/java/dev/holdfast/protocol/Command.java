@@ -7,6 +7,7 @@ import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -26,14 +27,12 @@ import java.util.stream.Stream;
 /// that outcomes can be matched with them.
 public sealed interface Command {
 
-  /// Whether it goes into the log before all that waits there: it stops or repairs harm, and must
-  /// not wait for the plan that made it necessary.
+  /// Whether it goes into the log before all that waits there, such as the plan that it undoes.
   default boolean isUrgent() {
     return this instanceof Urgent;
   }
 
-  /// Whether it adds data. A command that does not is accepted while disk, memory or quota are
-  /// short.
+  /// Whether it adds data. Other commands are accepted while disk, memory or quota are short.
   default boolean addsData() {
     return !(this instanceof AddsNothing);
   }
@@ -44,8 +43,7 @@ public sealed interface Command {
   /// For an operator who stops or repairs harm.
   interface Urgent extends AddsNothing {}
 
-  /// Draws a generation before the planner reads its sources, so that the plan of a slow planner
-  /// has an old number.
+  /// Draws a generation before the planner reads its sources: a slow plan has an old number.
   @Stored(1)
   record OpenPlan() implements Command {}
 
@@ -103,8 +101,7 @@ public sealed interface Command {
       List<Deletion> deletions, List<Expectation> expectations, List<Long> overrides)
       implements Command, AddsNothing {}
 
-  /// Compares, and carries out one of two branches as all of it holds or not: one step, one
-  /// revision, judged as a whole.
+  /// Compares, then carries out one of two branches, as one revision that is judged as a whole.
   @Stored(value = 27, since = 2)
   record Transact(List<Comparison> comparisons, Branch then, Branch otherwise, List<Long> overrides)
       implements Command {
@@ -132,10 +129,8 @@ public sealed interface Command {
   @Stored(value = 28, since = 3)
   record AbandonPlan(long generation) implements Command, AddsNothing {}
 
-  /// Announces that an enactor will push a plan to an outside target, and keeps the plan from
-  /// clean-up for a while.
+  /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
   ///
-  /// @param target the name of the target
   /// @param validFor how long, 1 second to [Limits#LONGEST_CLAIM]; claiming again renews it
   @Stored(14)
   record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
@@ -239,6 +234,10 @@ public sealed interface Command {
   @Stored(13)
   record DeleteZone(DomainName zone, List<Long> overrides) implements Command, AddsNothing {}
 
+  /// Changes the DNSSEC keys of a zone, or how a key is encrypted.
+  @Stored(value = 30, since = 5)
+  record ChangeKeys(KeyChange change) implements Command, AddsNothing {}
+
   /// Requires a role for every action from here on. Refused unless the caller has the role that can
   /// disable access again.
   @Stored(value = 21, since = 2)
@@ -255,7 +254,7 @@ public sealed interface Command {
   @Stored(value = 24, since = 2)
   record RevokeRole(Grant grant) implements Command, Urgent {}
 
-  /// Adds a bearer token or a TSIG key; see [Token] for `hash` and `tsig`.
+  /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig` and `key`.
   ///
   /// @param validFor absent if it does not expire
   @Stored(value = 25, since = 2)
@@ -264,7 +263,8 @@ public sealed interface Command {
       Principal principal,
       Digest hash,
       @Stored(5) Optional<TsigAlgorithm> tsig,
-      @Stored(4) Optional<Duration> validFor)
+      @Stored(4) Optional<Duration> validFor,
+      Optional<Encrypted> key)
       implements Command, Urgent {
     public AddToken {
       Token.checkId(token);
@@ -295,8 +295,7 @@ public sealed interface Command {
     }
   }
 
-  /// What a transaction changes: the deletions first, then the puts, so that both at one owner
-  /// replace all it holds.
+  /// What a transaction changes: deletions first, so that both at one owner replace all it holds.
   record Branch(List<Put> puts, List<Deletion> deletions) {
 
     /// The owners it names, with repetitions.

@@ -53,6 +53,7 @@ final class CommandTable {
       case Command.CreateZone create -> ZoneTransitions.createZone(state, create, change);
       case Command.ImportZone load -> ZoneTransitions.importZone(state, load, change);
       case Command.DeleteZone delete -> ZoneTransitions.deleteZone(state, delete, change);
+      case Command.ChangeKeys(var keys) -> SigningTransitions.changeKeys(state, keys, change);
       case Command.EnableAccess enable -> AccessTransitions.enableAccess(state, enable, change);
       case Command.DisableAccess disable -> AccessTransitions.disableAccess(state, disable);
       case Command.GrantRole grant -> AccessTransitions.grantRole(state, grant, change);
@@ -75,6 +76,7 @@ final class CommandTable {
     return switch (command) {
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
           Formats.ZONE_RULES;
+      case Command.AddToken add when add.key().isPresent() -> Formats.SIGNING;
       case Command.AddToken add when add.tsig().isPresent() -> 3;
       default -> command.getClass().getAnnotation(Stored.class).since();
     };
@@ -137,6 +139,10 @@ final class CommandTable {
       case Command.CreateZone create -> List.of(Need.of(OPERATOR, Area.zone(create.zone())));
       case Command.ImportZone load -> List.of(Need.of(OPERATOR, Area.zone(load.zone())));
       case Command.DeleteZone delete -> List.of(Need.of(OPERATOR, Area.zone(delete.zone())));
+      case Command.ChangeKeys(var keys) ->
+          keys instanceof KeyChange.OfZone of && !(keys instanceof KeyChange.ByLeader)
+              ? List.of(Need.of(OPERATOR, Area.zone(of.zone())))
+              : List.of();
       case Command.EnableAccess _ -> List.of(Need.of(ADMIN, Area.store()));
       case Command.DisableAccess _ -> List.of(Need.of(ADMIN, Area.store()));
       case Command.GrantRole(var grant) -> List.of(Need.of(ADMIN, new Area.All(grant.scope())));
@@ -239,6 +245,10 @@ final class CommandTable {
       case Command.CreateZone create -> few("zone " + create.zone());
       case Command.ImportZone load -> few("zone " + load.zone(), plan(load.generation()));
       case Command.DeleteZone delete -> few("zone " + delete.zone());
+      case Command.ChangeKeys(var keys) ->
+          keys instanceof KeyChange.EncryptToken encrypt
+              ? few("token " + encrypt.token())
+              : few("zone " + ((KeyChange.OfZone) keys).zone());
       case Command.EnableAccess _, Command.DisableAccess _ -> few();
       case Command.GrantRole(var grant) -> few(grant.principal(), grant);
       case Command.RevokeRole(var grant) -> few(grant.principal(), grant);

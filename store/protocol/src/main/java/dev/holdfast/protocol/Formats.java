@@ -9,12 +9,13 @@ package dev.holdfast.protocol;
 /// | 2 | access: roles and tokens; transactions |
 /// | 3 | only real changes make history, serials and events; each limit has a way on; plans can be abandoned; planners report backends; TSIG keys |
 /// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
+/// | 5 | zones that the nodes sign; encrypted TSIG keys |
 public final class Formats {
 
   public static final int OLDEST = 1;
 
   /// The newest that this software knows.
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   /// From here on a change that leaves an endpoint's record sets as they are is none, and what the
   /// store holds is bounded so that every limit has a way on.
@@ -24,6 +25,9 @@ public final class Formats {
   /// serial is after that of a deleted one, overrides cover DHCP leases, and `max-removal` and
   /// `velocity` do not judge roll-backs and the replacement of an only address.
   static final int ZONE_RULES = 4;
+
+  /// From here on keys can be stored encrypted.
+  public static final int SIGNING = 5;
 
   private Formats() {}
 

@@ -50,6 +50,8 @@ final class LiveWriter {
   /// The zone that is being imported, whose signatures come with it.
   private Optional<DomainName> imported = Optional.empty();
 
+  private boolean importsSignatures;
+
   /// @param generation the generation under which everything proposed here goes live
   LiveWriter(
       State state, long generation, Change change, OverrideUse overrides, Command.Mode mode) {
@@ -63,7 +65,8 @@ final class LiveWriter {
   }
 
   /// Permits changes of a signed zone, because its import replaces all signatures.
-  LiveWriter importing(DomainName apex) {
+  LiveWriter importing(DomainName apex, boolean isSigned) {
+    importsSignatures = isSigned;
     imported = Optional.of(apex);
     return this;
   }
@@ -73,8 +76,8 @@ final class LiveWriter {
     propose(names.at(owner), contents);
   }
 
-  /// Writes `contents` where `found` stands in the state, or notes why not.
-  void propose(NameState found, RecordSets contents) {
+  /// Writes `proposed` where `found` stands in the state, or notes why not.
+  void propose(NameState found, RecordSets proposed) {
     DomainName owner = found.owner();
     if (found.zone().isEmpty()) {
       refuse(Rule.NO_SUCH_ZONE, owner, "a zone that holds it", "none");
@@ -95,6 +98,7 @@ final class LiveWriter {
       refuse(Rule.FROZEN, owner, "no freeze in force", freeze.get().message());
       return;
     }
+    RecordSets contents = withoutWhatSigningOwns(found, proposed);
     if (contents.has(RecordType.CNAME) && owner.equals(apex)) {
       refuse(Guards.CNAME_ALONE, owner, "no CNAME at a zone's apex", "a CNAME");
       return;
@@ -121,11 +125,24 @@ final class LiveWriter {
     write(found.enact(new Live(generation, contents, change)));
   }
 
+  /// The nodes make the signatures and keys of the zones that they sign, and the DS of such a zone
+  /// in its parent. Callers need not know that, and cannot change them.
+  private RecordSets withoutWhatSigningOwns(NameState found, RecordSets proposed) {
+    Zone zone = found.zone().orElseThrow();
+    if (zone.signing().isPresent()) {
+      proposed = Signatures.unsigned(proposed, found.owner().equals(zone.name()));
+    } else if (found.owner().isOuterSide() && (importsSignatures || Signatures.areIn(zone))) {
+      return proposed;
+    }
+    return found.owner().isOuterSide() ? ParentDs.kept(state.zones(), found, proposed) : proposed;
+  }
+
   /// Signatures fit only the zone that was signed. To give them up, those at the apex are deleted.
   private boolean voidsSignatures(NameState found, RecordSets contents) {
     Zone changed = found.zone().orElseThrow();
     boolean givesUp = found.owner().equals(changed.name()) && !contents.has(RecordType.RRSIG);
     return state.hasZoneRules()
+        && changed.signing().isEmpty()
         && Signatures.areIn(changed)
         && !givesUp
         && !imported.equals(Optional.of(changed.name()))

@@ -59,6 +59,7 @@ public sealed interface Outcome {
       case ZoneCreated created -> "created as generation " + created.generation();
       case ZoneImported loaded -> loaded.endpoints() + " endpoints imported";
       case ZoneDeleted _ -> "deleted";
+      case KeysChanged changed -> changed.step().isEmpty() ? "no step" : changed.step();
       case AccessEnabled _ -> "access enabled";
       case AccessDisabled _ -> "access disabled";
       case RoleGranted _ -> "granted";
@@ -170,6 +171,10 @@ public sealed interface Outcome {
 
   @Stored(13)
   record ZoneDeleted(DomainName zone) implements Outcome {}
+
+  /// @param step what changed, in words; empty if at most signatures were renewed
+  @Stored(31)
+  record KeysChanged(String step) implements Outcome {}
 
   @Stored(22)
   record AccessEnabled() implements Outcome {}

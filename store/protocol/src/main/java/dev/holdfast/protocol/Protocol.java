@@ -82,11 +82,16 @@ public final class Protocol {
   }
 
   /// Adds a command and its outcome to the audit log. A planner's regular report that changes
-  /// nothing is left out, because there are thousands a day.
+  /// nothing is left out, because there are thousands a day, and so is the renewal of signatures.
   ///
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome) {
     if (outcome instanceof Outcome.BackendsReported(int changed) && changed == 0) {
+      return after;
+    }
+    Object command =
+        request.command() instanceof Command.ChangeKeys(var keys) ? keys : request.command();
+    if (command instanceof KeyChange.ByLeader && outcome.equals(new Outcome.KeysChanged(""))) {
       return after;
     }
     AuditEntry entry =
@@ -96,7 +101,7 @@ public final class Protocol {
             after.revision(),
             request.caller(),
             request.reason(),
-            request.command().getClass().getSimpleName(),
+            command.getClass().getSimpleName(),
             CommandTable.subjects(request.command()),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),

@@ -63,6 +63,15 @@ public final class Rule {
   /// May be lifted by an override that names it and the zone's apex.
   public static final String ZONE_NOT_EMPTY = "zone-not-empty";
 
+  /// The nodes do not sign the zone.
+  public static final String NOT_SIGNED = "not-signed";
+
+  /// The change would disturb the keys that the nodes sign the zone with.
+  public static final String KEYS_IN_USE = "keys-in-use";
+
+  /// Keys cannot be stored or read, because a node lacks the cluster's secret.
+  public static final String NO_SECRET = "no-secret";
+
   public static final String OUTSIDE_ZONE = "outside-zone";
   public static final String BAD_RECORD_SET = "bad-record-set";
   public static final String PRECONDITION = "precondition";

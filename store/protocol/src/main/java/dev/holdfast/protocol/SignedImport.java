@@ -36,6 +36,7 @@ final class SignedImport {
     this.file = file;
     this.isSigned =
         state.hasZoneRules()
+            && state.zones().find(apex).flatMap(Zone::signing).isEmpty()
             && file.endpoints().getOrDefault(apex, RecordSets.NONE).has(RecordType.RRSIG);
   }
 

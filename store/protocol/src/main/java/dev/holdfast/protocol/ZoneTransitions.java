@@ -100,6 +100,7 @@ final class ZoneTransitions {
             .map(found -> found.withSoa(command.soa()))
             .orElseGet(() -> created(state, name, command.soa()));
     State prepared = state.with(state.zones().with(zone));
+    SignedImport signing = new SignedImport(prepared, name, plan.contents());
     LiveWriter writer =
         new LiveWriter(
                 prepared,
@@ -107,8 +108,7 @@ final class ZoneTransitions {
                 change,
                 OverrideUse.of(state, command.overrides()),
                 Command.Mode.ATOMIC)
-            .importing(name);
-    SignedImport signing = new SignedImport(prepared, name, plan.contents());
+            .importing(name, signing.isSigned());
     Optional<Serial> last =
         existing.map(Zone::serial).or(() -> state.zones().deleted().serialAt(name));
     List<Refusal> unsigned = signing.problems(last, command.serial());
@@ -196,6 +196,9 @@ final class ZoneTransitions {
     if (freeze.isPresent()) {
       return Transition.refused(
           state, Rule.FROZEN, name, "no freeze in force", freeze.get().message());
+    }
+    if (zone.get().signing().isPresent()) {
+      return Transition.refused(state, Rule.KEYS_IN_USE, name, "an unsigned zone", "keys");
     }
     int answering = answering(zone.get());
     OverrideUse overrides = OverrideUse.of(state, command.overrides());

@@ -28,6 +28,10 @@ public record RecordType(int code) implements Comparable<RecordType> {
   public static final RecordType DHCID = new RecordType(49);
   public static final RecordType NSEC = named("NSEC", 47);
   public static final RecordType DNSKEY = named("DNSKEY", 48);
+  public static final RecordType NSEC3 = new RecordType(50);
+  public static final RecordType NSEC3PARAM = new RecordType(51);
+  public static final RecordType CDS = new RecordType(59);
+  public static final RecordType CDNSKEY = new RecordType(60);
   public static final RecordType TLSA = named("TLSA", 52);
   public static final RecordType SVCB = named("SVCB", 64);
   public static final RecordType HTTPS = named("HTTPS", 65);

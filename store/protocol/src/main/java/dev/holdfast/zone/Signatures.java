@@ -3,6 +3,7 @@ package dev.holdfast.zone;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Signing;
 import java.util.List;
 import java.util.Set;
 
@@ -33,7 +34,24 @@ public final class Signatures {
     return others.isEmpty() ? RecordSets.NONE : RecordSets.of(others);
   }
 
+  /// `contents` without all that the nodes add to a zone which they sign; the same object if they
+  /// have none of it. A DS at the apex goes too: it is the parent's.
+  public static RecordSets unsigned(RecordSets contents, boolean atApex) {
+    RecordSets rest = without(contents);
+    for (RecordSet set : contents) {
+      if (atApex && (Signing.isOfKeys(set.type()) || set.type().equals(RecordType.DS))) {
+        rest = rest.without(set.type());
+      }
+    }
+    return rest;
+  }
+
+  /// Whether `type` is RRSIG, NSEC, NSEC3 or NSEC3PARAM.
+  public static boolean isOne(RecordType type) {
+    return TYPES.contains(type.code());
+  }
+
   private static boolean isOne(RecordSet set) {
-    return TYPES.contains(set.type().code());
+    return isOne(set.type());
   }
 }

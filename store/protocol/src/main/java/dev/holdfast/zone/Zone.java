@@ -6,6 +6,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.signing.Signing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public record Zone(
     long answering = endpoints.values().stream().filter(e -> !e.isRetired()).count();
     return new Zone(
         name, soa, serial, floor, floorsBelow, settings, endpoints, Math.toIntExact(answering));
+  }
+
+  /// Present if the nodes sign this zone.
+  public Optional<Signing> signing() {
+    return settings.signing();
   }
 
   public Optional<Endpoint> endpoint(DomainName owner) {

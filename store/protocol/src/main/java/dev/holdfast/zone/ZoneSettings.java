@@ -2,6 +2,8 @@ package dev.holdfast.zone;
 
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.signing.Signing;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /// The settings of a zone.
@@ -9,13 +11,17 @@ import org.pcollections.TreePMap;
 /// @param guards for all of the zone's endpoints
 /// @param guardsAt for single endpoints, which count before the zone's; none empty
 /// @param historyLimit how many earlier contents each endpoint keeps, 0 to [#MAX_HISTORY]
+/// @param signing present if the nodes sign the zone
 public record ZoneSettings(
-    GuardSettings guards, TreePMap<DomainName, GuardSettings> guardsAt, int historyLimit) {
+    GuardSettings guards,
+    TreePMap<DomainName, GuardSettings> guardsAt,
+    int historyLimit,
+    Optional<Signing> signing) {
 
   public static final int MAX_HISTORY = 100;
 
   public static final ZoneSettings DEFAULT =
-      new ZoneSettings(GuardSettings.NONE, TreePMap.empty(), 10);
+      new ZoneSettings(GuardSettings.NONE, TreePMap.empty(), 10, Optional.empty());
 
   public ZoneSettings {
     checkHistory(historyLimit);
@@ -37,17 +43,22 @@ public record ZoneSettings(
   }
 
   public ZoneSettings withGuards(GuardSettings changed) {
-    return new ZoneSettings(changed, guardsAt, historyLimit);
+    return new ZoneSettings(changed, guardsAt, historyLimit, signing);
   }
 
   public ZoneSettings withGuardsAt(DomainName owner, GuardSettings changed) {
     return new ZoneSettings(
         guards,
         changed.equals(GuardSettings.NONE) ? guardsAt.minus(owner) : guardsAt.plus(owner, changed),
-        historyLimit);
+        historyLimit,
+        signing);
   }
 
   public ZoneSettings withHistoryLimit(int changed) {
-    return new ZoneSettings(guards, guardsAt, changed);
+    return new ZoneSettings(guards, guardsAt, changed, signing);
+  }
+
+  public ZoneSettings withSigning(Optional<Signing> changed) {
+    return new ZoneSettings(guards, guardsAt, historyLimit, changed);
   }
 }

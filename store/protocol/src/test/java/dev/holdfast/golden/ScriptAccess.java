@@ -38,6 +38,7 @@ final class ScriptAccess {
         Optional.empty(),
         words.size() > 4
             ? Optional.of(Duration.parse("PT" + words.get(4).toUpperCase(Locale.ROOT)))
-            : Optional.empty());
+            : Optional.empty(),
+        Optional.empty());
   }
 }

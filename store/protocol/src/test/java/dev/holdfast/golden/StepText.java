@@ -107,6 +107,7 @@ final class StepText {
           "token %s added%s"
               .formatted(o.token(), o.expiresAt().map(end -> ", valid until " + end).orElse(""));
       case Outcome.TokenRevoked o -> "token %s revoked".formatted(o.token());
+      case Outcome.KeysChanged o -> o.summary();
       case Outcome.Refused _ -> "refused";
     };
   }

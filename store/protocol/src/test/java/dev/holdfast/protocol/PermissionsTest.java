@@ -67,7 +67,8 @@ class PermissionsTest {
               Command.RevokeOverride.class,
               Command.CreateZone.class,
               Command.ImportZone.class,
-              Command.DeleteZone.class),
+              Command.DeleteZone.class,
+              Command.ChangeKeys.class),
           ADMIN,
           List.of(Command.GrantRole.class, Command.RevokeRole.class));
 
@@ -138,12 +139,18 @@ class PermissionsTest {
         new Command.CreateZone(ZONE, StoreFixture.SOA, Serial.FIRST, RecordSets.NONE),
         new Command.ImportZone(ZONE, StoreFixture.SOA, Serial.FIRST, sealed, List.of()),
         new Command.DeleteZone(ZONE, List.of()),
+        new Command.ChangeKeys(new KeyChange.UnsignZone(ZONE, false)),
         new Command.EnableAccess(),
         new Command.DisableAccess(),
         new Command.GrantRole(OF_ZONE),
         new Command.RevokeRole(OF_ZONE),
         new Command.AddToken(
-            "ci-1", new Principal("new"), HASH, Optional.empty(), Optional.empty()),
+            "ci-1",
+            new Principal("new"),
+            HASH,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         new Command.RevokeToken("ci-1"));
   }
 

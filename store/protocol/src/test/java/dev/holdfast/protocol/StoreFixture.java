@@ -174,4 +174,8 @@ final class StoreFixture {
   static Rdata name(String name) {
     return Rdata.of(DomainName.of(name).toWire());
   }
+
+  Instant now() {
+    return now;
+  }
 }

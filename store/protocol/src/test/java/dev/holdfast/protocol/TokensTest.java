@@ -29,7 +29,12 @@ class TokensTest {
   void aTokenIdentifiesItsPrincipalUntilItExpires() {
     store.apply(
         new Command.AddToken(
-            "ci-1", PLANNER, HASH, Optional.empty(), Optional.of(Duration.ofMinutes(1))));
+            "ci-1",
+            PLANNER,
+            HASH,
+            Optional.empty(),
+            Optional.of(Duration.ofMinutes(1)),
+            Optional.empty()));
     Instant end = store.state().access().token("ci-1").orElseThrow().expiresAt().orElseThrow();
 
     assertThat(bearer("ci-1", HASH, end.minusNanos(1))).contains(PLANNER);
@@ -40,7 +45,9 @@ class TokensTest {
 
   @Test
   void aTokenWithoutExpiryIsValidUntilItIsRevoked() {
-    store.apply(new Command.AddToken("ci-1", PLANNER, HASH, Optional.empty(), Optional.empty()));
+    store.apply(
+        new Command.AddToken(
+            "ci-1", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty()));
     assertThat(bearer("ci-1", HASH, Instant.MAX)).contains(PLANNER);
     store.apply(new Command.RevokeToken("ci-1"));
     assertThat(bearer("ci-1", HASH, Instant.MAX)).isEmpty();
@@ -54,8 +61,11 @@ class TokensTest {
             PLANNER,
             HASH,
             Optional.of(TsigAlgorithm.HMAC_SHA256),
-            Optional.of(Duration.ofMinutes(1))));
-    store.apply(new Command.AddToken("ci-1", PLANNER, HASH, Optional.empty(), Optional.empty()));
+            Optional.of(Duration.ofMinutes(1)),
+            Optional.empty()));
+    store.apply(
+        new Command.AddToken(
+            "ci-1", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty()));
     Access access = store.state().access();
     Instant end = access.token("ns2").orElseThrow().expiresAt().orElseThrow();
 
@@ -70,10 +80,16 @@ class TokensTest {
     for (int i = 0; i < Limit.TOKENS.usual(); i++) {
       store.apply(
           new Command.AddToken(
-              "ci-" + i, PLANNER, HASH, Optional.empty(), Optional.of(Duration.ofMinutes(1))));
+              "ci-" + i,
+              PLANNER,
+              HASH,
+              Optional.empty(),
+              Optional.of(Duration.ofMinutes(1)),
+              Optional.empty()));
     }
     Command another =
-        new Command.AddToken("another", PLANNER, HASH, Optional.empty(), Optional.empty());
+        new Command.AddToken(
+            "another", PLANNER, HASH, Optional.empty(), Optional.empty(), Optional.empty());
     assertThat(store.refusals(another)).containsExactly("too-many-tokens access");
     store.pass(Duration.ofMinutes(1));
     assertThat(store.refusals(another)).isEmpty();

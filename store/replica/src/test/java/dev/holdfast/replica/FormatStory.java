@@ -65,6 +65,9 @@ final class FormatStory {
     if (format >= 4) {
       new FormatFourStory(this::submit).run();
     }
+    if (format >= 5) {
+      new FormatFiveStory(this::submit).run();
+    }
   }
 
   private void zonesAndRecordSets() {

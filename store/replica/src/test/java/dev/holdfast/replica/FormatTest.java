@@ -115,6 +115,7 @@ class FormatTest {
       default ->
           Arrays.stream(Command.class.getPermittedSubclasses())
               .map(Class::getSimpleName)
+              .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
               .collect(Collectors.toSet());
     };
   }

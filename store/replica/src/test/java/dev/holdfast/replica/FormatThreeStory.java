@@ -49,6 +49,7 @@ final class FormatThreeStory {
               new Principal("a secondary"),
               Digest.ofContent(new byte[] {(byte) algorithm.ordinal()}),
               Optional.of(algorithm),
+              Optional.empty(),
               Optional.empty()));
     }
     submit.apply(

@@ -91,7 +91,9 @@ final class FormatTwoStory {
   }
 
   private void addToken(String id, Optional<Duration> validFor) {
-    submit.apply(new Command.AddToken(id, PLANNER, digest(id), Optional.empty(), validFor));
+    submit.apply(
+        new Command.AddToken(
+            id, PLANNER, digest(id), Optional.empty(), validFor, Optional.empty()));
   }
 
   private static Digest digest(String of) {

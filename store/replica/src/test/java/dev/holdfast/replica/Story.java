@@ -100,10 +100,17 @@ public final class Story {
     apply(new Command.GrantRole(new Grant(tester, Role.PLANNER, new Scope.OneZone(ZONE))));
     apply(new Command.GrantRole(new Grant(tester, Role.ENACTOR, new Scope.Suffix(endpoint(1)))));
     Digest hash = Digest.ofContent(new byte[] {1});
-    apply(new Command.AddToken("ci-1", tester, hash, Optional.empty(), Optional.empty()));
     apply(
         new Command.AddToken(
-            "ci-2", tester, hash, Optional.empty(), Optional.of(Duration.ofDays(1))));
+            "ci-1", tester, hash, Optional.empty(), Optional.empty(), Optional.empty()));
+    apply(
+        new Command.AddToken(
+            "ci-2",
+            tester,
+            hash,
+            Optional.empty(),
+            Optional.of(Duration.ofDays(1)),
+            Optional.empty()));
     apply(new Command.EnableAccess());
   }
 

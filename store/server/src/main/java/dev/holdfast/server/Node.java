@@ -33,9 +33,12 @@ import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.ReplicaMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
+import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
 import dev.holdfast.server.service.BackendHistory;
 import dev.holdfast.server.service.Services;
+import dev.holdfast.server.signing.KeyManager;
+import dev.holdfast.server.signing.NodeKeys;
 import dev.holdfast.server.tracing.Tracing;
 import dev.holdfast.server.transfer.Secondaries;
 import dev.holdfast.server.transfer.TransferRules;
@@ -153,24 +156,35 @@ public final class Node implements AutoCloseable {
     RateLimit rateLimit = config.dns().limits().rateLimit();
     DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit);
     Supplier<Zones> zones = Secondaries.zones(config, replica);
-    TsigKeys keys = id -> replica.applied().state().access().tsigKey(id, replica.clock().now());
-    SecondaryNotifier secondaries = closing.add(Secondaries.notifier(config, replica, zones, keys));
+    NodeKeys keys = new NodeKeys(config.keys(), replica);
+    SigningMeter.bind(keys.signer(), replica, metrics.registry());
+    SecondaryNotifier secondaries =
+        closing.add(Secondaries.notifier(config, replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
-    Services services =
-        services(
+    Services.Ground ground =
+        new Services.Ground(
             replica,
             peers,
-            currentMembers,
             changes,
             watches,
             audit,
             backends,
-            secondaries,
-            calls,
-            queries);
+            secondaries::secondaries,
+            config.cluster(),
+            currentMembers,
+            Version.TEXT,
+            BOOKMARK_INTERVAL,
+            calls::refused,
+            calls::targetAnswered,
+            queries::repliesByRcode,
+            keys::secret);
+    Services services = Services.on(ground);
+    closing.add(
+        new KeyManager(config, replica, keys, ground::askMembers, secondaries::secondaries));
     NodeReadiness readiness =
         new NodeReadiness(
-            replica::standing, services::upToDate, replica::durable, config, System::nanoTime);
+                replica::standing, services::upToDate, replica::durable, config, System::nanoTime)
+            .heeding(keys::check);
     HealthReporter health = new HealthReporter(readiness);
     Authentication authentication = authentication(nodeTls, replica);
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);
@@ -217,35 +231,6 @@ public final class Node implements AutoCloseable {
             interceptors));
   }
 
-  private Services services(
-      Replica replica,
-      Peers peers,
-      CurrentMembers currentMembers,
-      RecentChanges changes,
-      WatchRegistry watches,
-      AuditSignal audit,
-      BackendHistory backends,
-      SecondaryNotifier secondaries,
-      CallMeter calls,
-      DnsMeter queries) {
-    return Services.on(
-        new Services.Ground(
-            replica,
-            peers,
-            changes,
-            watches,
-            audit,
-            backends,
-            secondaries::secondaries,
-            config.cluster(),
-            currentMembers,
-            Version.TEXT,
-            BOOKMARK_INTERVAL,
-            calls::refused,
-            calls::targetAnswered,
-            queries::repliesByRcode));
-  }
-
   private DnsServer dns(
       Replica replica,
       Supplier<Zones> zones,
@@ -256,7 +241,8 @@ public final class Node implements AutoCloseable {
       NodeReadiness readiness,
       RateLimit rateLimit,
       DnsMeter queries,
-      TsigKeys keys) {
+      NodeKeys nodeKeys) {
+    TsigKeys keys = nodeKeys::tsigKey;
     DnsLimits limits = config.dns().limits();
     return DnsServer.start(
         DnsServerOptions.on(config.self().dns().toSocketAddress())
@@ -271,11 +257,13 @@ public final class Node implements AutoCloseable {
                     readiness::answersDns,
                     new TransferRules(
                         config.dns().transfers().to(), () -> replica.applied().state()),
-                    history))
+                    history,
+                    nodeKeys.signer()))
             .withTls(tls),
         zones,
         readiness::answersDns,
         keys,
+        nodeKeys.signer(),
         queries);
   }
 

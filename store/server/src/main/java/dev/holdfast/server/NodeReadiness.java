@@ -44,6 +44,7 @@ public final class NodeReadiness {
   private long lookedNanos;
   private Duration leaderless = Duration.ZERO;
 
+  private Supplier<List<String>> others = List::of;
   private volatile boolean answersDns;
   private volatile List<String> obstacles = List.of("the node is starting");
 
@@ -83,6 +84,12 @@ public final class NodeReadiness {
     this.lookedNanos = ledNanos;
   }
 
+  /// Makes the node unready while `more` names obstacles.
+  NodeReadiness heeding(Supplier<List<String>> more) {
+    others = more;
+    return this;
+  }
+
   /// Updates the result from the node's current state.
   public synchronized void look() {
     NodeStanding now = standing.get();
@@ -105,6 +112,7 @@ public final class NodeReadiness {
     }
     lookedNanos = at;
     answersDns = mayAnswerDns(now, led, found);
+    found.addAll(others.get());
     obstacles = List.copyOf(found);
   }
 

@@ -64,6 +64,15 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Where.ZONE,
             "zone: 'example.' contents: 5"),
         of("ZoneService/ExportZone", Role.READER, Where.ZONE, "name: 'example.'"),
+        of("SigningService/SignZone", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/RollKey", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/GetSigning", Role.READER, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/ExportKeys", Role.ADMIN, Where.ZONE, "zone: 'example.'"),
+        of(
+            "SigningService/UnsignZone",
+            Role.OPERATOR,
+            Where.ZONE,
+            "zone: 'example.' at_once: true"),
         of("RecordSetService/GetRecordSets", Role.READER, Where.ZONE, NAMES),
         of(
             "RecordSetService/ListRecordSets",

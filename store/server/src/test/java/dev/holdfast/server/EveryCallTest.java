@@ -208,6 +208,7 @@ class EveryCallTest {
             new Principal("ada"),
             Digest.of(token.secretDigest()),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
     Credentials shown = Credentials.of(CERTIFICATES.nobody()).withToken(token.text());
     ManagedChannel channel = one.node().channelWith(shown);
@@ -242,6 +243,7 @@ class EveryCallTest {
             token.id(),
             new Principal("ada"),
             Digest.of(token.secretDigest()),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty()));
     ManagedChannel channel =

@@ -123,6 +123,7 @@ class EveryDoorTest {
                 new Principal(caller.name()),
                 Digest.of(token.secretDigest()),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
         for (EveryCall call : EveryCall.all()) {
           MethodDescriptor<?, ?> method = EveryCall.contract().get(call.fullName());
@@ -164,6 +165,7 @@ class EveryDoorTest {
               new Principal(caller.name()),
               Digest.of(SECRET),
               Optional.of(TsigAlgorithm.HMAC_SHA256),
+              Optional.empty(),
               Optional.empty()));
       TSIG key =
           new TSIG(

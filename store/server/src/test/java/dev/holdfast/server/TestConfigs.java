@@ -5,6 +5,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.DnsLimits;
 import dev.holdfast.server.config.ForZone;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.server.config.KeyConfig;
 import dev.holdfast.server.config.KeyedAddress;
 import dev.holdfast.server.config.LogConfig;
 import dev.holdfast.server.config.MemberConfig;
@@ -65,7 +66,8 @@ final class TestConfigs {
         Optional.empty(),
         LogConfig.DEFAULT,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        KeyConfig.NONE);
   }
 
   static NodeConfig with(NodeConfig config, NodeConfig.Limits limits) {
@@ -82,7 +84,8 @@ final class TestConfigs {
         config.trace(),
         config.log(),
         config.tracing(),
-        config.tls());
+        config.tls(),
+        KeyConfig.NONE);
   }
 
   static NodeConfig with(NodeConfig config, NodeConfig.Dns dns) {
@@ -99,7 +102,8 @@ final class TestConfigs {
         config.trace(),
         config.log(),
         config.tracing(),
-        config.tls());
+        config.tls(),
+        KeyConfig.NONE);
   }
 
   /// Allows transfers to this machine, and notifies a secondary on it.
@@ -161,7 +165,8 @@ final class TestConfigs {
         config.trace(),
         config.log(),
         Optional.of(tracing),
-        config.tls());
+        config.tls(),
+        KeyConfig.NONE);
   }
 
   static NodeConfig with(NodeConfig config, Optional<TlsFiles> tls) {
@@ -178,7 +183,8 @@ final class TestConfigs {
         config.trace(),
         config.log(),
         config.tracing(),
-        tls);
+        tls,
+        KeyConfig.NONE);
   }
 
   static HostPort at(int port) {

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.config;
 
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
@@ -32,6 +33,11 @@ final class CheckConfig implements Callable<Integer> {
   public Integer call() {
     NodeConfig config = options.load().config();
     Node.checkFiles(config);
+    try {
+      config.keys().secret();
+    } catch (IllegalArgumentException unusable) {
+      throw CommandException.usage("secret_file: " + unusable.getMessage());
+    }
     ServiceUser user = ServiceUser.of(config.dataFolder());
     if (user.seesLess()) {
       user.run(spec.root().commandLine().getParseResult().originalArgs());

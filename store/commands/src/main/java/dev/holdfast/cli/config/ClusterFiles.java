@@ -1,6 +1,8 @@
 package dev.holdfast.cli.config;
 
+import dev.holdfast.cli.zone.AtomicFile;
 import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.server.certificate.CertificateAuthority;
 import dev.holdfast.server.certificate.IssuedCertificate;
 import java.io.IOException;
@@ -21,6 +23,7 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
 
   static final String PROMETHEUS = "prometheus";
 
+  private static final String SECRET_FILE = "cluster.secret";
   private static final int RAFT = 7101;
   private static final int GRPC = 7201;
   private static final int HTTP = 7221;
@@ -36,6 +39,7 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
   void write() throws IOException {
     CertificateAuthority authority = CertificateAuthority.create(cluster, AUTHORITY_VALIDITY);
     authority.write(Files.createDirectories(folder.resolve(CertificateAuthority.NAME)));
+    AtomicFile.write(secret(), out -> out.write(ClusterSecret.randomLine()));
     for (Map.Entry<String, String> node : hosts.entrySet()) {
       write(authority, node.getKey(), node.getValue());
     }
@@ -59,7 +63,13 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
           environment("", INSTALLED, caller) + "OPTIONS=\n");
     }
     Files.writeString(folder.resolve(id).resolve("node.yaml"), configuration(id));
+    Files.copy(secret(), certificates.resolve(SECRET_FILE));
     letGroupRead(certificates);
+  }
+
+  /// Beside the authority's key: new nodes and restored backups need both.
+  private Path secret() {
+    return folder.resolve(CertificateAuthority.NAME).resolve(SECRET_FILE);
   }
 
   private Path withAuthority(Path certificates) throws IOException {
@@ -72,7 +82,9 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
 
   /// The services run as a member of the group that gets the files.
   private static void letGroupRead(Path certificates) throws IOException {
-    try (var keys = Files.newDirectoryStream(certificates, "*" + IssuedCertificate.KEY)) {
+    try (var keys =
+        Files.newDirectoryStream(
+            certificates, "{*%s,%s}".formatted(IssuedCertificate.KEY, SECRET_FILE))) {
       for (Path key : keys) {
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r-----"));
       }
@@ -102,6 +114,7 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
 
     members:
     %stls: {certificate: 'certs/%2$s.crt', key: 'certs/%2$s.key', ca: certs/ca.crt}
+    secret_file: certs/cluster.secret
     """
         .formatted(cluster, id, members);
   }

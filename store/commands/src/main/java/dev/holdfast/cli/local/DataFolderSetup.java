@@ -2,6 +2,8 @@ package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.running.DataFolder;
+import dev.holdfast.cli.zone.AtomicFile;
+import dev.holdfast.dns.signer.ClusterSecret;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -112,6 +114,10 @@ final class DataFolderSetup {
   /// Nodes may initialise empty folders only until the first start is complete. A node that loses
   /// its data later must not start as a new member, since it could vote twice.
   void writeConfigs(Marker marker) throws IOException {
+    Path secret = folder.path().resolve("secret");
+    if (!Files.exists(secret)) {
+      AtomicFile.write(secret, out -> out.write(ClusterSecret.randomLine()));
+    }
     Ports ports = new Ports(marker.basePort());
     for (int node = 1; node <= Ports.NODES; node++) {
       Path config = folder.config("node-" + node);
@@ -132,6 +138,7 @@ final class DataFolderSetup {
         cluster: local
         node: node-%d
         data: data
+        secret_file: ../secret
         initialise: %s
         # A node whose process ends is noticed at once. These times are for one that hangs; short ones cost idle nodes processor time.
         replication: {election_timeout_min: 1500ms, election_timeout_max: 3s, free_space_min: 64MiB}

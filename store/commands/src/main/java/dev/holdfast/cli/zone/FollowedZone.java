@@ -63,7 +63,8 @@ record FollowedZone(HoldfastClient client, DomainName name) {
   /// @param frozen whether this zone follows the primary already; it is not changed if it no longer
   ///   does
   void copy(TransferredZone source, PrimaryServer primary, boolean frozen) {
-    FoundZone found = new FoundZone(primary.toString(), source.toFile(primary.toString()));
+    FoundZone found =
+        new FoundZone(primary.toString(), source.toFile(primary.toString())).asStored(client);
     FileSignatures.problem(found.zone())
         .ifPresent(problem -> {
           throw CommandException.refused(
@@ -93,7 +94,7 @@ record FollowedZone(HoldfastClient client, DomainName name) {
 
   /// How the live zone differs from `file`.
   Difference difference(ZoneFile file) {
-    return Difference.of(client, file, false);
+    return Difference.of(client, new FoundZone("", file).asStored(client).zone(), false);
   }
 
   private ZoneResult replace(FoundZone found, List<Long> overrides) {

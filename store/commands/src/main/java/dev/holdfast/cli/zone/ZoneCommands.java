@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /// The commands on zones.
 @Command(
     name = "zone",
-    description = "Creates, imports, follows, exports, lists and deletes zones.",
+    description = "Creates, imports, follows, exports, signs, lists and deletes zones.",
     subcommands = {
       CreateZone.class,
       ImportZone.class,
@@ -15,6 +15,11 @@ import picocli.CommandLine.Command;
       ListZones.class,
       ListSecondaries.class,
       KeepHistory.class,
+      SignZone.class,
+      ShowSigning.class,
+      RollKey.class,
+      ExportKeys.class,
+      UnsignZone.class,
       DeleteZone.class
     },
     footer = {

@@ -87,7 +87,7 @@ public record ZoneImports(
         .forEach(problem -> {
           throw CommandException.refused(problem);
         });
-    FoundZone found = reading.zones().iterator().next();
+    FoundZone found = asStored(reading.zones().iterator().next());
     new RemarkList(console).print(found);
     refusal(found)
         .ifPresent(refusal -> {
@@ -108,6 +108,16 @@ public record ZoneImports(
       ImportText.notes(live).forEach(console::note);
     }
     return ExitCode.DONE;
+  }
+
+  private FoundZone asStored(FoundZone read) {
+    FoundZone stored = read.asStored(client);
+    if (stored != read) {
+      console.note(
+          "%s: signatures, proofs and keys are left out; the nodes sign %s with their own."
+              .formatted(read.file(), read.zone().apex()));
+    }
+    return stored;
   }
 
   private String text(ZoneResult result) {
@@ -143,7 +153,8 @@ public record ZoneImports(
     RemarkList remarks = new RemarkList(console);
     List<FoundZone> accepted = new ArrayList<>();
     List<String> problems = new ArrayList<>(reading.problems());
-    for (FoundZone found : reading.zones()) {
+    for (FoundZone read : reading.zones()) {
+      FoundZone found = asStored(read);
       remarks.print(found);
       Optional<CommandException> refusal = refusal(found);
       refusal.map(CommandException::getMessage).ifPresent(problems::add);

@@ -40,4 +40,18 @@ public record Answer(
     return new Answer(
         rcode, false, List.of(), List.of(), List.of(), List.of(), Optional.of(reason));
   }
+
+  Answer with(Rcode other) {
+    return new Answer(other, authoritative, answer, authority, glue, additional, reason);
+  }
+
+  /// This answer with a remark for clients with EDNS.
+  public Answer with(ExtendedError remark) {
+    return new Answer(
+        rcode, authoritative, answer, authority, glue, additional, Optional.of(remark));
+  }
+
+  Answer withAdditional(List<OwnedSet> sets) {
+    return new Answer(rcode, authoritative, answer, authority, glue, sets, reason);
+  }
 }

@@ -5,10 +5,6 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -20,10 +16,6 @@ import java.util.Optional;
 /// In canonical order each record covers what lies between its owner and the next one. Hashes are
 /// in that order too, since base 32 keeps it.
 final class DenialChain {
-
-  private static final RecordType NSEC3 = new RecordType(50);
-  private static final RecordType NSEC3PARAM = new RecordType(51);
-  private static final int HASH_CHARACTERS = 32;
 
   /// Before the salt.
   private static final int PARAMETER_OCTETS = 5;
@@ -48,11 +40,12 @@ final class DenialChain {
   static Optional<DenialChain> of(Zone zone) {
     Optional<Rdata> parameters =
         zone.contents(zone.name())
-            .find(NSEC3PARAM)
+            .find(RecordType.NSEC3PARAM)
             .map(set -> set.rdata().getFirst())
             .filter(how -> how.length() >= PARAMETER_OCTETS);
     DenialChain chain =
-        new DenialChain(zone, parameters.isPresent() ? NSEC3 : RecordType.NSEC, parameters);
+        new DenialChain(
+            zone, parameters.isPresent() ? RecordType.NSEC3 : RecordType.NSEC, parameters);
     return chain.owners.isEmpty() ? Optional.empty() : Optional.of(chain);
   }
 
@@ -81,29 +74,7 @@ final class DenialChain {
 
   /// @param how hash algorithm, flags, two octets of iterations, the salt's length, the salt
   private DomainName hashed(DomainName name, byte[] how) {
-    MessageDigest sha1 = sha1();
     byte[] salt = Arrays.copyOfRange(how, PARAMETER_OCTETS, how.length);
-    int iterations = (how[2] & 0xff) << 8 | how[3] & 0xff;
-    byte[] hash = name.toWire();
-    for (int i = 0; i <= iterations; i++) {
-      sha1.update(hash);
-      hash = sha1.digest(salt);
-    }
-    String digits = new BigInteger(1, hash).toString(32);
-    String label = "0".repeat(HASH_CHARACTERS - digits.length()) + digits;
-    byte[] apex = zone.name().toWire();
-    byte[] wire = new byte[1 + HASH_CHARACTERS + apex.length];
-    wire[0] = HASH_CHARACTERS;
-    System.arraycopy(label.getBytes(StandardCharsets.US_ASCII), 0, wire, 1, HASH_CHARACTERS);
-    System.arraycopy(apex, 0, wire, 1 + HASH_CHARACTERS, apex.length);
-    return DomainName.fromWire(wire);
-  }
-
-  private static MessageDigest sha1() {
-    try {
-      return MessageDigest.getInstance("SHA-1");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JDK has SHA-1", impossible);
-    }
+    return Nsec.hashed(name, zone.name(), salt, (how[2] & 0xff) << 8 | how[3] & 0xff);
   }
 }

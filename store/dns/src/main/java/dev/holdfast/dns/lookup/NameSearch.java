@@ -17,8 +17,6 @@ import java.util.Optional;
 /// any name below it: then a wildcard may answer.
 final class NameSearch {
 
-  private static final RecordType NSEC3 = new RecordType(50);
-
   private NameSearch() {}
 
   /// Searches for `name`, which must be in `zone`.
@@ -89,7 +87,8 @@ final class NameSearch {
   /// Whether a name is the hash of another and holds only the NSEC3 record for it. Queries for such
   /// names are answered as if there were none (RFC 5155, section 7.2.8).
   private static boolean isHash(RecordSets contents) {
-    return contents.has(NSEC3) && contents.size() <= (contents.has(RecordType.RRSIG) ? 2 : 1);
+    return contents.has(RecordType.NSEC3)
+        && contents.size() <= (contents.has(RecordType.RRSIG) ? 2 : 1);
   }
 
   /// The first endpoint at or below `place` that exists for queries.

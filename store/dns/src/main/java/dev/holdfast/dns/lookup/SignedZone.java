@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A zone that was signed elsewhere and has not changed since: the signatures and the proofs of
 /// absence that its answers need (RFC 4035, section 3.1; RFC 5155, section 7.2).
-final class SignedZone {
+final class SignedZone implements Proofs {
 
   private final Zone zone;
   private final DenialChain chain;
@@ -30,10 +30,8 @@ final class SignedZone {
         : Optional.empty();
   }
 
-  /// `set` and its signatures.
-  ///
-  /// @param source the owner of the signatures: a wildcard if `set` was made from one
-  List<OwnedSet> withSignatures(OwnedSet set, DomainName source) {
+  @Override
+  public List<OwnedSet> withSignatures(OwnedSet set, DomainName source) {
     List<Rdata> signatures =
         zone.contents(source).find(RecordType.RRSIG).stream()
             .flatMap(all -> all.rdata().stream())
@@ -52,8 +50,8 @@ final class SignedZone {
         && ((signature.octetAt(0) & 0xff) << 8 | signature.octetAt(1) & 0xff) == type.code();
   }
 
-  /// Proves that `name` does not exist, and no wildcard that would answer for it.
-  List<OwnedSet> noName(DomainName name) {
+  @Override
+  public List<OwnedSet> noName(DomainName name) {
     Proof proof = new Proof();
     DomainName closest = proof.noExactName(name);
     if (closest.wireLength() + 2 <= DomainName.MAX_WIRE_OCTETS) {
@@ -62,8 +60,8 @@ final class SignedZone {
     return proof.sets;
   }
 
-  /// Proves that `name` exists without the type asked for.
-  List<OwnedSet> noType(DomainName name) {
+  @Override
+  public List<OwnedSet> noType(DomainName name) {
     Proof proof = new Proof();
     Optional<OwnedSet> own = chain.matching(name);
     if (own.isPresent()) {
@@ -75,15 +73,15 @@ final class SignedZone {
     return proof.sets;
   }
 
-  /// Proves that `name` does not exist, so that a wildcard may answer for it.
-  List<OwnedSet> wildcardAnswers(DomainName name) {
+  @Override
+  public List<OwnedSet> wildcardAnswers(DomainName name) {
     Proof proof = new Proof();
     proof.add(chain.covering(chain.isHashed() ? nextCloser(name, closestEncloser(name)) : name));
     return proof.sets;
   }
 
-  /// Proves that a wildcard would answer for `name`, and lacks the type asked for.
-  List<OwnedSet> noTypeAtWildcard(DomainName name, DomainName wildcard) {
+  @Override
+  public List<OwnedSet> noTypeAtWildcard(DomainName name, DomainName wildcard) {
     Proof proof = new Proof();
     proof.noExactName(name);
     // A wildcard without data has no NSEC record of its own.
@@ -91,8 +89,8 @@ final class SignedZone {
     return proof.sets;
   }
 
-  /// The signed DS records of a delegation, or the proof that there are none.
-  List<OwnedSet> delegation(DomainName cut) {
+  @Override
+  public List<OwnedSet> delegation(DomainName cut) {
     RecordSets contents = zone.contents(cut);
     return contents
         .find(RecordType.DS)

@@ -4,6 +4,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class ZoneLookup {
   private final Zones zones;
   private final Zone zone;
   private final RecordType type;
-  private final Optional<SignedZone> signed;
+  private final Optional<Proofs> signed;
 
   private final List<OwnedSet> answer = new ArrayList<>(2);
   private final AdditionalAddresses additional;
@@ -34,7 +35,7 @@ final class ZoneLookup {
   private boolean authoritative = true;
 
   /// @param signed set if the answer is to have signatures
-  ZoneLookup(Zones zones, Zone zone, RecordType type, Optional<SignedZone> signed) {
+  ZoneLookup(Zones zones, Zone zone, RecordType type, Optional<Proofs> signed) {
     this.zones = zones;
     this.zone = zone;
     this.type = type;
@@ -64,7 +65,8 @@ final class ZoneLookup {
 
   private Optional<DomainName> data(DomainName name, NameMatch.Data data) {
     RecordSets contents = data.contents();
-    Optional<RecordSet> found = type.equals(ANY) ? smallest(contents) : contents.find(type);
+    Optional<RecordSet> found =
+        type.equals(ANY) ? smallest(contents) : contents.find(type).or(() -> keys(name));
     if (found.isPresent()) {
       add(answer, new OwnedSet(name, found.get()), data.source());
       additional.addHosts(name, found.get());
@@ -85,6 +87,13 @@ final class ZoneLookup {
             data.source().equals(name)
                 ? absence.noType(name)
                 : absence.noTypeAtWildcard(name, data.source()));
+  }
+
+  /// The DNSKEY, CDS or CDNSKEY records asked for, of a zone that the nodes sign.
+  private Optional<RecordSet> keys(DomainName name) {
+    return zone.signing()
+        .filter(_ -> Signing.isOfKeys(type) && name.equals(zone.name()))
+        .flatMap(signing -> RecordSets.of(signing.recordSets(name)).find(type));
   }
 
   /// Adds a set and, from a signed zone, its signatures.
@@ -115,7 +124,7 @@ final class ZoneLookup {
   }
 
   /// @param proof what proves the absence in a signed zone
-  private Optional<DomainName> negative(Rcode outcome, Function<SignedZone, List<OwnedSet>> proof) {
+  private Optional<DomainName> negative(Rcode outcome, Function<Proofs, List<OwnedSet>> proof) {
     rcode = outcome;
     add(authority, SoaSet.negative(zone), zone.name());
     signed.map(proof).ifPresent(authority::addAll);
@@ -134,7 +143,7 @@ final class ZoneLookup {
 
   private Optional<DomainName> redirect(DomainName name, NameMatch.Redirection redirection) {
     OwnedSet dname = new OwnedSet(redirection.owner(), redirection.dname());
-    if (!answer.contains(dname)) {
+    if (answer.stream().noneMatch(step -> isAt(step, RecordType.DNAME, dname.owner()))) {
       add(answer, dname, redirection.owner());
     }
     Optional<RecordSet> alias =
@@ -154,10 +163,10 @@ final class ZoneLookup {
   /// a DNAME is not a visit to its owner, which may have the data asked for.
   private boolean isToBeFollowed(DomainName target) {
     return zones.enclosing(target).filter(nearest -> nearest == zone).isPresent()
-        && answer.stream().noneMatch(step -> isAliasAt(step, target));
+        && answer.stream().noneMatch(step -> isAt(step, RecordType.CNAME, target));
   }
 
-  private static boolean isAliasAt(OwnedSet step, DomainName name) {
-    return step.set().type().equals(RecordType.CNAME) && step.owner().equals(name);
+  private static boolean isAt(OwnedSet step, RecordType type, DomainName name) {
+    return step.set().type().equals(type) && step.owner().equals(name);
   }
 }

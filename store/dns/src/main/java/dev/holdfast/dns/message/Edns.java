@@ -16,8 +16,10 @@ public sealed interface Edns {
   ///
   /// @param payloadOctets the longest datagram the client accepts
   /// @param dnssecOk whether it wants DNSSEC records
+  /// @param compactOk whether it also accepts NXDOMAIN beside a compact proof (RFC 9824)
   /// @param options all of them, known or not
-  record Offered(int version, int payloadOctets, boolean dnssecOk, List<EdnsOption> options)
+  record Offered(
+      int version, int payloadOctets, boolean dnssecOk, boolean compactOk, List<EdnsOption> options)
       implements Edns {
 
     /// The first option with this code.

@@ -149,11 +149,14 @@ public final class RequestReader {
       options.add(new EdnsOption(Wire.u16(octets, option), Arrays.copyOfRange(octets, data, end)));
       option = end;
     }
+    int flags = Wire.u16(octets, record + 6);
+    boolean dnssecOk = (flags & Wire.EDNS_DNSSEC_OK) != 0;
     edns =
         new Edns.Offered(
             octets[record + 5] & 0xff,
             Wire.u16(octets, record + 2),
-            (Wire.u16(octets, record + 6) & Wire.EDNS_DNSSEC_OK) != 0,
+            dnssecOk,
+            dnssecOk && (flags & Wire.EDNS_COMPACT_OK) != 0,
             List.copyOf(options));
     return option == at;
   }

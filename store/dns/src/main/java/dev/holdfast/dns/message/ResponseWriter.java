@@ -207,7 +207,9 @@ public final class ResponseWriter {
     message.u16(payloadOctets);
     message.u8(rcode.code() >> 4);
     message.u8(0);
-    message.u16(asker.dnssecOk() ? Wire.EDNS_DNSSEC_OK : 0);
+    message.u16(
+        (asker.dnssecOk() ? Wire.EDNS_DNSSEC_OK : 0)
+            | (asker.compactOk() ? Wire.EDNS_COMPACT_OK : 0));
     message.u16(0);
   }
 

@@ -23,6 +23,7 @@ final class Wire {
   static final int FLAG_TRUNCATED = 0x0200;
   static final int FLAG_RECURSION_DESIRED = 0x0100;
   static final int EDNS_DNSSEC_OK = 0x8000;
+  static final int EDNS_COMPACT_OK = 0x4000;
 
   private Wire() {}
 

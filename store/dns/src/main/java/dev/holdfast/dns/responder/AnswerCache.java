@@ -25,6 +25,7 @@ public final class AnswerCache {
   private final Supplier<Zones> zones;
   private final long maxOctets;
   private final Map<DomainName, ZoneVersion> zoneVersions = new HashMap<>();
+  private final Map<DomainName, ZoneVersion> signingVersions = new HashMap<>();
   private volatile Version current =
       new Version(new WeakReference<>(Zones.NONE), new AnswerTable(FIRST_SLOTS));
 
@@ -64,22 +65,28 @@ public final class AnswerCache {
     if (changed.everything()) {
       return false;
     }
-    for (DomainName apex : changed.zones()) {
-      ZoneVersion version = zoneVersions.remove(apex);
-      if (version != null) {
-        version.replace();
-      }
-    }
+    changed.zones().forEach(apex -> replace(zoneVersions.remove(apex)));
+    changed.signedAnew().forEach(apex -> replace(signingVersions.remove(apex)));
     for (ChangedNames.Changed name : changed.names()) {
       for (RecordSet set : name.before()) {
         byte[] question = UsualQuery.question(name.name(), set.type());
-        current.answers.remove(question, UsualQuery.hash(question, question.length));
+        int hash = UsualQuery.hash(question, question.length);
+        current.answers.remove(question, hash);
+        current.answers.remove(question, UsualQuery.withDnssec(hash));
       }
     }
     return true;
   }
 
+  private static void replace(ZoneVersion version) {
+    if (version != null) {
+      version.replace();
+    }
+  }
+
   private void forgetZones() {
+    signingVersions.values().forEach(ZoneVersion::replace);
+    signingVersions.clear();
     zoneVersions.values().forEach(ZoneVersion::replace);
     zoneVersions.clear();
   }
@@ -115,5 +122,10 @@ public final class AnswerCache {
   /// The mark for answers that depend on more of the zone `apex` than one name.
   synchronized ZoneVersion zoneVersion(DomainName apex) {
     return zoneVersions.computeIfAbsent(apex, _ -> new ZoneVersion());
+  }
+
+  /// The mark for answers that depend on one name, and on how the zone `apex` is signed.
+  synchronized ZoneVersion signingVersion(DomainName apex) {
+    return signingVersions.computeIfAbsent(apex, _ -> new ZoneVersion());
   }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class ChangedNames {
   private static final int MAX_NAMES = 1000;
 
   private final List<DomainName> zones = new ArrayList<>();
+  private final List<DomainName> signedAnew = new ArrayList<>();
   private final List<Changed> names = new ArrayList<>();
   private boolean everything;
 
@@ -43,12 +45,20 @@ final class ChangedNames {
     return zones;
   }
 
+  /// The zones whose unchanged records may have other signatures.
+  List<DomainName> signedAnew() {
+    return signedAnew;
+  }
+
   List<Changed> names() {
     return names;
   }
 
   private void zone(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
     zones.add(apex);
+    if (!areSignedAlike(before.orElseThrow(), after.orElseThrow())) {
+      signedAnew.add(apex);
+    }
     if (!everything) {
       before
           .orElseThrow()
@@ -57,6 +67,16 @@ final class ChangedNames {
               after.orElseThrow().endpoints(),
               (name, was, is) -> name(apex, name, contents(was), contents(is)));
     }
+  }
+
+  /// Any change of a zone that was signed elsewhere replaces or voids all its signatures.
+  private static boolean areSignedAlike(Zone before, Zone after) {
+    if (before.signing().isPresent() && after.signing().isPresent()) {
+      return before.signing().get().signsLike(after.signing().get());
+    }
+    return before.signing().equals(after.signing())
+        && !Signatures.areIn(before)
+        && !Signatures.areIn(after);
   }
 
   private static RecordSets contents(Optional<Endpoint> endpoint) {

@@ -15,8 +15,9 @@ final class OptRecord {
 
   /// Appends the record to the first `length` octets of `response`, and returns the new length.
   ///
+  /// @param flags the first octet of the EDNS flags
   /// @param cookies for the client; empty if it sent none
-  static int append(byte[] response, int length, Rcode rcode, boolean dnssecOk, byte[] cookies) {
+  static int append(byte[] response, int length, Rcode rcode, byte flags, byte[] cookies) {
     // A datagram has no room for 255 additional records, so the count stays within its low octet.
     response[11]++;
     response[length] = 0;
@@ -26,7 +27,7 @@ final class OptRecord {
     response[length + 4] = (byte) Transport.UDP_PAYLOAD_OCTETS;
     response[length + 5] = (byte) (rcode.code() >>> 4);
     response[length + 6] = 0;
-    response[length + 7] = (byte) (dnssecOk ? 0x80 : 0);
+    response[length + 7] = flags;
     response[length + 8] = 0;
     response[length + 9] = 0;
     int end = length + OCTETS;

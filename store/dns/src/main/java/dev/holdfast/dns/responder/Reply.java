@@ -2,7 +2,9 @@ package dev.holdfast.dns.responder;
 
 import dev.holdfast.dns.lookup.Rcode;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /// The reaction to a request.
 public sealed interface Reply {
@@ -16,11 +18,14 @@ public sealed interface Reply {
   /// Send nothing, because of a [RateLimit].
   record Limited() implements Reply {}
 
-  /// Send a message once it is ready: an update waits for the other nodes.
+  /// Send a message once it is ready: an update waits for the other nodes, an answer for its
+  /// signatures.
   record Later(CompletableFuture<Message> message) implements Reply {}
 
   /// Send all these messages, each as soon as the client has read the ones before.
-  record Stream(Iterator<byte[]> messages) implements Reply {}
+  ///
+  /// @param threads on which messages are made, if that takes long
+  record Stream(Iterator<byte[]> messages, Optional<Executor> threads) implements Reply {}
 
   /// Send nothing.
   record Silence() implements Reply {}

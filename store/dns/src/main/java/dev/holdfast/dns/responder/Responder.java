@@ -4,7 +4,6 @@ import dev.holdfast.dns.lookup.Answer;
 import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Lookup;
 import dev.holdfast.dns.lookup.Rcode;
-import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
 import dev.holdfast.dns.message.Question;
@@ -12,15 +11,16 @@ import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.message.Response;
 import dev.holdfast.dns.message.ResponseWriter;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zones;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +35,9 @@ public final class Responder {
       Answer.error(
           Rcode.SERVFAIL,
           new ExtendedError(ExtendedError.NOT_READY, "the node has no recent data"));
+  private static final Answer NO_RECORD_TYPE =
+      Answer.error(Rcode.FORMERR, new ExtendedError(ExtendedError.INVALID_QUERY_TYPE, ""));
+
   private static final int TYPE_IXFR = 251;
   private static final int TYPE_AXFR = 252;
 
@@ -43,7 +46,7 @@ public final class Responder {
   private final TsigVerifier signatures;
   private final ResponseOptions options;
   private final RateLimit limit;
-  private final SignedZones signedZones = new SignedZones();
+  private final SignedAnswers signed;
 
   /// A responder that knows no keys and sends no options of its own.
   public Responder(AnswerPolicy policy) {
@@ -51,18 +54,26 @@ public final class Responder {
   }
 
   Responder(AnswerPolicy policy, RandomSource chance, ResponseOptions options, RateLimit limit) {
-    this(policy, new TsigVerifier(TsigKeys.NONE), chance, options, limit);
+    this(
+        policy,
+        new TsigVerifier(TsigKeys.NONE),
+        new SignedAnswers(Signer.withoutSecret()),
+        chance,
+        options,
+        limit);
   }
 
   /// @param chance selects the address of a weighted set
   public Responder(
       AnswerPolicy policy,
       TsigVerifier signatures,
+      SignedAnswers signed,
       RandomSource chance,
       ResponseOptions options,
       RateLimit limit) {
     this.policy = policy;
     this.signatures = signatures;
+    this.signed = signed;
     this.draw = new WeightedDraw(chance);
     this.options = options;
     this.limit = limit;
@@ -92,14 +103,31 @@ public final class Responder {
   }
 
   private Reply respond(Zones zones, Request.Query query, Client client) {
-    Answer answer = answer(zones, query);
     Optional<ServerCookies.Checked> cookies = options.cookies(query.edns(), client);
-    int limit = client.transport().limit(query.edns());
-    return switch (verdict(zones, query, answer, cookies, client)) {
-      case SEND -> reply(write(query, answer, cookies, client, limit));
+    return switch (verdict(zones, query, cookies, client)) {
+      case SEND -> send(zones, query, cookies, client);
       case TRUNCATE -> truncated(query, cookies, client);
       case DROP -> Reply.LIMITED;
     };
+  }
+
+  /// Over TCP responses stay in order, so signatures are computed on the connection's thread.
+  private Reply send(
+      Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
+    int limit = client.transport().limit(query.edns());
+    Function<Answer, Reply.Message> message =
+        answer -> reply(write(query, answer, cookies, client, limit));
+    Optional<SignedAnswers.Query> asked = forSignatures(zones, query);
+    if (asked.isEmpty() || client.transport() != Transport.UDP || error(query).isPresent()) {
+      return message.apply(answer(zones, query));
+    }
+    Optional<Answer> ready = signed.keptAnswer(asked.get(), draw);
+    return ready.isPresent()
+        ? message.apply(ready.get())
+        : signed
+            .later(() -> message.apply(signed.answer(asked.get(), draw)))
+            .<Reply>map(Reply.Later::new)
+            .orElseGet(() -> message.apply(SignedAnswers.BUSY));
   }
 
   /// Verified callers have no rate limit.
@@ -125,18 +153,19 @@ public final class Responder {
         Transport.UDP_PAYLOAD_OCTETS);
   }
 
+  /// Judges the answer without signatures, so that a limited query costs none.
   private RateLimit.Verdict verdict(
-      Zones zones,
-      Request.Query query,
-      Answer answer,
-      Optional<ServerCookies.Checked> cookies,
-      Client client) {
+      Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     return !limit.isOn()
             || client.transport() != Transport.UDP
             || cookies.filter(ServerCookies.Checked::valid).isPresent()
         ? RateLimit.Verdict.SEND
         : limit.check(
-            client.address().getAddress(), RateLimit.group(zones, query.question().name(), answer));
+            client.address().getAddress(),
+            RateLimit.group(
+                zones,
+                query.question().name(),
+                error(query).orElseGet(() -> unsigned(zones, query))));
   }
 
   private Reply truncated(
@@ -165,35 +194,51 @@ public final class Responder {
   }
 
   private Answer answer(Zones zones, Request.Query query) {
+    return error(query)
+        .or(() -> forSignatures(zones, query).map(asked -> signed.answer(asked, draw)))
+        .orElseGet(() -> draw.from(unsigned(zones, query)));
+  }
+
+  /// The answer to a query that is not looked up.
+  private Optional<Answer> error(Request.Query query) {
     if (query.edns() instanceof Edns.Offered offered && offered.version() != EDNS_VERSION) {
-      return Answer.bare(Rcode.BADVERS);
+      return Optional.of(Answer.bare(Rcode.BADVERS));
     }
     Question question = query.question();
     if (question.type() == 0) {
-      return Answer.bare(Rcode.FORMERR);
+      return Optional.of(Answer.bare(Rcode.FORMERR));
     }
     if (!question.isInternet()) {
-      return Answer.bare(Rcode.REFUSED);
+      return Optional.of(Answer.bare(Rcode.REFUSED));
+    }
+    if (question.type() == Lookup.NXNAME.code()) {
+      return Optional.of(NO_RECORD_TYPE);
     }
     if (isTransfer(question.type())) {
-      return NO_TRANSFER;
+      return Optional.of(NO_TRANSFER);
     }
-    if (!policy.mayAnswer()) {
-      return NOT_READY;
-    }
-    DomainName name = question.name();
-    RecordType type = new RecordType(question.type());
-    return draw.from(
-        query.edns() instanceof Edns.Offered offered && offered.dnssecOk()
-            ? Lookup.signedAnswer(zones, name, type, signedZones)
-            : Lookup.answer(zones, name, type));
+    return policy.mayAnswer() ? Optional.empty() : Optional.of(NOT_READY);
+  }
+
+  private static Answer unsigned(Zones zones, Request.Query query) {
+    return Lookup.answer(zones, query.question().name(), new RecordType(query.question().type()));
+  }
+
+  /// Empty unless the client wants signatures, and asks for some type.
+  private static Optional<SignedAnswers.Query> forSignatures(Zones zones, Request.Query query) {
+    Question question = query.question();
+    return query.edns() instanceof Edns.Offered offered && offered.dnssecOk() && question.type() > 0
+        ? Optional.of(
+            new SignedAnswers.Query(
+                zones, question.name(), new RecordType(question.type()), offered.compactOk()))
+        : Optional.empty();
   }
 
   private static boolean isTransfer(int type) {
     return type == TYPE_AXFR || type == TYPE_IXFR;
   }
 
-  private static Reply reply(Response response) {
+  private static Reply.Message reply(Response response) {
     return new Reply.Message(response.octets(), response.rcode(), response.truncated());
   }
 

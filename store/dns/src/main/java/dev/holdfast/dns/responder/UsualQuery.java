@@ -20,6 +20,8 @@ final class UsualQuery {
 
   private static final int MAX_NAME_OCTETS = 255;
   private static final int TYPE_OPT = 41;
+  private static final int TYPE_NXNAME = 128;
+  private static final int DO_AND_CO = 0xc0;
 
   /// Query types from here to [#LAST_QUERY_TYPE] are no record types, such as AXFR and ANY.
   private static final int FIRST_QUERY_TYPE = 249;
@@ -41,7 +43,7 @@ final class UsualQuery {
   private int nameOctets;
   private int hash;
   private boolean edns;
-  private boolean dnssecOk;
+  private byte flags;
   private int limit;
   private int cookieAt;
   private int cookieOctets;
@@ -76,7 +78,9 @@ final class UsualQuery {
   }
 
   private static boolean isOther(int type) {
-    return type == 0 || (type >= FIRST_QUERY_TYPE && type <= LAST_QUERY_TYPE);
+    return type == 0
+        || type == TYPE_NXNAME
+        || (type >= FIRST_QUERY_TYPE && type <= LAST_QUERY_TYPE);
   }
 
   private void readQuestion(byte[] request, int end) {
@@ -112,7 +116,8 @@ final class UsualQuery {
     }
     limit =
         Math.clamp(u16(request, at + 3), Edns.LEAST_PAYLOAD_OCTETS, Transport.UDP_PAYLOAD_OCTETS);
-    dnssecOk = request[at + 7] < 0;
+    flags = (byte) (request[at + 7] < 0 ? request[at + 7] & DO_AND_CO : 0);
+    hash = dnssecOk() ? withDnssec(hash) : hash;
     return readOptions(request, at + OptRecord.OCTETS, length);
   }
 
@@ -136,7 +141,7 @@ final class UsualQuery {
 
   private boolean readNoOpt(int at, int length) {
     limit = Edns.LEAST_PAYLOAD_OCTETS;
-    dnssecOk = false;
+    flags = 0;
     return at == length;
   }
 
@@ -166,6 +171,11 @@ final class UsualQuery {
       mixed = (mixed ^ question[at]) * MULTIPLIER;
     }
     return (int) (mixed ^ mixed >>> 32);
+  }
+
+  /// The hash of the same question with the DO bit, which has an answer of its own.
+  static int withDnssec(int hash) {
+    return ~hash;
   }
 
   int hash() {
@@ -206,7 +216,12 @@ final class UsualQuery {
   }
 
   boolean dnssecOk() {
-    return dnssecOk;
+    return flags < 0;
+  }
+
+  /// The first octet of the response's EDNS flags.
+  byte flags() {
+    return flags;
   }
 
   boolean hasCookies() {

@@ -72,19 +72,32 @@ record WeightedDraw(RandomSource chance) {
   /// One address, with a probability proportional to its weight; all are equally likely if all
   /// weights are 0.
   Rdata one(RecordSet set) {
+    return set.rdata().get(place(set));
+  }
+
+  /// A selection that always gives the address at `place` of `set`, or another one if that is never
+  /// selected.
+  static WeightedDraw of(RecordSet set, int place) {
+    long before = set.weights().stream().limit(place).mapToLong(weight -> weight).sum();
+    boolean isEven = set.weights().stream().allMatch(weight -> weight == 0);
+    return new WeightedDraw(bound -> isEven ? place : Math.min(before, bound - 1));
+  }
+
+  /// The place of [#one] address in the set.
+  int place(RecordSet set) {
     List<Integer> weights = set.weights();
     long sum = 0;
     for (int i = 0; i < weights.size(); i++) {
       sum += weights.get(i);
     }
     if (sum == 0) {
-      return set.rdata().get((int) chance.below(weights.size()));
+      return (int) chance.below(weights.size());
     }
     long rest = chance.below(sum);
     int at = 0;
     while (rest >= weights.get(at)) {
       rest -= weights.get(at++);
     }
-    return set.rdata().get(at);
+    return at;
   }
 }

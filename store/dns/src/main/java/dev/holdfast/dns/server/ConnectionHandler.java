@@ -11,9 +11,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +45,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   /// The rest of a response of several messages. Later requests wait behind it.
   private Iterator<byte[]> rest = Collections.emptyIterator();
 
+  private Optional<Executor> restThreads = Optional.empty();
+
+  /// Whether the next messages of that response are being made.
   private boolean continues;
 
   ConnectionHandler(RequestHandler handler, Client client, OpenConnections.Connection place) {
@@ -77,7 +85,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     answering = true;
-    while (!rest.hasNext() && !held.isEmpty() && context.channel().isWritable()) {
+    while (!continues && !rest.hasNext() && !held.isEmpty() && context.channel().isWritable()) {
       answer(context, held.remove());
       if (!context.channel().isWritable()) {
         context.flush();
@@ -99,6 +107,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       case Reply.Message message -> send(context, message.octets());
       case Reply.Stream stream -> {
         rest = stream.messages();
+        restThreads = stream.threads();
         continueSoon(context);
       }
       case Reply.Later later ->
@@ -117,24 +126,32 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private void continueSoon(ChannelHandlerContext context) {
     if (!continues && rest.hasNext() && context.channel().isWritable()) {
       continues = true;
-      context.executor().execute(() -> sendNext(context));
+      Iterator<byte[]> messages = rest;
+      CompletableFuture.supplyAsync(
+              () -> next(context, messages), restThreads.orElse(context.executor()))
+          .whenCompleteAsync((made, bug) -> sendNext(context, made, bug), context.executor());
     }
   }
 
-  private void sendNext(ChannelHandlerContext context) {
+  private static List<byte[]> next(ChannelHandlerContext context, Iterator<byte[]> messages) {
+    List<byte[]> made = new ArrayList<>(MESSAGES_A_TURN);
+    while (made.size() < MESSAGES_A_TURN && context.channel().isActive() && messages.hasNext()) {
+      made.add(messages.next());
+    }
+    return made;
+  }
+
+  private void sendNext(ChannelHandlerContext context, List<byte[]> messages, Throwable bug) {
     if (!context.channel().isActive()) {
       return;
     }
-    try {
-      for (int i = 0; i < MESSAGES_A_TURN && rest.hasNext(); i++) {
-        send(context, rest.next());
-      }
-      context.flush();
-    } catch (RuntimeException bug) {
+    if (bug != null) {
       rest = Collections.emptyIterator();
       exceptionCaught(context, bug);
       return;
     }
+    messages.forEach(message -> send(context, message));
+    context.flush();
     continues = false;
     continueSoon(context);
     answerHeld(context);

@@ -5,6 +5,8 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.CachedResponder;
 import dev.holdfast.dns.responder.RandomSource;
 import dev.holdfast.dns.responder.Responder;
+import dev.holdfast.dns.responder.SignedAnswers;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.zone.Zones;
@@ -47,17 +49,18 @@ public final class DnsServer implements AutoCloseable {
       Supplier<Zones> zones,
       AnswerPolicy policy,
       TsigKeys keys,
+      Signer signer,
       DnsServerListener listener) {
-    return start(options, zones, policy, keys, listener, SocketKind.best());
+    return start(options, zones, policy, keys, signer, listener, SocketKind.best());
   }
 
-  /// Knows no TSIG keys.
+  /// Has no TSIG keys, and cannot sign.
   public static DnsServer start(
       DnsServerOptions options,
       Supplier<Zones> zones,
       AnswerPolicy policy,
       DnsServerListener listener) {
-    return start(options, zones, policy, TsigKeys.NONE, listener);
+    return start(options, zones, policy, TsigKeys.NONE, Signer.withoutSecret(), listener);
   }
 
   static DnsServer start(
@@ -65,12 +68,15 @@ public final class DnsServer implements AutoCloseable {
       Supplier<Zones> zones,
       AnswerPolicy policy,
       TsigKeys keys,
+      Signer signer,
       DnsServerListener listener,
       SocketKind sockets) {
+    SignedAnswers signed = new SignedAnswers(signer);
     Responder responder =
         new Responder(
             policy,
             new TsigVerifier(keys),
+            signed,
             RandomSource.RANDOM,
             options.responses(),
             options.rateLimit());
@@ -90,6 +96,7 @@ public final class DnsServer implements AutoCloseable {
                     handler,
                     new CachedResponder(
                         answers,
+                        signed,
                         policy,
                         RandomSource.RANDOM,
                         options.responses(),

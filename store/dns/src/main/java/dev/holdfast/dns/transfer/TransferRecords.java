@@ -7,6 +7,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,11 +21,12 @@ final class TransferRecords {
 
   private TransferRecords() {}
 
-  /// Whether changes are the shorter way. Signed zones are always sent whole.
+  /// Whether changes are the shorter way. Zones that were signed elsewhere are always sent whole.
   static boolean canSendChanges(ZoneHistory.Earlier earlier, Zone zone) {
     RecordSets apex = earlier.names().getOrDefault(zone.name(), RecordSets.NONE);
     return earlier.names().size() <= zone.answering()
-        && !apex.has(SignedRecords.SIGNATURE)
+        && earlier.signing().isPresent() == zone.signing().isPresent()
+        && !apex.has(RecordType.RRSIG)
         && !SignedZones.hasSignatures(zone);
   }
 

@@ -16,6 +16,7 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
@@ -46,13 +47,21 @@ public final class TransferResponder {
   private final AnswerPolicy policy;
   private final TransferAccess access;
   private final ZoneHistory history;
+  private final Signer signer;
+  private final SignedTransfers signedTransfers;
 
   public TransferResponder(
-      TsigVerifier signatures, AnswerPolicy policy, TransferAccess access, ZoneHistory history) {
+      TsigVerifier signatures,
+      AnswerPolicy policy,
+      TransferAccess access,
+      ZoneHistory history,
+      Signer signer) {
     this.signatures = signatures;
     this.policy = policy;
     this.access = access;
     this.history = history;
+    this.signer = signer;
+    this.signedTransfers = new SignedTransfers(signer);
   }
 
   /// A request of a client, with what it has proved.
@@ -121,16 +130,23 @@ public final class TransferResponder {
     return access
         .refusal(zone.get().name(), asked.client().address(), asked.caller())
         .map(reason -> refused(asked, Rcode.REFUSED, ExtendedError.PROHIBITED, reason))
-        .orElseGet(() -> transfer(zone.get(), asked));
+        .orElseGet(() -> transfer(zones, zone.get(), asked));
   }
 
-  private Reply transfer(Zone zone, Asked asked) {
+  private Reply transfer(Zones zones, Zone zone, Asked asked) {
+    if (zone.signing().isPresent()) {
+      Optional<ExtendedError> problem = signer.problem(zone).map(ExtendedError::of);
+      if (problem.isPresent()) {
+        return refused(asked, Rcode.SERVFAIL, problem.get().code(), problem.get().text());
+      }
+      signedTransfers.makeRoom(zones, zone);
+    }
     history.begin(zone.name());
     boolean datagram = asked.client().transport() == Transport.UDP;
     if (asked.query().question().type() == AXFR) {
       return datagram
           ? refused(asked, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP")
-          : stream(zone, asked, "the whole zone", new ZoneRecords(zone));
+          : stream(zone, asked, "the whole zone", whole(zone));
     }
     Optional<Serial> held = serial(asked.request());
     if (held.isEmpty()) {
@@ -145,28 +161,38 @@ public final class TransferResponder {
     return history
         .find(zone, held.get())
         .filter(earlier -> TransferRecords.canSendChanges(earlier, zone))
-        .map(earlier ->
-            stream(
-                zone,
-                asked,
-                "changes since " + held.get(),
-                TransferRecords.changes(earlier, zone).iterator()))
+        .flatMap(earlier -> changes(earlier, zone))
+        .map(changes -> stream(zone, asked, "changes since " + held.get(), changes))
         .orElseGet(() ->
             stream(
                 zone,
                 asked,
                 "the whole zone in place of changes since " + held.get(),
-                new ZoneRecords(zone)));
+                whole(zone)));
   }
 
-  private static Reply stream(Zone zone, Asked asked, String content, Iterator<OwnedSet> records) {
+  private Iterator<OwnedSet> whole(Zone zone) {
+    return zone.signing().isPresent() ? signedTransfers.whole(zone) : new ZoneRecords(zone);
+  }
+
+  private Optional<Iterator<OwnedSet>> changes(ZoneHistory.Earlier earlier, Zone zone) {
+    return zone.signing().isEmpty()
+        ? Optional.of(TransferRecords.changes(earlier, zone).iterator())
+        : Optional.of(earlier.zone(zone))
+            .filter(then -> signedTransfers.canSendChanges(then, zone))
+            .map(then -> signedTransfers.changes(then, zone));
+  }
+
+  private Reply stream(Zone zone, Asked asked, String content, Iterator<OwnedSet> records) {
     LOG.info(
         "transfers {} at serial {} to {}: {}",
         zone.name(),
         zone.serial(),
         HostAndPort.text(asked.client().address()),
         content);
-    return new Reply.Stream(new TransferMessages(asked.query(), records, asked.signer()));
+    return new Reply.Stream(
+        new TransferMessages(asked.query(), records, asked.signer()),
+        zone.signing().map(_ -> signer.threads()));
   }
 
   /// The serial of the version that the client has.

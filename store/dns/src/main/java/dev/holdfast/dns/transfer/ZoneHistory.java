@@ -1,9 +1,12 @@
 package dev.holdfast.dns.transfer;
 
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Zone;
@@ -52,14 +55,41 @@ public final class ZoneHistory {
 
   /// What leads from one version of a zone to the next.
   private record Change(
-      DomainName zone, Serial from, Soa soa, Serial to, List<Before> names, long entries) {}
+      DomainName zone,
+      Serial from,
+      Soa soa,
+      Optional<Signing> signing,
+      Serial to,
+      List<Before> names,
+      long entries) {}
 
   private record Before(DomainName name, RecordSets contents) {}
 
   /// What a client has that is at an earlier version.
   ///
   /// @param names the names that have changed since, with their earlier contents
-  record Earlier(Serial serial, Soa soa, TreeMap<DomainName, RecordSets> names) {}
+  record Earlier(
+      Serial serial, Soa soa, Optional<Signing> signing, TreeMap<DomainName, RecordSets> names) {
+
+    /// That version, as far as DNS shows it.
+    Zone zone(Zone current) {
+      SortedTable<DomainName, Endpoint> endpoints = current.endpoints();
+      for (Map.Entry<DomainName, RecordSets> name : names.entrySet()) {
+        Live live = endpoints.get(name.getKey()).live();
+        Live then = new Live(live.generation(), name.getValue(), live.change());
+        endpoints = endpoints.plus(name.getKey(), Endpoint.first(then));
+      }
+      return new Zone(
+          current.name(),
+          soa,
+          serial,
+          current.floor(),
+          current.floorsBelow(),
+          current.settings().withSigning(signing),
+          endpoints,
+          current.answering());
+    }
+  }
 
   /// Adds the version after the last one that was added. Called for each change: a client may have
   /// any version.
@@ -99,7 +129,14 @@ public final class ZoneHistory {
       return;
     }
     Change change =
-        new Change(apex, from.serial(), from.soa(), to.serial(), names.changed, names.entries);
+        new Change(
+            apex,
+            from.serial(),
+            from.soa(),
+            from.signing(),
+            to.serial(),
+            names.changed,
+            names.entries);
     changes.computeIfAbsent(apex, _ -> new ArrayDeque<>()).add(change);
     oldestFirst.add(change);
     entries += change.entries();
@@ -125,16 +162,16 @@ public final class ZoneHistory {
 
   /// What a client with `serial` has in place of `current`; empty if that is not known.
   Optional<Earlier> find(Zone current, Serial serial) {
-    Optional<Soa> soa = Optional.empty();
+    Optional<Change> first = Optional.empty();
     TreeMap<DomainName, RecordSets> names = new TreeMap<>();
     for (Change change : of(current.name())) {
-      if (soa.isEmpty() && change.from().equals(serial)) {
-        soa = Optional.of(change.soa());
+      if (first.isEmpty() && change.from().equals(serial)) {
+        first = Optional.of(change);
       }
-      if (soa.isPresent()) {
+      if (first.isPresent()) {
         change.names().forEach(name -> names.putIfAbsent(name.name(), name.contents()));
         if (change.to().equals(current.serial())) {
-          return Optional.of(new Earlier(serial, soa.get(), names));
+          return Optional.of(new Earlier(serial, first.get().soa(), first.get().signing(), names));
         }
       }
     }

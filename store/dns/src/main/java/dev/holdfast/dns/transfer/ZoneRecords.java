@@ -1,11 +1,13 @@
 package dev.holdfast.dns.transfer;
 
 import dev.holdfast.dns.lookup.OwnedSet;
+import dev.holdfast.dns.lookup.SignedZones;
 import dev.holdfast.dns.lookup.SoaSet;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.util.Collections;
 import java.util.Iterator;
@@ -32,7 +34,8 @@ final class ZoneRecords implements Iterator<OwnedSet> {
 
   ZoneRecords(Zone zone) {
     this.soa = SoaSet.of(zone);
-    this.signed = SignedRecords.areSent(zone);
+    // As in answers: secondaries would otherwise answer with signatures that no longer fit.
+    this.signed = !SignedZones.hasSignatures(zone) || SignedZones.hasValidSignatures(zone);
     this.endpoints = zone.endpoints().entrySet().iterator();
   }
 
@@ -80,7 +83,7 @@ final class ZoneRecords implements Iterator<OwnedSet> {
     while (true) {
       while (sets.hasNext()) {
         RecordSet set = sets.next();
-        if (signed || !SignedRecords.isOne(set.type())) {
+        if (signed || !Signatures.isOne(set.type())) {
           return new OwnedSet(owners[next - 1], set.flattened());
         }
       }

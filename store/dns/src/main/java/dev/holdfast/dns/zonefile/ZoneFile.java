@@ -3,6 +3,7 @@ package dev.holdfast.dns.zonefile;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Zone;
 import java.util.Collections;
@@ -74,5 +75,17 @@ public record ZoneFile(
   @Override
   public int hashCode() {
     return Objects.hash(apex, soa, serial, endpoints);
+  }
+
+  /// This file without the records that the nodes make for a zone which they sign.
+  public ZoneFile unsigned() {
+    SortedMap<DomainName, RecordSets> rest = new TreeMap<>();
+    endpoints.forEach((owner, contents) -> {
+      RecordSets unsigned = Signatures.unsigned(contents, owner.equals(apex));
+      if (!unsigned.isEmpty()) {
+        rest.put(owner, unsigned);
+      }
+    });
+    return new ZoneFile(apex, soa, serial, rest, remarks);
   }
 }

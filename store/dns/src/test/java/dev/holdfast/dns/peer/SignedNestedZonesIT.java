@@ -10,6 +10,7 @@ import dev.holdfast.dns.server.DnsClient;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
@@ -243,7 +244,8 @@ class SignedNestedZonesIT {
             new TsigVerifier(TsigKeys.NONE),
             AnswerPolicy.ALWAYS,
             (_, _, _) -> Optional.empty(),
-            new ZoneHistory(1, _ -> false));
+            new ZoneHistory(1, _ -> false),
+            Signer.withoutSecret());
     try (ZoneFileServer peer = ZoneFileServer.start(kind, folder, files, List.of());
         DnsServer front =
             DnsServer.start(

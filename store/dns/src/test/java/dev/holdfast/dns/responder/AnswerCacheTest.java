@@ -3,6 +3,7 @@ package dev.holdfast.dns.responder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.DomainName;
@@ -63,7 +64,7 @@ class AnswerCacheTest {
   void doesNotCacheAnswersOfEarlierZones() {
     CompiledAnswer answer =
         new CompiledAnswer(
-            1, 0, new byte[40], Rcode.NOERROR, Optional.empty(), ZoneVersion.ANY, false);
+            1, 0, new byte[40], Rcode.NOERROR, Optional.empty(), List.of(), ZoneVersion.ANY, false);
     AnswerCache.Version earlier = cache.current();
     publish(1);
     AnswerCache.Version current = cache.current();
@@ -100,6 +101,7 @@ class AnswerCacheTest {
               new byte[40],
               Rcode.NOERROR,
               Optional.empty(),
+              List.of(),
               ZoneVersion.ANY,
               false);
       cache.add(cache.current(), answer);
@@ -122,6 +124,7 @@ class AnswerCacheTest {
     CachedResponder responder =
         new CachedResponder(
             cache,
+            new SignedAnswers(Signer.withoutSecret()),
             AnswerPolicy.ALWAYS,
             RandomSource.RANDOM,
             ResponseOptions.standard(),

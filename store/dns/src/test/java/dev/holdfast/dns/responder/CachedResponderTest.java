@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.peer.Questions;
 import dev.holdfast.dns.peer.RandomZone;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.dns.zonefile.ZoneFile;
@@ -52,7 +53,13 @@ class CachedResponderTest {
   private final Responder responder =
       new Responder(AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
   private CachedResponder cached =
-      new CachedResponder(cache, AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
+      new CachedResponder(
+          cache,
+          new SignedAnswers(Signer.withoutSecret()),
+          AnswerPolicy.ALWAYS,
+          chance,
+          OPTIONS,
+          RateLimit.none());
 
   static LongStream seeds() {
     return LongStream.range(0, 40);
@@ -191,7 +198,14 @@ class CachedResponderTest {
             $GENERATE 1-5000 h$ A 192.0.2.1
             """);
     cache = new AnswerCache(() -> zones, 100_000);
-    cached = new CachedResponder(cache, AnswerPolicy.ALWAYS, chance, OPTIONS, RateLimit.none());
+    cached =
+        new CachedResponder(
+            cache,
+            new SignedAnswers(Signer.withoutSecret()),
+            AnswerPolicy.ALWAYS,
+            chance,
+            OPTIONS,
+            RateLimit.none());
     long most = 0;
     for (int i = 1; i <= 5000; i++) {
       assertThat(compare(Messages.query("h" + i + ".example. A").toWire())).isTrue();
@@ -207,7 +221,13 @@ class CachedResponderTest {
     assertThat(compare(request)).isTrue();
 
     CachedResponder silent =
-        new CachedResponder(cache, () -> false, chance, OPTIONS, RateLimit.none());
+        new CachedResponder(
+            cache,
+            new SignedAnswers(Signer.withoutSecret()),
+            () -> false,
+            chance,
+            OPTIONS,
+            RateLimit.none());
 
     assertThat(silent.respond(request, request.length, Messages.LOOPBACK, response)).isZero();
   }

@@ -3,6 +3,7 @@ package dev.holdfast.dns.responder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dns.responder.RateLimit.Verdict;
+import dev.holdfast.dns.signer.Signer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,7 @@ class RateLimitTest {
   private final CachedResponder cached =
       new CachedResponder(
           new AnswerCache(() -> SampleZones.ALL, 1 << 20),
+          new SignedAnswers(Signer.withoutSecret()),
           AnswerPolicy.ALWAYS,
           RandomSource.RANDOM,
           options,

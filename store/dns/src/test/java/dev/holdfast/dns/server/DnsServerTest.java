@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.responder.AnswerPolicy;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.RecordType;
@@ -198,7 +199,14 @@ class DnsServerTest {
           return zones.get();
         };
     try (DnsServer front =
-        DnsServer.start(options(), failing, () -> true, TsigKeys.NONE, counts, sockets)) {
+        DnsServer.start(
+            options(),
+            failing,
+            () -> true,
+            TsigKeys.NONE,
+            Signer.withoutSecret(),
+            counts,
+            sockets)) {
       InetSocketAddress server = front.addresses().getFirst();
       try (DatagramSocket socket = new DatagramSocket()) {
         socket.connect(server);
@@ -217,7 +225,13 @@ class DnsServerTest {
   void answersServfailWhileItMayNotAnswer() throws IOException {
     try (DnsServer front =
         DnsServer.start(
-            options(), zones::get, () -> false, TsigKeys.NONE, counts, SocketKind.best())) {
+            options(),
+            zones::get,
+            () -> false,
+            TsigKeys.NONE,
+            Signer.withoutSecret(),
+            counts,
+            SocketKind.best())) {
       Message response = DnsClient.overUdp(front.addresses().getFirst(), query("www.example. A"));
 
       assertThat(response.getRcode()).isEqualTo(Rcode.SERVFAIL);
@@ -269,7 +283,13 @@ class DnsServerTest {
 
   private DnsServer start(DnsServerOptions options, SocketKind sockets) {
     return DnsServer.start(
-        options, zones::get, AnswerPolicy.ALWAYS, TsigKeys.NONE, counts, sockets);
+        options,
+        zones::get,
+        AnswerPolicy.ALWAYS,
+        TsigKeys.NONE,
+        Signer.withoutSecret(),
+        counts,
+        sockets);
   }
 
   private static DnsServerOptions options() {

@@ -7,6 +7,7 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.responder.Reply;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.update.UpdateText;
 import dev.holdfast.zone.Zones;
@@ -50,7 +51,13 @@ class LateResponseTest {
     Message update = UpdateText.message("example.", "add www.example. 60 A 192.0.2.1");
     try (DnsServer server =
         DnsServer.start(
-            options, () -> Zones.NONE, AnswerPolicy.ALWAYS, TsigKeys.NONE, counts, sockets)) {
+            options,
+            () -> Zones.NONE,
+            AnswerPolicy.ALWAYS,
+            TsigKeys.NONE,
+            Signer.withoutSecret(),
+            counts,
+            sockets)) {
       InetSocketAddress address = server.addresses().getFirst();
       CompletableFuture<Message> overUdp =
           CompletableFuture.supplyAsync(() -> send(address, update, false), threads);

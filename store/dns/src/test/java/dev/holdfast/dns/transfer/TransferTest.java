@@ -13,6 +13,7 @@ import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Change;
@@ -70,7 +71,8 @@ class TransferTest {
           new TsigVerifier(id -> Optional.of(KEY).filter(key -> key.id().equals(id))),
           AnswerPolicy.ALWAYS,
           (_, _, caller) -> caller.isPresent() ? Optional.empty() : Optional.of("sign the request"),
-          history);
+          history,
+          Signer.withoutSecret());
   private final DnsServer server =
       DnsServer.start(
           DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -12,7 +12,9 @@ import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
 import dev.holdfast.dns.responder.ResponseOptions;
+import dev.holdfast.dns.responder.SignedAnswers;
 import dev.holdfast.dns.responder.Transport;
+import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.Digest;
@@ -64,6 +66,7 @@ class TsigTest {
     return new Responder(
         AnswerPolicy.ALWAYS,
         new TsigVerifier(keys, Clock.fixed(NOW, ZoneOffset.UTC)),
+        new SignedAnswers(Signer.withoutSecret()),
         RandomSource.RANDOM,
         ResponseOptions.standard(),
         RateLimit.none());

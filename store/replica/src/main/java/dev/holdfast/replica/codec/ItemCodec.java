@@ -76,6 +76,7 @@ final class ItemCodec {
         .stored(zone.settings().guards())
         .count(zone.settings().historyLimit());
     zone.floorsBelow().byApex().forEach((apex, floor) -> form.name(apex).number(floor));
+    zone.signing().ifPresent(form::stored);
   }
 
   static void deletedZone(ItemEncoder form, DomainName apex, long floor) {

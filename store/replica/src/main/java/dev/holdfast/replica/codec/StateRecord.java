@@ -22,6 +22,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.Stored;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
@@ -81,7 +82,8 @@ sealed interface StateRecord {
       long floor,
       GuardSettings guards,
       OptionalInt historyLimit,
-      List<Floor> floorsBelow)
+      List<Floor> floorsBelow,
+      Optional<Signing> signing)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -94,13 +96,14 @@ sealed interface StateRecord {
           OptionalInt.of(zone.settings().historyLimit()),
           zone.floorsBelow().byApex().entrySet().stream()
               .map(it -> new Floor(it.getKey(), it.getValue(), Optional.empty()))
-              .toList());
+              .toList(),
+          zone.signing());
     }
 
     Zone zone() {
       SortedMap<DomainName, Long> floors = new TreeMap<>();
       floorsBelow.forEach(it -> floors.put(it.apex(), it.floor()));
-      ZoneSettings settings = ZoneSettings.DEFAULT.withGuards(guards);
+      ZoneSettings settings = ZoneSettings.DEFAULT.withGuards(guards).withSigning(signing);
       return Zone.of(
           name,
           soa,

@@ -12,6 +12,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.ZoneSettings;
 import java.lang.reflect.Constructor;
@@ -91,6 +93,22 @@ final class Samples {
     }
     if (type == Digest.class) {
       return Digest.of(octets(Digest.OCTETS));
+    }
+    if (type == Rdata.class) {
+      return Rdata.of(octets(36));
+    }
+    if (type == Dnskey.class) {
+      return Dnskey.of(Dnskey.KSK, 15, octets(32));
+    }
+    if (type == SigningPolicy.class) {
+      Duration[] days = random.ints(4, 1, 30).mapToObj(Duration::ofDays).toArray(Duration[]::new);
+      return new SigningPolicy(
+          days[0],
+          days[1],
+          days[2].plus(days[0]),
+          days[3].plus(days[0]),
+          random.nextBoolean(),
+          List.of("192.0.2.1:53"));
     }
     if (type == DomainName.class) {
       return name();

@@ -37,7 +37,8 @@ final class ConfigReader {
             .map(file -> new NodeConfig.Trace(file, values.get(Keys.TRACE_MAX_OCTETS))),
         LogConfig.of(values),
         TracingConfig.of(values),
-        tls());
+        tls(),
+        KeyConfig.of(values));
   }
 
   private Optional<TlsFiles> tls() {

@@ -29,6 +29,12 @@ final class Keys {
           "data",
           ValueTypes.PATH,
           "folder for this node's log and snapshots; no other node may use it");
+  static final Key<Path> SECRET_FILE =
+      optional(
+          "secret_file",
+          ValueTypes.PATH,
+          "file with the [secret](dnssec.md#the-secret) that encrypts DNSSEC and TSIG keys; the"
+              + " same on all nodes. A change needs no restart");
   static final Key<Boolean> INITIALISE =
       key(
           "initialise",
@@ -229,6 +235,11 @@ final class Keys {
           "name of a [catalog zone](transfers.md#catalog-zone), which lists all zones for"
               + " secondaries. Must be equal on all nodes. Default: none");
 
+  static final Key<HostPort> DNS_RESOLVER =
+      optional(
+          "dns.resolver",
+          ValueTypes.ADDRESS,
+          "recursive resolver that finds the servers of a [signed zone's](dnssec.md) parent");
   static final Key<Integer> CALLS =
       key(
           "limits.calls",

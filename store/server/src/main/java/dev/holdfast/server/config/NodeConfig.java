@@ -32,7 +32,8 @@ public record NodeConfig(
     Optional<Trace> trace,
     LogConfig log,
     Optional<TracingConfig> tracing,
-    Optional<TlsFiles> tls) {
+    Optional<TlsFiles> tls,
+    KeyConfig keys) {
 
   public NodeConfig {
     members = List.copyOf(members);

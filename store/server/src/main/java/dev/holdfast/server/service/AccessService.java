@@ -45,8 +45,10 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
   private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
+  private final KeyEncryption encryption;
 
-  AccessService(Changes changes, Reads reads, ResponseHeaders headers) {
+  AccessService(Changes changes, Reads reads, ResponseHeaders headers, KeyEncryption encryption) {
+    this.encryption = encryption;
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
@@ -102,7 +104,9 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void addToken(AddTokenRequest request, StreamObserver<AddTokenResponse> observer) {
-    var added = changes.make(request, AccessRequests.addToken(request), Outcome.TokenAdded.class);
+    Command add =
+        encryption.encrypted(AccessRequests.addToken(request), changes.state().rules().format());
+    var added = changes.make(request, add, Outcome.TokenAdded.class);
     AddTokenResponse.Builder response = AddTokenResponse.newBuilder().setHeader(added.header());
     added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(Times.message(end)));
     observer.onNext(response.build());

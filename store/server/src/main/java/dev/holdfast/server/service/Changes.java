@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import com.google.protobuf.Message;
 import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
@@ -178,6 +179,19 @@ final class Changes {
     return replica.clock().now();
   }
 
+  Instant timeOfDay() {
+    return replica.clock().timeOfDay();
+  }
+
+  /// Refuses a caller without `role` before work is done for its command.
+  void require(Role role, Area area) {
+    Permissions.judge(state(), CallerInterceptor.name(), role, area)
+        .ifPresent(refusal -> {
+          refusedRules.accept(refusal.rule());
+          throw Refusals.denied(refusal);
+        });
+  }
+
   /// How a plan is to name `owner` of the zone at `apex`: a zone within that one may answer for it.
   DomainName nameIn(DomainName apex, DomainName owner) {
     State now = replica.applied().state();
@@ -245,7 +259,8 @@ final class Changes {
       throw Refusals.failure(refused, request.command(), after, header).toException();
     }
     return new Accepted<>(expected.cast(outcome), header, after)
-        .withWarnings(limits.warnings(request.command(), after));
+        .withWarnings(limits.warnings(request.command(), after))
+        .withWarnings(IgnoredRecords.warnings(request.command(), after));
   }
 
   /// Keeps callers without a role from filling the log; the check that counts is the one in the log

@@ -1,6 +1,7 @@
 package dev.holdfast.server.service;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.State;
@@ -35,6 +36,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   private final Supplier<Configuration> members;
   private final String version;
   private final Supplier<Map<String, Long>> dnsReplies;
+  private final Supplier<ClusterSecret> secret;
   private final long startedNanos = System.nanoTime();
 
   /// @param members as the cluster knows them now
@@ -44,12 +46,14 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       Reads reads,
       Supplier<Configuration> members,
       String version,
-      Supplier<Map<String, Long>> dnsReplies) {
+      Supplier<Map<String, Long>> dnsReplies,
+      Supplier<ClusterSecret> secret) {
     this.replica = replica;
     this.reads = reads;
     this.members = members;
     this.version = version;
     this.dnsReplies = dnsReplies;
+    this.secret = secret;
   }
 
   @Override
@@ -73,6 +77,8 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
             .setAppliedIndex(Math.max(0, applied.index()))
             .setCommitIndex(Math.max(0, Math.max(standing.committedIndex(), applied.index())))
             .setRevision(state.revision())
+            .setDnsRevision(replica.durable().state().revision())
+            .addAllSecretIds(secret.get().ids())
             .setLeaderContactAge(Times.message(standing.sinceLeader()))
             .setVersion(version)
             .setUptime(Times.message(Duration.ofNanos(System.nanoTime() - startedNanos)));

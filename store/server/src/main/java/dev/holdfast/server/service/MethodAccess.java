@@ -17,12 +17,14 @@ import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.BackupServiceGrpc;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
+import dev.holdfast.v1.ExportKeysRequest;
 import dev.holdfast.v1.ExportZoneRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
 import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.GuardServiceGrpc;
 import dev.holdfast.v1.ListFreezesRequest;
@@ -36,6 +38,7 @@ import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.SessionServiceGrpc;
+import dev.holdfast.v1.SigningServiceGrpc;
 import dev.holdfast.v1.TargetServiceGrpc;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.ZoneServiceGrpc;
@@ -149,6 +152,13 @@ final class MethodAccess {
     reads(
         ZoneServiceGrpc.getExportZoneMethod(),
         (ExportZoneRequest request) -> zone("name", request.getName()));
+    reads(
+        SigningServiceGrpc.getGetSigningMethod(),
+        (GetSigningRequest request) -> zone("zone", request.getZone()));
+    put(
+        SigningServiceGrpc.getExportKeysMethod(),
+        new RequiredAccess.Reading(
+            Role.ADMIN, (request, _) -> zone("zone", ((ExportKeysRequest) request).getZone())));
     reads(
         FreezeServiceGrpc.getListFreezesMethod(),
         (ListFreezesRequest request) ->

@@ -1,5 +1,6 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
@@ -7,6 +8,7 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.server.call.Lanes;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
+import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.server.watch.WatchRegistry;
@@ -61,7 +63,14 @@ public final class Services {
       Duration bookmarkInterval,
       Consumer<String> refusedRules,
       BiConsumer<String, Duration> targetDelays,
-      Supplier<Map<String, Long>> dnsReplies) {}
+      Supplier<Map<String, Long>> dnsReplies,
+      Supplier<ClusterSecret> secret) {
+
+    /// Asks all members for their status.
+    public MemberReports askMembers() {
+      return MemberReports.ask(members.get().members().keySet(), peers);
+    }
+  }
 
   public static Services on(Ground ground) {
     Replica replica = ground.replica();
@@ -73,9 +82,11 @@ public final class Services {
     WatchStarter watches =
         new WatchStarter(
             replica, reads, ground.changes(), ground.watches(), ground.bookmarkInterval());
+    KeyEncryption encryption = new KeyEncryption(ground.secret(), ground::askMembers);
     return new Services(
         List.of(
             new ZoneService(changes, reads, headers, ground.secondaries()),
+            new SigningService(changes, reads, headers, encryption),
             new RecordSetService(changes, reads, headers, watches),
             new PlanService(changes, reads, headers, watches),
             new CleanUpService(changes),
@@ -88,10 +99,15 @@ public final class Services {
             new BackupService(
                 reads, headers, ground.cluster(), ground.version(), InstantSource.system()),
             new MembershipService(replica, ground.members(), ground.refusedRules()),
-            new AccessService(changes, reads, headers),
+            new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
             new ClusterService(
-                replica, reads, ground.members(), ground.version(), ground.dnsReplies())),
+                replica,
+                reads,
+                ground.members(),
+                ground.version(),
+                ground.dnsReplies(),
+                ground.secret())),
         reads);
   }
 
@@ -119,6 +135,7 @@ public final class Services {
     return names(
         Stream.of(
             ZoneService.CHANGING,
+            SigningService.CHANGING,
             RecordSetService.CHANGING,
             PlanService.CHANGING,
             CleanUpService.CHANGING,

@@ -14,6 +14,7 @@ import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Zone;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -59,7 +60,8 @@ final class ZoneImports {
   /// @return warnings about signatures that end
   private List<String> check(ImportZoneRequest request, PlanContents contents) {
     Command.ImportZone command = command(request, Math.max(1, request.getGeneration()));
-    if (!ImportedSignatures.areIn(command.zone(), contents)) {
+    if (!ImportedSignatures.areIn(command.zone(), contents)
+        || changes.state().zones().find(command.zone()).flatMap(Zone::signing).isPresent()) {
       return List.of();
     }
     changes.judge(changes.request(request, request.getHeader(), command));

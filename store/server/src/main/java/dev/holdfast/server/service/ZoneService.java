@@ -142,7 +142,7 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     observer.onCompleted();
   }
 
-  private static Zone find(ReadState moment, DomainName name) {
+  static Zone find(ReadState moment, DomainName name) {
     return moment
         .state()
         .zones()

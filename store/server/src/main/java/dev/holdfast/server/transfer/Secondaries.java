@@ -11,7 +11,9 @@ import dev.holdfast.server.config.ForZone;
 import dev.holdfast.server.config.KeyedAddress;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.zone.Zones;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The secondaries in the configuration. The leader notifies them.
@@ -45,6 +47,12 @@ public final class Secondaries {
         .map(CatalogZone::new)
         .<Supplier<Zones>>map(catalog -> () -> catalog.with(replica.durable().state()))
         .orElse(() -> replica.durable().state().zones());
+  }
+
+  /// The addresses of each zone's secondaries.
+  public static Function<DomainName, List<InetSocketAddress>> addresses(NodeConfig config) {
+    Secondaries secondaries = new Secondaries(config.dns().transfers().secondaries());
+    return zone -> secondaries.of(zone).stream().map(SecondaryAddress::address).toList();
   }
 
   private List<SecondaryAddress> of(DomainName zone) {

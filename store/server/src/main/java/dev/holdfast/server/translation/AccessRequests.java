@@ -95,7 +95,8 @@ public final class AccessRequests {
                     request.getExpiresIn(),
                     Duration.ofSeconds(1),
                     dev.holdfast.protocol.Limits.LONGEST))
-            : Optional.empty());
+            : Optional.empty(),
+        Optional.empty());
   }
 
   private static Optional<TsigAlgorithm> tsig(dev.holdfast.v1.TsigAlgorithm algorithm) {

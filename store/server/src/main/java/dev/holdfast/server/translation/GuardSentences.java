@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import static dev.holdfast.server.translation.RefusalSentence.always;
 import static dev.holdfast.server.translation.RefusalSentence.rule;
 import static dev.holdfast.server.translation.RefusalSentence.where;
 
@@ -12,6 +13,7 @@ import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.TtlInRange;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.protocol.Rule;
 import java.util.List;
 import java.util.Map;
 
@@ -36,6 +38,25 @@ final class GuardSentences {
                   "{1} is the apex of its zone and cannot have a CNAME"),
               where(".*", "(.*)", "{1} cannot have these record sets: {2}")),
           rule(
+              Rule.NOT_SIGNED,
+              "'holdfast zone sign' signs it",
+              always("Holdfast does not sign {1}")),
+          rule(
+              Rule.NO_SECRET,
+              "Configure the same secret file on all nodes; 'openssl rand -hex 32' makes its content",
+              where(".*", "(.*)", "the keys of {1} need the cluster's secret, and {2}")),
+          rule(
+              Rule.KEYS_IN_USE,
+              "Unsign it first, with 'holdfast zone unsign'",
+              where("an unsigned zone", ".*", "{1} is signed, and its parent may have a DS"),
+              where(
+                  "the validity (.*)",
+                  ".*",
+                  "{1} is signed with a validity of {2}, on which its TTLs and waits depend"),
+              where("no other step under way", "(.*)", "no key of {1} can be rolled: {2}")
+                  .then("'holdfast zone signing' shows the next step"),
+              always("{1} is signed already, with other keys or another algorithm")),
+          rule(
               Guards.SIGNED_ZONE,
               "Sign the zone again and import it, or grant an override that names the zone",
               where(
@@ -43,6 +64,19 @@ final class GuardSentences {
                   ".*",
                   "a change of {1} would void the signatures of zone {2}, and resolvers would"
                       + " reject all of it"),
+              where(
+                      "the keys that sign it: (.*)",
+                      "(.*)",
+                      "{1} is signed with the keys {2}, and resolvers would reject {3}")
+                  .then(
+                      "Give its private keys with --ksk and --zsk, or sign beside the present"
+                          + " signer with --shared"),
+              where(
+                      "at most (.*) other keys, of algorithm (.*)",
+                      "(.*)",
+                      "{1} can publish {2} keys of another signer, all of algorithm {3}; it has {4}")
+                  .then(
+                      "Roll the zone to algorithm 13 or 15 at that signer, and sign with the same"),
               where(
                   "a signed zone with serial (.*) or later",
                   "(.*)",

@@ -20,7 +20,8 @@ public final class ZoneMessages {
             .setSoa(soa(zone.soa()))
             .setSerial(zone.serial().bits())
             .setEndpointCount(zone.endpoints().size())
-            .setHistoryLimit(zone.settings().historyLimit());
+            .setHistoryLimit(zone.settings().historyLimit())
+            .setSigned(zone.signing().isPresent());
     Optional.ofNullable(freezes.zones().get(zone.name()))
         .ifPresent(by -> message.setFreeze(FreezeMessages.zone(zone.name(), by)));
     return message.build();

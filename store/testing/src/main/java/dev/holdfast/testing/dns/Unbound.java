@@ -56,13 +56,22 @@ public final class Unbound implements AutoCloseable {
   /// @param anchor a file with the DNSKEY record that is trusted
   public static Unbound before(InetSocketAddress server, String zone, Path anchor, Path folder)
       throws IOException {
+    return before(server, server, zone, anchor, folder);
+  }
+
+  /// @param parent is asked for the zone one label above, and for all other names
+  public static Unbound before(
+      InetSocketAddress parent, InetSocketAddress server, String zone, Path anchor, Path folder)
+      throws IOException {
     Files.createDirectories(folder);
     int port = FreePorts.next();
+    String above = zone.substring(zone.indexOf('.') + 1);
     Path file =
         Files.writeString(
             folder.resolve("unbound.conf"),
             CONFIGURATION.formatted(port, folder, anchor)
-                + SERVER.formatted(".", server.getPort())
+                + SERVER.formatted(".", parent.getPort())
+                + (above.isEmpty() ? "" : SERVER.formatted(above, parent.getPort()))
                 + SERVER.formatted(zone, server.getPort()));
     ServerProcess process =
         ServerProcess.start(List.of("unbound", "-d", "-c", file.toString()), folder.resolve("log"));

@@ -1,0 +1,25 @@
+package dev.holdfast.dns.signer;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/// The algorithms that the nodes sign with. Keys have 32 octets, and signatures 64.
+public enum Algorithm {
+  ECDSAP256SHA256(13),
+  ED25519(15);
+
+  private final int number;
+
+  Algorithm(int number) {
+    this.number = number;
+  }
+
+  /// From the registry of IANA.
+  public int number() {
+    return number;
+  }
+
+  public static Optional<Algorithm> of(int number) {
+    return Arrays.stream(values()).filter(it -> it.number == number).findFirst();
+  }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.dns.signer;
+
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.Encrypted;
+import dev.holdfast.signing.SigningKey;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/// Encrypts stored keys with AES-256-GCM. The secret lies on each node's disk, and is in no log,
+/// snapshot or backup. While it is being replaced there are several: the first one encrypts, and
+/// all decrypt.
+public final class ClusterSecret {
+
+  public static final int OCTETS = 32;
+
+  public static final ClusterSecret NONE = new ClusterSecret(List.of());
+
+  private static final int NONCE_OCTETS = 12;
+  private static final int TAG_BITS = 128;
+  private static final int ID_DIGITS = 8;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final SequencedMap<String, SecretKeySpec> byId = new LinkedHashMap<>();
+
+  /// @param secrets of [#OCTETS] each
+  public ClusterSecret(List<byte[]> secrets) {
+    for (byte[] secret : secrets) {
+      String id = Digest.ofContent(secret).toString().substring(0, ID_DIGITS);
+      byId.put(id, new SecretKeySpec(secret, "AES"));
+    }
+  }
+
+  /// A new secret as a line of its file.
+  public static String randomLine() {
+    byte[] secret = new byte[OCTETS];
+    RANDOM.nextBytes(secret);
+    return HexFormat.of().formatHex(secret) + "\n";
+  }
+
+  /// Of all secrets, the one that encrypts first.
+  public List<String> ids() {
+    return List.copyOf(byId.keySet());
+  }
+
+  /// @param purpose names the key; decryption fails with any other
+  /// @throws java.util.NoSuchElementException without a secret
+  public Encrypted encrypt(byte[] key, String purpose) {
+    String id = ids().getFirst();
+    byte[] nonce = new byte[NONCE_OCTETS];
+    RANDOM.nextBytes(nonce);
+    try {
+      byte[] text = cipher(Cipher.ENCRYPT_MODE, byId.get(id), nonce, purpose).doFinal(key);
+      byte[] both = ByteBuffer.allocate(nonce.length + text.length).put(nonce).put(text).array();
+      return new Encrypted(id, Base64.getEncoder().encodeToString(both));
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException("every JDK has AES-GCM", impossible);
+    }
+  }
+
+  /// Empty if it was encrypted with another secret.
+  public Optional<byte[]> decrypt(Encrypted key, String purpose) {
+    SecretKeySpec secret = byId.get(key.secret());
+    if (secret == null) {
+      return Optional.empty();
+    }
+    byte[] both = Base64.getDecoder().decode(key.base64());
+    try {
+      Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, both, purpose);
+      return Optional.of(cipher.doFinal(both, NONCE_OCTETS, both.length - NONCE_OCTETS));
+    } catch (AEADBadTagException _) {
+      return Optional.empty();
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException("every JDK has AES-GCM", impossible);
+    }
+  }
+
+  private static Cipher cipher(int mode, SecretKeySpec secret, byte[] nonce, String purpose)
+      throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(mode, secret, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_OCTETS));
+    cipher.updateAAD(purpose.getBytes(StandardCharsets.UTF_8));
+    return cipher;
+  }
+
+  /// `key` as the store keeps it.
+  public SigningKey encrypt(PrivateKey key, int flags) {
+    return new SigningKey(
+        key.dnskey(flags), encrypt(key.toBytes(), key.dnskey(flags).rdata().toString()));
+  }
+
+  /// Empty if it was encrypted with another secret.
+  public Optional<PrivateKey> decrypt(SigningKey key) {
+    Algorithm algorithm = Algorithm.of(key.dnskey().algorithm()).orElseThrow();
+    return decrypt(key.privateKey(), key.dnskey().rdata().toString())
+        .map(octets -> new PrivateKey(algorithm, octets));
+  }
+}

@@ -1,0 +1,106 @@
+package dev.holdfast.dns.signer;
+
+import dev.holdfast.record.Digest;
+import dev.holdfast.signing.Dnskey;
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.params.ECDomainParameters;
+import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.bouncycastle.util.BigIntegers;
+
+/// A key that signs deterministically. The JDK's ECDSA cannot, so Bouncy Castle does it (RFC 6979).
+/// Safe for use by several threads.
+public final class PrivateKey {
+
+  static final int OCTETS = 32;
+
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Algorithm algorithm;
+  private final byte[] octets;
+  private final byte[] publicKey;
+
+  /// Loads the curve only where it is used.
+  private static final class P256 {
+    static final ECDomainParameters CURVE =
+        new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
+  }
+
+  /// @throws IllegalArgumentException if `octets` are no key of that algorithm
+  public PrivateKey(Algorithm algorithm, byte[] octets) {
+    if (!isKey(algorithm, octets)) {
+      throw new IllegalArgumentException("the octets are no private key for " + algorithm);
+    }
+    this.algorithm = algorithm;
+    this.octets = octets.clone();
+    this.publicKey = publicKey();
+  }
+
+  public static PrivateKey random(Algorithm algorithm) {
+    byte[] octets = new byte[OCTETS];
+    do {
+      RANDOM.nextBytes(octets);
+    } while (!isKey(algorithm, octets));
+    return new PrivateKey(algorithm, octets);
+  }
+
+  private static boolean isKey(Algorithm algorithm, byte[] octets) {
+    BigInteger number = new BigInteger(1, octets);
+    return octets.length == OCTETS
+        && (algorithm == Algorithm.ED25519
+            || (number.signum() > 0 && number.compareTo(P256.CURVE.getN()) < 0));
+  }
+
+  /// The order of the curve P-256, which no other curve has.
+  static BigInteger order() {
+    return P256.CURVE.getN();
+  }
+
+  /// As a DNSKEY has it (RFC 6605, RFC 8080).
+  private byte[] publicKey() {
+    if (algorithm == Algorithm.ED25519) {
+      byte[] point = new byte[OCTETS];
+      Ed25519.generatePublicKey(octets, 0, point, 0);
+      return point;
+    }
+    byte[] point =
+        new FixedPointCombMultiplier()
+            .multiply(P256.CURVE.getG(), new BigInteger(1, octets))
+            .getEncoded(false);
+    return Arrays.copyOfRange(point, 1, point.length);
+  }
+
+  public Algorithm algorithm() {
+    return algorithm;
+  }
+
+  public byte[] toBytes() {
+    return octets.clone();
+  }
+
+  /// @param flags [Dnskey#KSK] or [Dnskey#ZSK]
+  public Dnskey dnskey(int flags) {
+    return Dnskey.of(flags, algorithm.number(), publicKey);
+  }
+
+  byte[] sign(byte[] data) {
+    byte[] signature = new byte[2 * OCTETS];
+    if (algorithm == Algorithm.ED25519) {
+      Ed25519.sign(octets, 0, publicKey, 0, data, 0, data.length, signature, 0);
+      return signature;
+    }
+    ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
+    signer.init(true, new ECPrivateKeyParameters(new BigInteger(1, octets), P256.CURVE));
+    BigInteger[] halves = signer.generateSignature(Digest.sha256().digest(data));
+    BigIntegers.asUnsignedByteArray(halves[0], signature, 0, OCTETS);
+    BigIntegers.asUnsignedByteArray(halves[1], signature, OCTETS, OCTETS);
+    return signature;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.holdfast.dns.signer;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.SignatureTimes;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.zone.Zone;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Signs record sets of one version of a zone that has no [Signer#problem] (RFC 4034, section 3).
+///
+/// @param mayCompute false to use only signatures that the node keeps
+public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
+
+  /// The fields of an RRSIG before the signer's name.
+  private static final int RRSIG_OCTETS = 18;
+
+  /// Type, class, TTL and length.
+  private static final int RECORD_OCTETS = 10;
+
+  private static final short CLASS_IN = 1;
+
+  public Signing signing() {
+    return zone.signing().orElseThrow();
+  }
+
+  /// `set` as it is signed and sent: with a TTL that ends before its signatures.
+  public RecordSet capped(RecordSet set) {
+    int longest = signing().policy().longestTtlSeconds();
+    return set.ttlSeconds() <= longest
+        ? set
+        : new RecordSet(set.type(), longest, set.rdata(), set.weights());
+  }
+
+  /// The RRSIG records of `set`; empty if one would have to be computed and may not.
+  ///
+  /// @param set [#capped], and without weights. The store has its values in canonical form
+  /// @param ofZone whether the zone has `owner`; a wildcard's answers and denials have any name
+  public Optional<RecordSet> sign(DomainName owner, RecordSet set, boolean ofZone) {
+    List<Rdata> signatures = new ArrayList<>(2);
+    for (SigningKey key : signing().signers(set.type(), owner.equals(zone.name()))) {
+      byte[] head = head(key, owner, set);
+      byte[] signature = signer.signature(key, data(head, owner, set), ofZone, mayCompute);
+      if (signature == null) {
+        return Optional.empty();
+      }
+      signatures.add(
+          Rdata.of(
+              ByteBuffer.allocate(head.length + signature.length)
+                  .put(head)
+                  .put(signature)
+                  .array()));
+    }
+    return Optional.of(new RecordSet(RecordType.RRSIG, set.ttlSeconds(), signatures));
+  }
+
+  private byte[] head(SigningKey key, DomainName owner, RecordSet set) {
+    SignatureTimes times = signing().times();
+    byte[] apex = zone.name().toWire();
+    return ByteBuffer.allocate(RRSIG_OCTETS + apex.length)
+        .putShort((short) set.type().code())
+        .put((byte) key.dnskey().algorithm())
+        .put((byte) (owner.labelCount() - (owner.isWildcard() ? 1 : 0)))
+        .putInt(set.ttlSeconds())
+        .putInt((int) times.expiration(owner).getEpochSecond())
+        .putInt((int) times.inception(owner).getEpochSecond())
+        .putShort((short) key.dnskey().tag())
+        .put(apex)
+        .array();
+  }
+
+  private static byte[] data(byte[] head, DomainName owner, RecordSet set) {
+    byte[] name = owner.toWire();
+    int octets = head.length;
+    for (Rdata rdata : set.rdata()) {
+      octets += name.length + RECORD_OCTETS + rdata.length();
+    }
+    ByteBuffer data = ByteBuffer.allocate(octets).put(head);
+    for (Rdata rdata : set.rdata()) {
+      data.put(name).putShort((short) set.type().code()).putShort(CLASS_IN);
+      data.putInt(set.ttlSeconds()).putShort((short) rdata.length()).put(rdata.toBytes());
+    }
+    return data.array();
+  }
+
+  /// The TTL of NSEC and NSEC3 records: that of a negative answer (RFC 9077).
+  public int denialTtlSeconds() {
+    int negative = Math.min(zone.soa().ttlSeconds(), zone.soa().minimumSeconds());
+    return Math.min(negative, signing().policy().longestTtlSeconds());
+  }
+}

@@ -1,0 +1,111 @@
+package dev.holdfast.dns.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.testing.Tool;
+import dev.holdfast.testing.dns.Unbound;
+import dev.holdfast.zone.Zone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SimpleResolver;
+
+/// unbound, `delv` and the zone checkers of BIND and Knot accept what a node signs.
+@Tag("thorough")
+class SignedHereIT {
+
+  private final SigningServer server = new SigningServer(SigningServer.SECRET);
+
+  @TempDir private Path folder;
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ECDSAP256SHA256,2", "ED25519,1"})
+  void resolversValidateAllAnswers(Algorithm algorithm, int keys) throws Exception {
+    Signing signing = SigningServer.signing(algorithm, keys, false);
+    server.publish(SigningServer.signed(SampleZone.zone(), signing));
+    // A zone of the same store that the signed one does not delegate.
+    TestZones.of("$ORIGIN inner.example.\n$TTL 60\n@ SOA ns host 1 1 1 1 1\n@ NS ns.example.\n")
+        .all()
+        .forEach(server::publish);
+    String key = RdataText.print(RecordType.DNSKEY, signing.ksk().key().dnskey().rdata());
+    Path anchor = Files.writeString(folder.resolve("anchor"), "example. DNSKEY " + key + "\n");
+    Files.writeString(
+        folder.resolve("delv.conf"),
+        "trust-anchors { example. static-key %s\"; };\n"
+            .formatted(key.replaceFirst("^(\\d+ \\d+ \\d+ )", "$1\"")));
+
+    try (Unbound unbound =
+        Unbound.before(server.address(), SampleZone.APEX, anchor, folder.resolve("unbound"))) {
+      await().ignoreExceptions().until(() -> ask(unbound, "example. SOA") != null);
+      for (String question : SampleZone.QUESTIONS) {
+        Message response = ask(unbound, question);
+        assertThat(response.getHeader().getFlag(Flags.AD))
+            .as("%s%n%s", response, unbound.log())
+            .isTrue();
+        assertThat(delv(question)).as(question).contains("fully validated");
+      }
+      assertThat(ask(unbound, "inner.example. SOA").getRcode()).isEqualTo(Rcode.NOERROR);
+      assertThat(delv("inner.example. SOA")).contains("unsigned answer");
+    }
+  }
+
+  private static Message ask(Unbound unbound, String question) throws IOException {
+    Message query = SigningServer.query(question);
+    query.getHeader().setFlag(Flags.AD);
+    return new SimpleResolver(unbound.address()).send(query);
+  }
+
+  private String delv(String question) throws IOException, InterruptedException {
+    return Tool.run(
+        folder,
+        "delv -a delv.conf +root=example. @127.0.0.1 -p %d %s"
+            .formatted(server.address().getPort(), question)
+            .split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ECDSAP256SHA256,2,false", "ED25519,1,true"})
+  void checkersAcceptTheTransferOfRandomZones(Algorithm algorithm, int keys, boolean nsec3)
+      throws Exception {
+    Random random = new Random(2);
+    Zone zone =
+        SigningServer.signed(SampleZone.zone(), SigningServer.signing(algorithm, keys, nsec3));
+    for (int round = 0; round < 15; round++) {
+      server.publish(zone);
+      Files.write(
+          folder.resolve("zone"),
+          server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
+
+      assertThat(Tool.run(folder, "dnssec-verify", "-z", "-o", SampleZone.APEX, "zone"))
+          .contains("Zone fully signed");
+      if (round == 0) {
+        // Knot refuses the names below a DNAME that later rounds have.
+        Tool.run(folder, "kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone");
+      }
+
+      for (int i = 0; i < 4; i++) {
+        zone = SignedTransferTest.changed(zone, random);
+      }
+    }
+  }
+}

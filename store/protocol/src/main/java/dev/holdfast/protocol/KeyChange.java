@@ -1,0 +1,88 @@
+package dev.holdfast.protocol;
+
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Encrypted;
+import dev.holdfast.record.Stored;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.KeySteps;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.signing.SteadyTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What a [Command.ChangeKeys] does. The leader makes and encrypts keys before they enter the log,
+/// because the state machine has neither randomness nor the cluster's secret.
+public sealed interface KeyChange {
+
+  /// A change of the signing of one zone.
+  interface OfZone {
+    DomainName zone();
+  }
+
+  /// Only the leader sends it, in its own name. The API has no call for it, so it takes no role.
+  interface ByLeader {}
+
+  /// Begins to sign a zone. Signatures, proofs and keys among its records are deleted.
+  ///
+  /// @param zsk equal to `ksk` where one key has both jobs
+  /// @param shared whether another signer goes on answering for the zone, with the keys that the
+  ///   zone has among its records and `otherKeys`
+  /// @param time the time of day: the store's may be ahead of it
+  @Stored(1)
+  record SignZone(
+      DomainName zone,
+      SigningPolicy policy,
+      SigningKey ksk,
+      SigningKey zsk,
+      boolean shared,
+      List<Dnskey> otherKeys,
+      Instant time,
+      List<Long> overrides)
+      implements KeyChange, OfZone {}
+
+  /// Changes how a zone is signed, and cancels an [UnsignZone] that has not ended.
+  ///
+  /// @param otherKeys of another signer; none once it no longer answers; absent to keep them
+  @Stored(2)
+  record SetSigning(DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys)
+      implements KeyChange, OfZone {}
+
+  /// Begins to replace the key that has the flags of `next`.
+  @Stored(3)
+  record RollKey(DomainName zone, SigningKey next) implements KeyChange, OfZone {}
+
+  /// @param atOnce without waiting until the parent's DS is gone
+  @Stored(4)
+  record UnsignZone(DomainName zone, boolean atOnce) implements KeyChange, OfZone {}
+
+  /// Renews the signatures that are due, and takes the steps whose waits have ended.
+  ///
+  /// @param version of the signing that the other components are about; they are ignored if it has
+  ///   another one
+  /// @param next keys for those whose lifetimes have ended
+  /// @param problem see [dev.holdfast.signing.Signing]
+  @Stored(5)
+  record AdvanceSigning(
+      DomainName zone,
+      Instant time,
+      SteadyTime steady,
+      long version,
+      KeySteps.Observation seen,
+      List<SigningKey> next,
+      String problem)
+      implements KeyChange, OfZone, ByLeader {}
+
+  /// Stores keys of a zone encrypted with another secret.
+  @Stored(6)
+  record EncryptKeys(DomainName zone, List<SigningKey> keys)
+      implements KeyChange, OfZone, ByLeader {}
+
+  /// Stores a TSIG key encrypted, or with another secret.
+  ///
+  /// @param hash of the key: its id may have been given to another one meanwhile
+  @Stored(7)
+  record EncryptToken(String token, Digest hash, Encrypted key) implements KeyChange, ByLeader {}
+}

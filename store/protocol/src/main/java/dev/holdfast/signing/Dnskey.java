@@ -1,0 +1,79 @@
+package dev.holdfast.signing;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Rdata;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/// The public part of a key: the data of its DNSKEY record (RFC 4034, section 2).
+public record Dnskey(Rdata rdata) {
+
+  /// The flags of a zone-signing key, and those of a key that the parent knows.
+  public static final int ZSK = 256;
+
+  public static final int KSK = 257;
+
+  private static final int PROTOCOL = 3;
+  private static final int HEAD_OCTETS = 4;
+  private static final int SHA_256 = 2;
+  private static final int SHA_384 = 4;
+
+  public Dnskey {
+    if (!isOne(rdata)) {
+      throw new InvalidRecordException("a DNSKEY has flags, protocol, algorithm and a key");
+    }
+  }
+
+  /// The store may hold malformed values (RFC 3597).
+  public static boolean isOne(Rdata rdata) {
+    return rdata.length() > HEAD_OCTETS;
+  }
+
+  public static Dnskey of(int flags, int algorithm, byte[] publicKey) {
+    ByteBuffer octets = ByteBuffer.allocate(HEAD_OCTETS + publicKey.length);
+    octets.putShort((short) flags).put((byte) PROTOCOL).put((byte) algorithm).put(publicKey);
+    return new Dnskey(Rdata.of(octets.array()));
+  }
+
+  /// Whether it has the flag of a key that the parent knows.
+  public boolean isKsk() {
+    return (rdata.octetAt(1) & 1) != 0;
+  }
+
+  public int algorithm() {
+    return rdata.octetAt(3) & 0xff;
+  }
+
+  /// The number by which signatures and DS records name it (RFC 4034, appendix B).
+  public int tag() {
+    int sum = 0;
+    for (int i = 0; i < rdata.length(); i++) {
+      sum += (rdata.octetAt(i) & 0xff) << (i % 2 == 0 ? 8 : 0);
+    }
+    return (sum + (sum >>> 16)) & 0xffff;
+  }
+
+  /// Its DS record with SHA-256, as a key of the zone at `apex`.
+  public Rdata ds(DomainName apex) {
+    return ds(apex, SHA_256, "SHA-256");
+  }
+
+  /// Whether `ds` names this key. SHA-1 does not count: resolvers ignore it beside other digests.
+  public boolean matches(DomainName apex, Rdata ds) {
+    return ds.equals(ds(apex)) || ds.equals(ds(apex, SHA_384, "SHA-384"));
+  }
+
+  private Rdata ds(DomainName apex, int type, String name) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance(name);
+      digest.update(apex.toWire());
+      ByteBuffer octets = ByteBuffer.allocate(HEAD_OCTETS + digest.getDigestLength());
+      octets.putShort((short) tag()).put((byte) algorithm()).put((byte) type);
+      return Rdata.of(octets.put(digest.digest(rdata.toBytes())).array());
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every JDK has " + name, impossible);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.holdfast.signing;
+
+import java.time.Duration;
+import java.util.List;
+
+/// How a zone is signed.
+///
+/// @param validity of a new signature. It is fixed while the zone is signed, because all TTLs and
+///   waits follow from it
+/// @param propagation added to every wait, for servers that the nodes cannot ask
+/// @param zskLifetime after which the zone-signing key is rolled; zero for never
+/// @param kskLifetime the same for the key that the parent knows
+/// @param nsec3 whether secondaries get NSEC3 records instead of NSEC
+/// @param parentServers addresses with ports, which are asked for the DS; none to find them
+public record SigningPolicy(
+    Duration validity,
+    Duration propagation,
+    Duration zskLifetime,
+    Duration kskLifetime,
+    boolean nsec3,
+    List<String> parentServers) {
+
+  public static final Duration SHORTEST_VALIDITY = Duration.ofMinutes(1);
+  public static final Duration LONGEST_VALIDITY = Duration.ofDays(180);
+  public static final Duration LONGEST_PROPAGATION = Duration.ofDays(30);
+  public static final Duration LONGEST_LIFETIME = Duration.ofDays(3650);
+  public static final int MOST_PARENT_SERVERS = 32;
+
+  /// No resolver keeps a record longer (RFC 8767, section 4).
+  public static final Duration LONGEST_CACHED = Duration.ofDays(7);
+
+  /// The key that the parent knows is rolled on request only: most parents need a person for that.
+  public static final SigningPolicy DEFAULT =
+      new SigningPolicy(
+          Duration.ofDays(14),
+          Duration.ofMinutes(5),
+          Duration.ofDays(90),
+          Duration.ZERO,
+          false,
+          List.of());
+
+  public SigningPolicy {
+    check("the validity of signatures", validity, SHORTEST_VALIDITY, LONGEST_VALIDITY);
+    check("the propagation delay", propagation, Duration.ZERO, LONGEST_PROPAGATION);
+    check("the lifetime of a key", zskLifetime, Duration.ZERO, LONGEST_LIFETIME);
+    check("the lifetime of a key", kskLifetime, Duration.ZERO, LONGEST_LIFETIME);
+    parentServers = List.copyOf(parentServers);
+    if (parentServers.size() > MOST_PARENT_SERVERS) {
+      throw new IllegalArgumentException(
+          "%d servers of the parent are more than %d"
+              .formatted(parentServers.size(), MOST_PARENT_SERVERS));
+    }
+  }
+
+  private static void check(String what, Duration value, Duration least, Duration most) {
+    if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
+      throw new IllegalArgumentException(
+          "%s must be %d s to %d days".formatted(what, least.toSeconds(), most.toDays()));
+    }
+  }
+
+  /// The TTL of DNSKEY, CDS and CDNSKEY records.
+  public int keyTtlSeconds() {
+    return (int) Math.min(Duration.ofHours(1).toSeconds(), validity.toSeconds() / 8);
+  }
+
+  /// Signed records are answered with this TTL at most. So no cache holds a signature that has
+  /// expired, and an old key is needed for a known time, whatever TTLs the zone has or had.
+  public int longestTtlSeconds() {
+    return (int) Math.min(LONGEST_CACHED.toSeconds(), validity.toSeconds() / 2);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.holdfast.server.metrics;
+
+import dev.holdfast.dns.signer.Signer;
+import dev.holdfast.replica.Replica;
+import dev.holdfast.signing.KeySteps;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.zone.Zone;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Counts signatures, and shows when signed zones need attention.
+public final class SigningMeter {
+
+  private SigningMeter() {}
+
+  public static void bind(Signer signer, Replica replica, MeterRegistry registry) {
+    FunctionCounter.builder("holdfast.signatures.made", signer, Signer::made)
+        .description("Signatures that this node has computed")
+        .register(registry);
+    Gauge.builder("holdfast.signatures.kept", signer, Signer::kept)
+        .description("Signatures in this node's memory")
+        .register(registry);
+    Gauge.builder("holdfast.signatures.validity.left.ratio", replica, SigningMeter::validityLeft)
+        .description(
+            "The share of their validity that the oldest signatures have left; above 0.7 while a"
+                + " leader renews them")
+        .register(registry);
+    Gauge.builder(
+            "holdfast.signing.zones.waiting", replica, it -> count(it, KeySteps::waitsForServers))
+        .description("Signed zones in a step that waits for a node, a secondary or the parent")
+        .register(registry);
+    Gauge.builder("holdfast.signing.zones.rejected", replica, it -> count(it, KeySteps::isRejected))
+        .description("Signed zones whose parent has DS records, but none for their keys")
+        .register(registry);
+  }
+
+  private static Stream<Zone> signed(Replica replica) {
+    return replica.durable().state().zones().all().stream().filter(it -> it.signing().isPresent());
+  }
+
+  private static long count(Replica replica, Predicate<KeySteps> condition) {
+    return signed(replica)
+        .map(zone -> new KeySteps(zone.name(), zone.signing().orElseThrow()))
+        .filter(condition)
+        .count();
+  }
+
+  private static double validityLeft(Replica replica) {
+    return signed(replica)
+        .map(zone -> zone.signing().orElseThrow())
+        .map(Signing::times)
+        .mapToDouble(times ->
+            (double)
+                    Duration.between(replica.clock().timeOfDay(), times.firstExpiration())
+                        .toSeconds()
+                / times.validity().toSeconds())
+        .min()
+        .orElse(1);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.holdfast.server.service;
+
+import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.Rule;
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.signing.NodeKeys;
+import dev.holdfast.signing.SigningKey;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Encrypts new keys, unless a member could not read them. A member that does not answer stops
+/// nothing: it reports a missing secret itself when it returns.
+record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> members) {
+
+  /// The secret for new keys of `zone`.
+  ///
+  /// @throws io.grpc.StatusRuntimeException if some member lacks it
+  ClusterSecret secret(Changes changes, DomainName zone) {
+    ClusterSecret secret = own.get();
+    Optional<String> lack = lack(secret);
+    if (lack.isPresent()) {
+      throw refused(changes, zone, lack.get());
+    }
+    return secret;
+  }
+
+  private Optional<String> lack(ClusterSecret secret) {
+    return secret.ids().isEmpty()
+        ? Optional.of("the leader has none")
+        : members
+            .get()
+            .lacking(secret.ids().getFirst())
+            .map(node -> "node %s lacks the leader's".formatted(node));
+  }
+
+  PrivateKey decrypt(Changes changes, DomainName zone, SigningKey key) {
+    return own.get()
+        .decrypt(key)
+        .orElseThrow(
+            () -> refused(changes, zone, "this node lacks secret " + key.privateKey().secret()));
+  }
+
+  private static RuntimeException refused(Changes changes, DomainName zone, String lack) {
+    return changes.refused(
+        new Refusal(Rule.NO_SECRET, zone.toString(), "one secret at all nodes", lack));
+  }
+
+  /// `add` with its TSIG key encrypted, where the cluster has a secret. The leader encrypts other
+  /// keys once it has one.
+  Command.AddToken encrypted(Command.AddToken add, int format) {
+    ClusterSecret secret = own.get();
+    if (add.tsig().isEmpty() || format < Formats.SIGNING || lack(secret).isPresent()) {
+      return add;
+    }
+    byte[] key = add.hash().toBytes();
+    return new Command.AddToken(
+        add.token(),
+        add.principal(),
+        Digest.ofContent(key),
+        add.tsig(),
+        add.validFor(),
+        Optional.of(NodeKeys.encrypt(secret, add.token(), key)));
+  }
+}

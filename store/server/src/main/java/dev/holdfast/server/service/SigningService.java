@@ -1,0 +1,222 @@
+package dev.holdfast.server.service;
+
+import com.google.protobuf.ByteString;
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
+import dev.holdfast.dns.signer.Algorithm;
+import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.KeyChange;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Names;
+import dev.holdfast.server.translation.SigningMessages;
+import dev.holdfast.server.translation.SigningRequests;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.v1.ExportKeysRequest;
+import dev.holdfast.v1.ExportKeysResponse;
+import dev.holdfast.v1.GetSigningRequest;
+import dev.holdfast.v1.GetSigningResponse;
+import dev.holdfast.v1.RollKeyRequest;
+import dev.holdfast.v1.RollKeyResponse;
+import dev.holdfast.v1.SignZoneRequest;
+import dev.holdfast.v1.SignZoneResponse;
+import dev.holdfast.v1.SigningServiceGrpc;
+import dev.holdfast.v1.UnsignZoneRequest;
+import dev.holdfast.v1.UnsignZoneResponse;
+import dev.holdfast.zone.Zone;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Signs zones, rolls their keys, and unsigns them.
+final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
+
+  /// The methods that the leader carries out.
+  static final List<MethodDescriptor<?, ?>> CHANGING =
+      List.of(
+          SigningServiceGrpc.getSignZoneMethod(),
+          SigningServiceGrpc.getRollKeyMethod(),
+          SigningServiceGrpc.getUnsignZoneMethod());
+
+  private static final Logger LOG = LoggerFactory.getLogger(SigningService.class);
+
+  private final Changes changes;
+  private final Reads reads;
+  private final ResponseHeaders headers;
+  private final KeyEncryption encryption;
+
+  SigningService(Changes changes, Reads reads, ResponseHeaders headers, KeyEncryption encryption) {
+    this.changes = changes;
+    this.reads = reads;
+    this.headers = headers;
+    this.encryption = encryption;
+  }
+
+  @Override
+  public void signZone(SignZoneRequest request, StreamObserver<SignZoneResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    SigningRequests asked = SigningRequests.of(request);
+    changes.require(Role.OPERATOR, Area.zone(zone));
+    KeyChange change =
+        signing(changes.state(), zone)
+            .map(signing -> settings(zone, request, asked, signing))
+            .orElseGet(() -> start(zone, request, asked));
+    var made = changes.make(request, new Command.ChangeKeys(change), Outcome.KeysChanged.class);
+    observer.onNext(
+        SignZoneResponse.newBuilder()
+            .setHeader(made.header())
+            .setSigning(message(made.after(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
+  private KeyChange start(DomainName zone, SignZoneRequest request, SigningRequests asked) {
+    SigningPolicy policy = SigningRequests.policy(request.getSettings(), SigningPolicy.DEFAULT);
+    List<Long> overrides = Field.overrides(request.getOverrideIdsList());
+    ClusterSecret secret = encryption.secret(changes, zone);
+    Algorithm algorithm = asked.algorithm().orElse(Algorithm.ECDSAP256SHA256);
+    SigningKey ksk =
+        secret.encrypt(asked.ksk().orElseGet(() -> PrivateKey.random(algorithm)), Dnskey.KSK);
+    SigningKey zsk =
+        asked.keyCount().orElse(2) == 1
+            ? ksk
+            : secret.encrypt(asked.zsk().orElseGet(() -> PrivateKey.random(algorithm)), Dnskey.ZSK);
+    return new KeyChange.SignZone(
+        zone,
+        policy,
+        ksk,
+        zsk,
+        asked.shared().orElse(false),
+        asked.otherKeys(),
+        changes.timeOfDay(),
+        overrides);
+  }
+
+  private KeyChange settings(
+      DomainName zone, SignZoneRequest request, SigningRequests asked, Signing signing) {
+    List<Dnskey> own = signing.keys().stream().map(SigningKey::dnskey).toList();
+    boolean asksForOtherKeys =
+        asked.algorithm().filter(it -> it.number() != own.getFirst().algorithm()).isPresent()
+            || asked.keyCount().filter(count -> (count == 1) != signing.hasOneKey()).isPresent()
+            || Stream.concat(
+                    asked.ksk().map(key -> key.dnskey(Dnskey.KSK)).stream(),
+                    asked.zsk().map(key -> key.dnskey(Dnskey.ZSK)).stream())
+                .anyMatch(key -> !own.contains(key));
+    if (asksForOtherKeys && !changes.isAnswered(request.getHeader())) {
+      throw changes.refused(
+          new Refusal(Rule.KEYS_IN_USE, zone.toString(), "a zone without keys", "keys"));
+    }
+    List<Dnskey> others = asked.otherKeys().stream().filter(key -> !own.contains(key)).toList();
+    if (asked.shared().orElse(false) && others.isEmpty() && signing.stage().otherKeys().isEmpty()) {
+      throw Field.of("other_keys").invalid("are missing; the zone has no key of another signer");
+    }
+    return new KeyChange.SetSigning(
+        zone,
+        SigningRequests.policy(request.getSettings(), signing.policy()),
+        asked
+            .shared()
+            .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others));
+  }
+
+  @Override
+  public void rollKey(RollKeyRequest request, StreamObserver<RollKeyResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    changes.require(Role.OPERATOR, Area.zone(zone));
+    Signing signing = signing(changes.state(), zone).orElseThrow(() -> notSigned(zone));
+    if (signing.hasOneKey() && !request.getKsk()) {
+      throw Field.of("ksk").invalid("is needed: the zone has one key, which the parent knows");
+    }
+    Algorithm algorithm = Algorithm.of(signing.ksk().key().dnskey().algorithm()).orElseThrow();
+    SigningKey next =
+        encryption
+            .secret(changes, zone)
+            .encrypt(PrivateKey.random(algorithm), request.getKsk() ? Dnskey.KSK : Dnskey.ZSK);
+    Command roll = new Command.ChangeKeys(new KeyChange.RollKey(zone, next));
+    var made = changes.make(request, roll, Outcome.KeysChanged.class);
+    observer.onNext(
+        RollKeyResponse.newBuilder()
+            .setHeader(made.header())
+            .setSigning(message(made.after(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void unsignZone(UnsignZoneRequest request, StreamObserver<UnsignZoneResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    Command unsign = new Command.ChangeKeys(new KeyChange.UnsignZone(zone, request.getAtOnce()));
+    var made = changes.make(request, unsign, Outcome.KeysChanged.class);
+    observer.onNext(
+        UnsignZoneResponse.newBuilder()
+            .setHeader(made.header())
+            .setSigning(message(made.after(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void getSigning(GetSigningRequest request, StreamObserver<GetSigningResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    ReadState moment = reads.at(request.getRead());
+    ZoneService.find(moment, zone);
+    observer.onNext(
+        GetSigningResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .setSigning(message(moment.state(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void exportKeys(ExportKeysRequest request, StreamObserver<ExportKeysResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    ReadState moment = reads.at(request.getRead());
+    Signing signing = ZoneService.find(moment, zone).signing().orElseThrow(() -> notSigned(zone));
+    ExportKeysResponse.Builder response = ExportKeysResponse.newBuilder();
+    for (SigningKey key : signing.keys()) {
+      PrivateKey plain = encryption.decrypt(changes, zone, key);
+      response
+          .addKeysBuilder()
+          .setFlags(key.dnskey().isKsk() ? Dnskey.KSK : Dnskey.ZSK)
+          .getKeyBuilder()
+          .setAlgorithm(plain.algorithm().number())
+          .setOctets(ByteString.copyFrom(plain.toBytes()));
+    }
+    LOG.warn("{} exported the private keys of {}", CallerInterceptor.name(), zone);
+    observer.onNext(response.setHeader(headers.of(moment)).build());
+    observer.onCompleted();
+  }
+
+  private RuntimeException notSigned(DomainName zone) {
+    return changes.refused(
+        changes.hasZone(zone)
+            ? new Refusal(Rule.NOT_SIGNED, zone.toString(), "a zone that the nodes sign", "none")
+            : new Refusal(Rule.NO_SUCH_ZONE, zone.toString(), "a zone of this name", "none"));
+  }
+
+  private static DomainName zone(String name) {
+    return Names.read(Field.of("zone"), name);
+  }
+
+  private static Optional<Signing> signing(State state, DomainName zone) {
+    return state.zones().find(zone).flatMap(Zone::signing);
+  }
+
+  private dev.holdfast.v1.Signing message(State state, DomainName zone) {
+    return SigningMessages.signing(zone, signing(state, zone), changes.now());
+  }
+}

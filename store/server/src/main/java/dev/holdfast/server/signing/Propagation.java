@@ -1,0 +1,88 @@
+package dev.holdfast.server.signing;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Zone;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Finds out whether all servers of a zone answer with a change. A node without a quorum and a
+/// secondary that cannot transfer both go on answering, so no fixed delay would be safe.
+final class Propagation {
+
+  private record Step(DomainName zone, long revision) {}
+
+  private final Function<DomainName, List<InetSocketAddress>> configured;
+  private final Supplier<List<Secondary>> secondaries;
+
+  /// The first serial that was seen with a step. A busy zone's secondaries may never have its last.
+  private final Map<Step, Serial> serials = new HashMap<>();
+
+  /// No server goes back, so these are not checked again.
+  private final Set<Step> everywhere = new HashSet<>();
+
+  private final Set<Step> asked = new HashSet<>();
+  private Optional<Map<DomainName, List<Secondary>>> copies = Optional.empty();
+
+  /// @param configured the secondaries of a zone
+  /// @param secondaries what they have answered
+  Propagation(
+      Function<DomainName, List<InetSocketAddress>> configured,
+      Supplier<List<Secondary>> secondaries) {
+    this.configured = configured;
+    this.secondaries = secondaries;
+  }
+
+  /// A server that may still answer for `zone` as before `revision`; empty if there is none.
+  Optional<String> laggard(Zone zone, long revision, Supplier<MemberReports> members) {
+    Step step = new Step(zone.name(), revision);
+    asked.add(step);
+    if (everywhere.contains(step)) {
+      return Optional.empty();
+    }
+    Serial serial = serials.computeIfAbsent(step, _ -> zone.serial());
+    Optional<String> laggard =
+        members
+            .get()
+            .silent()
+            .map("node %s, which does not answer"::formatted)
+            .or(() -> members.get().behind(revision).map("node %s"::formatted))
+            .or(() ->
+                configured.apply(zone.name()).stream()
+                    .filter(address -> !has(zone.name(), address, serial))
+                    .findFirst()
+                    .map(address -> "secondary " + HostAndPort.of(address)));
+    if (laggard.isEmpty()) {
+      everywhere.add(step);
+    }
+    return laggard;
+  }
+
+  private boolean has(DomainName zone, InetSocketAddress address, Serial serial) {
+    if (copies.isEmpty()) {
+      copies = Optional.of(secondaries.get().stream().collect(groupingBy(Secondary::zone)));
+    }
+    return copies.get().getOrDefault(zone, List.of()).stream()
+        .filter(copy -> copy.address().equals(address))
+        .anyMatch(copy -> copy.serial().filter(held -> !serial.isAfter(held)).isPresent());
+  }
+
+  /// Drops the steps that were not asked about since the last call.
+  void endRound() {
+    serials.keySet().retainAll(asked);
+    everywhere.retainAll(asked);
+    asked.clear();
+    copies = Optional.empty();
+  }
+}

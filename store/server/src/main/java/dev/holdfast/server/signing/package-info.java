@@ -1,0 +1,6 @@
+/// A node's part in signing: it reads the cluster's secret, checks that it can sign, and as the
+/// leader renews signatures and takes the steps of roll-overs.
+///
+/// Invariant: the leader only reports what it has seen. The state machine decides which step
+/// follows, so a late or repeated report takes none too early.
+package dev.holdfast.server.signing;
