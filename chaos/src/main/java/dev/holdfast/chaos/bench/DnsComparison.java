@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,7 +36,9 @@ public final class DnsComparison {
   /// With a second thread, which is idle until there is a second client: the kernel gives all
   /// datagrams of a socket to the same thread.
   private static final ClusterOptions NODE =
-      ClusterOptions.asDistributed("dns").withNodes("a").withSetting("dns: {threads: 2}");
+      ClusterOptions.asDistributed("dns")
+          .withNodes("a")
+          .withSetting("dns: {threads: 2, transfer_to: [127.0.0.0/8]}");
 
   private static final int CLIENTS = 8;
   private static final Executor THREADS =
@@ -56,13 +60,14 @@ public final class DnsComparison {
       int rounds,
       Duration warmUp,
       Duration measured,
-      boolean tcp) {}
+      boolean tcp,
+      Optional<Integer> signedWith) {}
 
   private DnsComparison(Options options, PrintWriter progress) {
     this.options = options;
     this.progress = progress;
     this.table = new DnsTable(options.tcp());
-    this.queries = queries(options.endpoints());
+    this.queries = queries(options.endpoints(), options.signedWith().isPresent());
   }
 
   /// Starts the servers, measures them, and stops them.
@@ -75,12 +80,12 @@ public final class DnsComparison {
     return comparison.table;
   }
 
-  private static byte[][] queries(int endpoints) {
+  private static byte[][] queries(int endpoints, boolean dnssecOk) {
     Random random = new Random(1);
     byte[][] queries = new byte[Math.max(QUERIES, endpoints)][];
     for (int i = 0; i < queries.length; i++) {
       String owner = ZoneGenerator.owner(random.nextInt(endpoints));
-      queries[i] = Query.forAddress(owner + "." + LargeZone.APEX);
+      queries[i] = Query.forAddress(owner + "." + LargeZone.APEX, dnssecOk);
     }
     return queries;
   }
@@ -93,16 +98,23 @@ public final class DnsComparison {
         HoldfastClient client = cluster.client("dns")) {
       LargeZoneSteps steps = new LargeZoneSteps(client);
       steps.importZone(zone, steps.submit(zone));
+      SignedLoad signed =
+          new SignedLoad(cluster.nodes().getFirst().dnsAddress(), options.endpoints());
+      String text = zoneText(signed, client);
       for (NameServer peer : options.peers()) {
-        if (peer.isInstalled()) {
-          peers.put(peer, start(peer, folder));
+        if (peer == NameServer.GDNSD && options.signedWith().isPresent()) {
+          log("gdnsd has no DNSSEC and is left out");
+        } else if (peer.isInstalled()) {
+          peers.put(peer, start(peer, folder, text));
         } else {
           log("%s is not installed and is left out".formatted(peer));
         }
       }
       Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
       compare(cluster, peers);
-      if (!options.tcp()) {
+      if (options.signedWith().isPresent()) {
+        firstAnswers(cluster, client, signed);
+      } else if (!options.tcp()) {
         afterStart(cluster);
         withBothProcessors(cluster, steps);
       }
@@ -112,14 +124,41 @@ public final class DnsComparison {
     }
   }
 
-  private ZoneFileServer start(NameServer peer, TemporaryFolder folder)
+  /// The zone for other servers; a signed one as the node has signed it.
+  private String zoneText(SignedLoad signed, HoldfastClient client)
       throws IOException, InterruptedException {
+    if (options.signedWith().isPresent()) {
+      return signed.sign(client, options.signedWith().get());
+    }
     StringBuilder text = new StringBuilder();
     new ZoneGenerator(LargeZone.APEX, options.endpoints(), LargeZone.ADDRESSES_PER_FAMILY, 1)
         .write(text);
+    return text.toString();
+  }
+
+  /// Changes all endpoints in each round, so that every answer needs a new signature.
+  private void firstAnswers(Cluster cluster, HoldfastClient client, SignedLoad signed)
+      throws IOException, InterruptedException {
+    log("measuring first answers");
+    LargeZoneSteps steps = new LargeZoneSteps(client);
+    Processors.bind(ProcessHandle.current().pid(), "0-1");
+    int version = 1;
+    for (int round = 1; round <= options.rounds(); round++) {
+      List<Duration> times = new ArrayList<>();
+      for (String processors : List.of(Integer.toString(Processors.SERVER), "0-1")) {
+        Processors.bind(cluster.nodes().getFirst().pid(), processors);
+        steps.enact(steps.submit(LargeZone.generate(options.endpoints(), ++version)));
+        SignedLoad.awaitDns(client);
+        times.add(signed.askAll());
+      }
+      table.addFirstAnswers(options.endpoints(), times.get(0), times.get(1));
+    }
+  }
+
+  private ZoneFileServer start(NameServer peer, TemporaryFolder folder, String text)
+      throws IOException, InterruptedException {
     ZoneFileServer server =
-        peer.start(
-            folder.path().resolve(peer.toString()), LargeZone.APEX.toString(), text.toString());
+        peer.start(folder.path().resolve(peer.toString()), LargeZone.APEX.toString(), text);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (QueryLoad.run(server.address(), queries, 1, Duration.ofMillis(10)).answered() == 0) {
       if (System.nanoTime() > deadline || !server.process().isAlive()) {
@@ -149,6 +188,10 @@ public final class DnsComparison {
                 peer.getValue().address()));
       }
       table.add(measure("holdfast", node, address));
+      if (options.signedWith().isPresent()) {
+        byte[][] plain = queries(options.endpoints(), false);
+        table.addUnsigned(QueryLoad.run(address, plain, IN_FLIGHT, options.measured()).perSecond());
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,12 +12,17 @@ public final class DnsTable {
 
   private static final double TCP_GOAL = 1.0;
   private static final double START_GOAL = 0.5;
-  private static final double THREADS_GOAL = 1.7;
+  private static final double THREADS_GOAL = 1.8;
+  private static final double SIGNED_GOAL = 0.8;
+  private static final double FIRST_ANSWERS_GOAL = 10_000;
   private static final double LATENCY_GOAL_MILLIS = 5;
 
   private final List<Figures> own = new ArrayList<>();
   private final Map<NameServer, List<Figures>> peers = new EnumMap<>(NameServer.class);
   private final List<Double> threads = new ArrayList<>();
+  private final List<Double> ofUnsigned = new ArrayList<>();
+  private final List<Double> firstWithOne = new ArrayList<>();
+  private final List<Double> firstWithTwo = new ArrayList<>();
   private final StringBuilder further = new StringBuilder();
   private final boolean tcp;
   private boolean allMet = true;
@@ -80,6 +86,34 @@ public final class DnsTable {
             verdict(millis < LATENCY_GOAL_MILLIS && result.lost() == 0)));
   }
 
+  /// The rate of the same queries without the DO bit, in the last round.
+  void addUnsigned(double perSecond) {
+    ofUnsigned.add(own.getLast().perSecond() / perSecond);
+  }
+
+  /// The times in which all names were answered after a plan, on one processor and on two.
+  void addFirstAnswers(int names, Duration withOne, Duration withTwo) {
+    firstWithOne.add(names * 1e9 / withOne.toNanos());
+    firstWithTwo.add(names * 1e9 / withTwo.toNanos());
+  }
+
+  private String signed() {
+    return ofUnsigned.isEmpty()
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "Signed answers: %.2f of the rate of unsigned ones (goal: %.1f, %s)%n"
+                + "First answers after a plan, each with a new signature: %.0f /s on one processor,"
+                + " %.0f /s on two with the client (goal: %.0f, %s)%n",
+            median(ofUnsigned),
+            SIGNED_GOAL,
+            verdict(median(ofUnsigned) >= SIGNED_GOAL),
+            median(firstWithOne),
+            median(firstWithTwo),
+            FIRST_ANSWERS_GOAL,
+            verdict(median(firstWithTwo) >= FIRST_ANSWERS_GOAL));
+  }
+
   private String verdict(boolean met) {
     allMet &= met;
     return met ? "reached" : "missed";
@@ -99,7 +133,7 @@ public final class DnsTable {
         String.format(
             Locale.ROOT, "| holdfast | %.0f | %.2f µs | | | | |%n", rate(own), micros(own)));
     peers.forEach((peer, figures) -> text.append(row(peer, figures)));
-    return text.append('\n').append(further).toString();
+    return text.append('\n').append(further).append(signed()).toString();
   }
 
   private String row(NameServer peer, List<Figures> figures) {

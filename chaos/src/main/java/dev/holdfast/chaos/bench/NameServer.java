@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 /// The name servers to compare with.
 public enum NameServer {
   GDNSD(ZoneFileServer.Kind.GDNSD, 1.0),
-  KNOT(ZoneFileServer.Kind.KNOT, 1.3),
+  KNOT(ZoneFileServer.Kind.KNOT, 1.5),
   NSD(ZoneFileServer.Kind.NSD, 1.3),
-  BIND(ZoneFileServer.Kind.BIND, 1.3);
+  BIND(ZoneFileServer.Kind.BIND, 1.3),
+  POWERDNS(ZoneFileServer.Kind.POWERDNS, 1.3);
 
   private final ZoneFileServer.Kind kind;
   private final double goal;

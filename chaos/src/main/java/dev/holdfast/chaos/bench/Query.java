@@ -7,11 +7,12 @@ import java.nio.ByteBuffer;
 final class Query {
 
   private static final int PAYLOAD_OCTETS = 1232;
+  private static final int DO = 0x8000;
 
   private Query() {}
 
   /// A query for the A records of `name`, with EDNS and the id 0.
-  static byte[] forAddress(String name) {
+  static byte[] forAddress(String name, boolean dnssecOk) {
     byte[] wire = DomainName.of(name).toWire();
     return ByteBuffer.allocate(12 + wire.length + 4 + 11)
         .putShort((short) 0)
@@ -25,6 +26,14 @@ final class Query {
         .put((byte) 0)
         .putShort((short) 41)
         .putShort((short) PAYLOAD_OCTETS)
+        .putInt(dnssecOk ? DO : 0)
         .array();
+  }
+
+  /// Whether `response` has addresses and, if `query` asks for it, one record more: the signature.
+  static boolean isAnswered(byte[] query, byte[] response) {
+    boolean dnssecOk = query[query.length - 4] != 0;
+    return (response[3] & 0xf) == 0
+        && response[7] > (dnssecOk ? LargeZone.ADDRESSES_PER_FAMILY : 0);
   }
 }

@@ -109,7 +109,7 @@ final class QueryLoad {
     long now = System.nanoTime();
     for (int i = 0; i < received; i++) {
       int length = batch.copyReceived(i, response);
-      boolean right = length > HEADER_OCTETS && (response[3] & 0xf) == 0 && response[7] > 0;
+      boolean right = length > HEADER_OCTETS && Query.isAnswered(queries[0], response);
       answered += right ? 1 : 0;
       wrong += right ? 0 : 1;
       int id = (response[0] & 0xff) << 8 | response[1] & 0xff;

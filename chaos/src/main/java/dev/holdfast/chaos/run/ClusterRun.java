@@ -20,6 +20,7 @@ import dev.holdfast.chaos.run.client.RecordedClients;
 import dev.holdfast.chaos.run.client.Samples;
 import dev.holdfast.chaos.run.client.WorkloadClients;
 import dev.holdfast.chaos.run.client.Zone;
+import dev.holdfast.chaos.signed.SignedRun;
 import dev.holdfast.client.HoldfastClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ final class ClusterRun {
   private final Schedule schedule;
   private final Optional<Network> network;
   private final boolean withRegion;
+  private final boolean isSigned;
   private final Path folder;
   private final Consumer<String> output;
   private final History history = new History();
@@ -58,11 +60,13 @@ final class ClusterRun {
       Schedule schedule,
       Optional<Network> network,
       boolean withRegion,
+      boolean isSigned,
       Path folder,
       Consumer<String> output) {
     this.schedule = schedule;
     this.network = network;
     this.withRegion = withRegion;
+    this.isSigned = isSigned;
     this.folder = folder;
     this.output = output;
     this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MOST_STRETCHES));
@@ -133,6 +137,8 @@ final class ClusterRun {
       region.ifPresent(stage::add);
       Optional<OutsideRun> outside = startOutside(cluster, stopwatch);
       outside.ifPresent(stage::add);
+      Optional<SignedRun> signed = startSigning(cluster);
+      signed.ifPresent(stage::add);
       List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
       findEnded(cluster);
       Convergence convergence = new Convergence(dns, stopwatch);
@@ -148,6 +154,9 @@ final class ClusterRun {
       List<Check> additions = new ArrayList<>(region.map(RegionRun::stop).stream().toList());
       if (outside.isPresent()) {
         additions.add(outside.get().stop());
+      }
+      if (signed.isPresent()) {
+        additions.add(signed.get().stop());
       }
       broken.addAll(crowd.stop());
       Duration time = stopwatch.elapsed();
@@ -185,6 +194,14 @@ final class ClusterRun {
     }
     output.accept("starting the planners of a region");
     return Optional.of(RegionRun.start(cluster, callers, folder));
+  }
+
+  private Optional<SignedRun> startSigning(Cluster cluster) throws IOException {
+    if (!isSigned) {
+      return Optional.empty();
+    }
+    output.accept("signing the zone");
+    return Optional.of(new SignedRun(cluster, Zone.NAME, Zone.PLANNED));
   }
 
   private Optional<OutsideRun> startOutside(Cluster cluster, Stopwatch stopwatch)

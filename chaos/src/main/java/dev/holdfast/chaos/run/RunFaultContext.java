@@ -11,6 +11,7 @@ import dev.holdfast.chaos.fault.OutsideDns;
 import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.run.client.DnsChecker;
 import dev.holdfast.chaos.run.client.WorkloadClients;
+import dev.holdfast.chaos.signed.SignedRun;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
@@ -51,6 +52,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final HoldfastClient observer;
   private final Set<NodeProcess> held = new HashSet<>();
   private Optional<RegionRun> region = Optional.empty();
+  private Optional<SignedRun> signed = Optional.empty();
   private Optional<OutsideRun> outside = Optional.empty();
 
   RunFaultContext(
@@ -216,6 +218,12 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
     dns.welcome(node);
     crowd.welcome(node);
     region.ifPresent(its -> its.welcome(node));
+    signed.ifPresent(its -> its.welcome(node));
+  }
+
+  /// Adds the readers of a signed zone before faults begin.
+  void add(SignedRun added) {
+    signed = Optional.of(added);
   }
 
   /// Adds the load of a region before faults begin.

@@ -80,7 +80,8 @@ final class RunInNamespaces {
     TemporaryFolder folder = TemporaryFolder.create("holdfast-chaos-run-");
     try {
       RunReport report =
-          new ClusterRun(schedule, network, options.region(), folder.path(), output)
+          new ClusterRun(
+                  schedule, network, options.region(), options.signed(), folder.path(), output)
               .run((recorded, cluster) -> {
                 RunReport judged = judge(recorded, faults, folder.path());
                 if (!judged.passed() && options.keep().isPresent()) {
@@ -123,12 +124,13 @@ final class RunInNamespaces {
   }
 
   private String command(List<Fault> faults) {
-    return "holdfast chaos run --seed %d --for %ds --faults %s%s"
+    return "holdfast chaos run --seed %d --for %ds --faults %s%s%s"
         .formatted(
             options.seed(),
             options.time().toSeconds(),
             String.join(",", faults.stream().map(Fault::name).toList()),
-            options.region() ? " --region" : "");
+            options.region() ? " --region" : "",
+            options.signed() ? " --signed" : "");
   }
 
   private static WorkSeries series(ClusterRun.Recorded recorded, Work work) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param faults by name, in any order; empty for all that are possible here
 /// @param report path of the HTML report
 /// @param region whether to add the load of `holdfast bench region`
+/// @param signed whether to sign the zone, roll its keys, and validate its answers
 /// @param keep the folder for the records if a check fails
 public record RunOptions(
     long seed,
@@ -21,6 +22,7 @@ public record RunOptions(
     List<String> faults,
     Path report,
     boolean region,
+    boolean signed,
     Optional<Path> keep) {
 
   /// The history is kept in memory until the end, and the addresses of plans last for an hour and a
@@ -74,7 +76,8 @@ public record RunOptions(
                 time.toString(),
                 String.join(",", faults),
                 report.toAbsolutePath().toString(),
-                Boolean.toString(region)));
+                Boolean.toString(region),
+                Boolean.toString(signed)));
     keep.ifPresent(folder -> arguments.add(folder.toAbsolutePath().toString()));
     return arguments;
   }
@@ -86,6 +89,7 @@ public record RunOptions(
         arguments[2].isEmpty() ? List.of() : List.of(arguments[2].split(",")),
         Path.of(arguments[3]),
         Boolean.parseBoolean(arguments[4]),
-        arguments.length > 5 ? Optional.of(Path.of(arguments[5])) : Optional.empty());
+        Boolean.parseBoolean(arguments[5]),
+        arguments.length > 6 ? Optional.of(Path.of(arguments[6])) : Optional.empty());
   }
 }

@@ -54,7 +54,7 @@ class QueryLoadTest {
   }
 
   private static QueryLoad.Result load(DnsServer server, String name, boolean tcp) {
-    byte[][] queries = {Query.forAddress(name)};
+    byte[][] queries = {Query.forAddress(name, false)};
     InetSocketAddress address = server.addresses().getFirst();
     return tcp
         ? TcpQueryLoad.run(address, queries, 64, SHORT)

@@ -103,7 +103,7 @@ final class TransferSpeed {
   }
 
   private static void awaitStart(ZoneFileServer knot) throws InterruptedException {
-    byte[][] query = {Query.forAddress("ns1." + LargeZone.APEX)};
+    byte[][] query = {Query.forAddress("ns1." + LargeZone.APEX, false)};
     while (QueryLoad.run(knot.address(), query, 1, Duration.ofMillis(10)).answered() == 0) {
       if (!knot.process().isAlive()) {
         throw new ClusterException("Knot ended");

@@ -38,6 +38,7 @@ class ChaosRunIT {
             FAULTS,
             folder.resolve("run.html"),
             false,
+            true,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -81,6 +82,7 @@ class ChaosRunIT {
                 .toList(),
             folder.resolve("run.html"),
             false,
+            false,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -101,6 +103,7 @@ class ChaosRunIT {
             Duration.ofSeconds(140),
             List.of("cut-two-minutes"),
             folder.resolve("run.html"),
+            false,
             false,
             Optional.empty());
     List<String> lines = new ArrayList<>();

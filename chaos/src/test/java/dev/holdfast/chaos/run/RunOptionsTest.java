@@ -14,7 +14,13 @@ class RunOptionsTest {
 
   private static RunOptions options(Duration time, String... faults) {
     return new RunOptions(
-        7, time, List.of(faults), Path.of("run.html").toAbsolutePath(), true, Optional.empty());
+        7,
+        time,
+        List.of(faults),
+        Path.of("run.html").toAbsolutePath(),
+        true,
+        false,
+        Optional.empty());
   }
 
   @Test

@@ -78,6 +78,11 @@ public final class RunChaos implements Callable<Integer> {
   private boolean region;
 
   @Option(
+      names = "--signed",
+      description = "Also sign the zone, roll its keys without pause, and validate its answers.")
+  private boolean signed;
+
+  @Option(
       names = "--keep",
       paramLabel = "FOLDER",
       description = "Folder for logs, traces and the clients' results if a check fails.")
@@ -126,6 +131,7 @@ public final class RunChaos implements Callable<Integer> {
           faults,
           report.orElseGet(() -> Path.of("chaos-%d.html".formatted(chosen))),
           region,
+          signed,
           keep);
     } catch (IllegalArgumentException wrong) {
       throw CommandException.usage(wrong.getMessage());

@@ -8,9 +8,11 @@ import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.dns.signer.Algorithm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +35,7 @@ public final class CompareDns implements Callable<Integer> {
       names = "--against",
       paramLabel = "SERVER",
       split = ",",
-      description = "Servers to compare with: gdnsd, knot, nsd, bind. Default: all.")
+      description = "Servers to compare with: gdnsd, knot, nsd, bind, powerdns. Default: all.")
   private List<NameServer> against = List.of(NameServer.values());
 
   @Option(
@@ -64,6 +66,14 @@ public final class CompareDns implements Callable<Integer> {
       description = "Measure queries over one TCP connection, sent without waiting for responses.")
   private boolean tcp;
 
+  @Option(
+      names = "--signed",
+      paramLabel = "ALGORITHM",
+      arity = "0..1",
+      fallbackValue = "13",
+      description = "Sign the zone with algorithm 13 (default) or 15, and ask for signatures.")
+  private Optional<Integer> signed = Optional.empty();
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -71,10 +81,13 @@ public final class CompareDns implements Callable<Integer> {
     if (endpoints < 1 || rounds < 1 || !measured.isPositive()) {
       throw CommandException.usage("--endpoints, --rounds and --duration must be greater than 0.");
     }
+    if (signed.filter(number -> tcp || Algorithm.of(number).isEmpty()).isPresent()) {
+      throw CommandException.usage("--signed takes 13 or 15, and excludes --tcp.");
+    }
     try {
       DnsTable table =
           DnsComparison.run(
-              new DnsComparison.Options(against, endpoints, rounds, warmUp, measured, tcp),
+              new DnsComparison.Options(against, endpoints, rounds, warmUp, measured, tcp, signed),
               spec.commandLine().getErr());
       spec.commandLine().getOut().print(table.markdown());
       spec.commandLine().getOut().flush();

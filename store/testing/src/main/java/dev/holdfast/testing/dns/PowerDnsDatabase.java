@@ -1,9 +1,12 @@
 package dev.holdfast.testing.dns;
 
+import dev.holdfast.testing.Tool;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The SQLite database in which PowerDNS has its zones and keys. PowerDNS takes no updates of zone
 /// files.
@@ -14,7 +17,7 @@ record PowerDnsDatabase(Path folder) {
 
   /// Creates it with the zones' files, which are in the folder.
   void create(List<String> zones) throws IOException, InterruptedException {
-    run("sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA);
+    Tool.run(folder, "sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA);
     utility("import-tsig-key", "holdfast", "hmac-sha256", NameServer.secret());
     for (String zone : zones) {
       utility("load-zone", zone, folder.resolve(zone + "zone").toString());
@@ -23,17 +26,28 @@ record PowerDnsDatabase(Path folder) {
     }
   }
 
+  /// Creates the database with the zones in the folder `zones`, signed or not.
+  ///
+  /// @param zones their texts, by name
+  void load(Map<String, String> zones) throws IOException {
+    try {
+      Tool.run(folder, "sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA);
+      for (Map.Entry<String, String> zone : zones.entrySet()) {
+        String name = zone.getKey().replaceFirst("\\.$", "");
+        utility("load-zone", name, folder.resolve("zones").resolve(name).toString());
+        if (zone.getValue().contains("RRSIG")) {
+          utility("set-presigned", name);
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while PowerDNS loaded its zones");
+    }
+  }
+
   private void utility(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("pdnsutil", "--config-dir=" + folder));
     command.addAll(List.of(arguments));
-    run(command.toArray(String[]::new));
-  }
-
-  private static void run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes());
-    if (process.waitFor() != 0) {
-      throw new IOException("%s failed: %s".formatted(String.join(" ", command), output));
-    }
+    Tool.run(folder, command.toArray(String[]::new));
   }
 }

@@ -22,7 +22,8 @@ public final class ZoneFileServer implements AutoCloseable {
     GDNSD("gdnsd"),
     KNOT("knotd"),
     NSD("nsd"),
-    BIND("named");
+    BIND("named"),
+    POWERDNS("pdns_server");
 
     private final String program;
 
@@ -41,6 +42,7 @@ public final class ZoneFileServer implements AutoCloseable {
         case KNOT -> List.of("-c", configuration);
         case NSD -> List.of("-d", "-c", configuration);
         case BIND -> List.of("-g", "-n", "1", "-c", configuration);
+        case POWERDNS -> List.of("--config-dir=" + folder);
       };
     }
 
@@ -52,6 +54,19 @@ public final class ZoneFileServer implements AutoCloseable {
               listen => "127.0.0.1:%2$d", udp_threads => 1, tcp_threads => 1,
               run_dir => "%1$s/run", state_dir => "%1$s/state"
             }
+            """;
+        case POWERDNS ->
+            """
+            launch=gsqlite3
+            gsqlite3-database=%1$s/database
+            gsqlite3-dnssec=yes
+            local-address=127.0.0.1
+            local-port=%2$d
+            socket-dir=%1$s
+            security-poll-suffix=
+            receiver-threads=1
+            distributor-threads=1
+            cache-ttl=3600
             """;
         case KNOT ->
             """
@@ -129,7 +144,7 @@ public final class ZoneFileServer implements AutoCloseable {
   /// What follows in the configuration for each zone after the first one.
   private static String anotherZone(Kind kind) {
     return switch (kind) {
-      case GDNSD -> "";
+      case GDNSD, POWERDNS -> "";
       case KNOT ->
           """
             - domain: "%3$s"
@@ -182,6 +197,10 @@ public final class ZoneFileServer implements AutoCloseable {
               .formatted(folder, port, zone));
     }
     Files.writeString(folder.resolve("config"), configuration);
+    if (kind == Kind.POWERDNS) {
+      Files.move(folder.resolve("config"), folder.resolve("pdns.conf"));
+      new PowerDnsDatabase(folder).load(zones);
+    }
     List<String> command = new ArrayList<>(launcher);
     command.add(kind.program());
     command.addAll(kind.arguments(folder));

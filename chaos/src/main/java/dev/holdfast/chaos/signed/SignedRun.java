@@ -1,0 +1,162 @@
+package dev.holdfast.chaos.signed;
+
+import com.google.protobuf.Duration;
+import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.report.Check;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.config.HostPort;
+import dev.holdfast.v1.ParentServers;
+import dev.holdfast.v1.SignZoneRequest;
+import dev.holdfast.v1.SigningSettings;
+import dev.holdfast.v1.UnsignZoneRequest;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.DSRecord;
+import org.xbill.DNS.ExtendedFlags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+
+/// Has a zone signed, with the shortest times and keys that are rolled without pause, and reads it
+/// at every node.
+public final class SignedRun implements AutoCloseable {
+
+  private static final java.time.Duration PAUSE = java.time.Duration.ofMillis(200);
+  private static final java.time.Duration TIMEOUT = java.time.Duration.ofSeconds(1);
+
+  /// For the first DS, if faults have delayed it to the end.
+  private static final java.time.Duration FIRST_DS = java.time.Duration.ofSeconds(90);
+
+  private final Cluster cluster;
+  private final String zone;
+  private final List<String> names;
+  private final ResolverCaches caches = new ResolverCaches();
+  private final Validator validator = new Validator(caches);
+  private final Parent parent;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final List<Future<?>> readers = new CopyOnWriteArrayList<>();
+  private volatile boolean closed;
+
+  /// @param names with addresses, which the run changes
+  public SignedRun(Cluster cluster, String zone, List<String> names) throws IOException {
+    this.cluster = cluster;
+    this.zone = zone;
+    this.names = names;
+    this.parent = new Parent(DomainName.of(zone), ownAddress(cluster.nodes().getFirst()));
+    SigningSettings.Builder settings =
+        SigningSettings.newBuilder()
+            .setValidity(seconds(60))
+            .setPropagation(seconds(0))
+            .setZskLifetime(seconds(1))
+            .setKskLifetime(seconds(1))
+            .setParentServers(
+                ParentServers.newBuilder().addAddresses(HostPort.of(parent.address()).toString()));
+    cluster.nodes().forEach(this::welcome);
+    try (HoldfastClient client = cluster.client("signer")) {
+      client
+          .signing()
+          .sign(SignZoneRequest.newBuilder().setZone(zone).setSettings(settings).build());
+    }
+  }
+
+  private static Duration seconds(int count) {
+    return Duration.newBuilder().setSeconds(count).build();
+  }
+
+  /// The address at which `node` reaches this process.
+  private static InetAddress ownAddress(NodeProcess node) throws IOException {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(node.dnsAddress());
+      return socket.getLocalAddress();
+    }
+  }
+
+  /// Begins to read at `node`.
+  public void welcome(NodeProcess node) {
+    readers.add(threads.submit(() -> read(node)));
+  }
+
+  private Void read(NodeProcess node) throws InterruptedException {
+    SimpleResolver server = new SimpleResolver(node.dnsAddress());
+    server.setEDNS(0, 1232, ExtendedFlags.DO, List.of());
+    server.setTimeout(TIMEOUT);
+    for (int turn = 0; !closed; turn++) {
+      ask(node, server, zone, Type.DNSKEY);
+      ask(node, server, zone, Type.CDS);
+      ask(node, server, names.get(turn % names.size()), Type.A);
+      ask(node, server, "missing-%d.%s".formatted(turn, zone), Type.A);
+      Thread.sleep(PAUSE);
+    }
+    return null;
+  }
+
+  /// Resolvers try another node after an error, or when there is no response.
+  private void ask(NodeProcess node, SimpleResolver server, String name, int type) {
+    Instant sent = Instant.now();
+    Message response;
+    try {
+      Record question = Record.newRecord(Name.fromConstantString(name), type, DClass.IN);
+      response = server.send(Message.newQuery(question));
+    } catch (IOException _) {
+      return;
+    }
+    if (response.getRcode() == Rcode.NOERROR || response.getRcode() == Rcode.NXDOMAIN) {
+      parent.answer(caches);
+      validator.validate(node.id(), response, sent);
+      for (Record record : response.getSection(Section.ANSWER)) {
+        if (record instanceof DSRecord cds) {
+          parent.follow(cds);
+        }
+      }
+    }
+  }
+
+  /// Ends the readers, and the signing: it would go on changing the store.
+  public Check stop() throws InterruptedException {
+    long deadline = System.nanoTime() + FIRST_DS.toNanos();
+    while (validator.validated() == 0 && System.nanoTime() < deadline) {
+      Thread.sleep(PAUSE);
+    }
+    close();
+    try (HoldfastClient client = cluster.client("signer")) {
+      client.signing().unsign(UnsignZoneRequest.newBuilder().setZone(zone).setAtOnce(true).build());
+    }
+    List<String> against = new ArrayList<>(validator.findings());
+    readers.stream()
+        .filter(reader -> reader.state() == Future.State.FAILED)
+        .forEach(reader -> against.add("a reader failed: " + reader.exceptionNow()));
+    if (validator.validated() == 0) {
+      against.add("the zone never asked for a DS");
+    }
+    Map<String, Long> counts = validator.counts();
+    counts.put("keys at the parent", (long) parent.keys());
+    return Check.of(
+        "DNSSEC",
+        "Every signature is valid, and fits all keys and DS records that a resolver can hold.",
+        counts,
+        against);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    threads.close();
+    parent.close();
+  }
+}
