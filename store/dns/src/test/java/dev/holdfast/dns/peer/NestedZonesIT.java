@@ -66,7 +66,7 @@ class NestedZonesIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GDNSD")
+  @EnumSource(names = {"KNOT", "NSD", "BIND"})
   void anotherServerGivesTheSameAnswersFromBothZones(ZoneFileServer.Kind kind) throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
       importZone(random.nextBoolean() ? OUTER : INNER);

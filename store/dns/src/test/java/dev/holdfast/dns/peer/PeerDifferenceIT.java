@@ -49,7 +49,7 @@ class PeerDifferenceIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GDNSD")
+  @EnumSource(names = {"KNOT", "NSD", "BIND"})
   void anotherServerGivesTheSameAnswersFromAZoneWithEverything(ZoneFileServer.Kind kind)
       throws IOException {
     assertThat(differences(kind, zoneWithEverything(), 6_000)).isEmpty();

@@ -107,7 +107,7 @@ class SignedNestedZonesIT {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GDNSD")
+  @EnumSource(names = {"KNOT", "NSD", "BIND"})
   void anotherServerGivesTheSameAnswersAndTransfersFromBothZones(ZoneFileServer.Kind kind)
       throws Exception {
     ZoneSigner signer = new ZoneSigner(folder);
