@@ -4,6 +4,7 @@ import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateSum;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -26,6 +27,10 @@ public final class StateSums implements AutoCloseable {
 
   /// Entries that may wait for their checksum; with more, the apply thread waits.
   private static final int QUEUE = 1024;
+
+  /// How long entries gather after the last one was summed up: waking the thread for each of them
+  /// costs more than the sum of a small change.
+  private static final Duration GATHER = Duration.ofMillis(10);
 
   /// Sums that are kept.
   private static final int KEPT = 8192;
@@ -99,7 +104,11 @@ public final class StateSums implements AutoCloseable {
   }
 
   private void sumNext() throws InterruptedException {
-    Work work = queue.take();
+    Work work = queue.poll();
+    if (work == null) {
+      Thread.sleep(GATHER);
+      work = queue.take();
+    }
     try {
       carryOut(work);
     } catch (RuntimeException | Error broken) {

@@ -3,6 +3,8 @@ package dev.holdfast.replica.clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +56,11 @@ public final class MemberClocks {
   /// majority.
   public Optional<Instant> median() {
     Set<String> all = voters.get();
-    List<Instant> clocks = all.stream().flatMap(voter -> clock(voter).stream()).sorted().toList();
+    List<Instant> clocks = new ArrayList<>(all.size());
+    for (String voter : all) {
+      clock(voter).ifPresent(clocks::add);
+    }
+    Collections.sort(clocks);
     return clocks.size() > all.size() / 2
         ? Optional.of(clocks.get((clocks.size() - 1) / 2))
         : Optional.empty();

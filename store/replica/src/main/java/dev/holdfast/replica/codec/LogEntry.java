@@ -39,6 +39,16 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
         requests);
   }
 
+  /// The same of requests whose versions are known.
+  public static LogEntry of(Instant stamp, List<EncodedRequest> requests) {
+    return new LogEntry(
+        version(requests), stamp, requests.stream().map(EncodedRequest::request).toList());
+  }
+
+  private static int version(List<EncodedRequest> requests) {
+    return requests.stream().mapToInt(EncodedRequest::formatVersion).max().orElse(Formats.OLDEST);
+  }
+
   /// The stored form of a barrier of a version that may be newer than it needs: from it on the log
   /// is of that version.
   public static byte[] encode(int formatVersion, Instant stamp) {
@@ -48,10 +58,8 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
   /// Encodes an entry in the oldest version that has all of it, so that members of older releases
   /// can read it until a newer feature is used.
   public static byte[] encode(Instant stamp, List<EncodedRequest> requests) {
-    int version =
-        requests.stream().mapToInt(EncodedRequest::formatVersion).max().orElse(Formats.OLDEST);
     List<ByteString> octets = requests.stream().map(EncodedRequest::octets).toList();
-    return Codec.encode(new Stored(version, stamp, octets)).toByteArray();
+    return Codec.encode(new Stored(version(requests), stamp, octets)).toByteArray();
   }
 
   /// @throws CodecException if the octets are no entry, or one of a version not known here

@@ -25,10 +25,16 @@ import org.apache.ratis.server.leader.LogAppender;
 /// while. Each follower gets one heartbeat for an entry, and another only when that seems lost: on
 /// a busy machine, heartbeats that come faster than they are answered take the processor time
 /// needed to answer them.
+///
+/// While entries follow each other closely, the next one carries the commit index, and a heartbeat
+/// would only compete with it. Then heartbeats wait a moment, and go only if no entry has come.
 final class CommitNotifier implements AutoCloseable {
 
   private static final String KEY = "holdfast.commit-news";
   private static final Duration LOOK_EVERY = Duration.ofMillis(1);
+
+  /// Commits that are closer to each other count as following closely, and heartbeats wait so long.
+  private static final Duration CLOSELY = Duration.ofMillis(8);
 
   /// A follower that takes longer gets the commit index with an ordinary heartbeat.
   private static final Duration GIVE_UP_AFTER = Duration.ofMillis(500);
@@ -79,7 +85,11 @@ final class CommitNotifier implements AutoCloseable {
   }
 
   private void run() throws InterruptedException {
+    long idleFrom = System.nanoTime();
     notified = awaitAfter(notified);
+    if (System.nanoTime() - idleFrom < CLOSELY.toNanos()) {
+      Thread.sleep(CLOSELY);
+    }
     long until = System.nanoTime() + GIVE_UP_AFTER.toNanos();
     while (!notifyFollowers(notified) && System.nanoTime() < until) {
       Thread.sleep(LOOK_EVERY);

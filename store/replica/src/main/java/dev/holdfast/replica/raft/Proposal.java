@@ -23,9 +23,7 @@ public final class Proposal implements Message {
 
   /// An entry that puts `requests` in order.
   public static Proposal of(Instant stamp, List<EncodedRequest> requests) {
-    return new Proposal(
-        new LogEntry(stamp, requests.stream().map(EncodedRequest::request).toList()),
-        LogEntry.encode(stamp, requests));
+    return new Proposal(LogEntry.of(stamp, requests), LogEntry.encode(stamp, requests));
   }
 
   /// An entry that raises the format version in use.

@@ -116,8 +116,9 @@ final class Changes {
 
   /// `command` with its caller and the request id of `message`.
   Request request(Message message, RequestHeader header, Command command) {
-    RequestKeys.triedFor(header, replica.clock().now())
-        .ifPresent(since -> requireRemembered(header.getRequestId(), since));
+    Instant now = replica.clock().now();
+    RequestKeys.triedFor(header, now)
+        .ifPresent(since -> requireRemembered(header.getRequestId(), since, now));
     String caller = CallerInterceptor.name();
     return new Request(key(message, header, caller), caller, reason(header.getReason()), command);
   }
@@ -135,8 +136,7 @@ final class Changes {
 
   /// A request may have been carried out the first time, and its reply be forgotten since. To carry
   /// it out now would put it over whatever came after.
-  private void requireRemembered(String id, Duration triedFor) {
-    Instant now = replica.clock().now();
+  private void requireRemembered(String id, Duration triedFor, Instant now) {
     Instant firstSent = now.minus(triedFor).minus(CLOCKS_DIFFER);
     RequestTable requests = replica.applied().state().requests();
     if (!requests.remembersSince(firstSent, now) && requests.find(id).isEmpty()) {
