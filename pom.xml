@@ -45,7 +45,7 @@
          optimising compiler has repaid its own time. -->
     <tests.compiler/>
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
-         compiler; it waits for ten times as many calls as usual, as in the nodes of the distribution. -->
+         compiler; it waits for ten times as many calls as usual, which spares a third of its work. -->
     <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</integration.compiler>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->

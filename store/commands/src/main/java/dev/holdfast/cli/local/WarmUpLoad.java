@@ -28,10 +28,12 @@ final class WarmUpLoad {
     HoldfastClient client =
         HoldfastClient.connect(
             servers, ClientOptions.DEFAULT.withCaller("drill").withCredentials(credentials));
-    LoadOptions load = LoadOptions.DEFAULT.withMix(MIX).lasting(Duration.ZERO, time);
+    LoadOptions load = LoadOptions.DEFAULT.withMix(MIX).lasting(Duration.ZERO, time.dividedBy(2));
     try (Target target = new HoldfastTarget(List.of(client))) {
       target.prepare(new Values(load.valueOctets()), load.keys());
       Load.run(target, load);
+      // What runs once for each log entry is rare above, where hundreds of writes share one.
+      Load.run(target, load.withInFlight(1));
       Publisher publisher = new Publisher(client);
       for (int version = 0; version < PLANS; version++) {
         publisher.publish(load.keys(), version);
