@@ -19,35 +19,35 @@ public final class StoreComparison {
   private static final int MANY_KEYS = 100_000;
   private static final int VALUE_OCTETS = 256;
   private static final int IN_FLIGHT = 256;
+  private static final Duration FIRST = Duration.ofSeconds(15);
+  private static final Duration UNCOUNTED = Duration.ofSeconds(1);
+  private static final int MOST_STARTS = 3;
 
   private static final Measurement WRITES =
-      new Measurement("durable writes, 256 in flight, 256 B", "/s", true, 2.0);
+      new Measurement("durable writes, 256 in flight, 256 B", "/s", true, 1.5);
   private static final Measurement WRITE_TAIL =
       new Measurement("their 99th percentile", "ms", false, 1.0);
   private static final Measurement SINGLE =
-      new Measurement("one write at a time, median", "ms", false, 1.0);
+      new Measurement("one write at a time, median", "ms", false, 1.2);
   private static final Measurement READS =
       new Measurement("linearizable reads, 256 in flight", "/s", true, 1.5);
   private static final Measurement LOCAL_READS =
       new Measurement("local reads, 256 in flight", "/s", true, 1.5);
   private static final Measurement PUBLISHING =
-      new Measurement("10 000 record sets, a plan or transactions of 128", "/s", true, 10);
+      new Measurement("10 000 record sets, a plan or transactions of 128", "/s", true, 5);
   private static final Measurement FAIL_OVER =
       new Measurement("fail-over, to the next acknowledged write", "s", false, 1.0);
   private static final Measurement MEMORY =
-      new Measurement("resident memory at 100 000 record sets, a member", "MiB", false, 3.0);
+      new Measurement("resident memory at 100 000 record sets, a member", "MiB", false, 1.0);
+  private static final Measurement FIRST_WRITES =
+      new Measurement("writes in the first 15 s after a start", "/s", true, 0.7);
 
   private final ComparisonOptions options;
-  private final ComparedStore ours;
-  private final ComparedStore theirs;
   private final PrintWriter progress;
   private final ComparisonTable board = new ComparisonTable();
 
-  private StoreComparison(
-      ComparisonOptions options, ComparedStore ours, ComparedStore theirs, PrintWriter progress) {
+  private StoreComparison(ComparisonOptions options, PrintWriter progress) {
     this.options = options;
-    this.ours = ours;
-    this.theirs = theirs;
     this.progress = progress;
   }
 
@@ -56,25 +56,47 @@ public final class StoreComparison {
   /// @param progress receives each figure when it is measured
   public static ComparisonTable run(ComparisonOptions options, PrintWriter progress)
       throws InterruptedException {
+    StoreComparison comparison = new StoreComparison(options, progress);
     try (ComparedStore theirs = new Etcd(options.electionTimeout());
         ComparedStore ours = new Holdfast(options.electionTimeout())) {
-      StoreComparison contest = new StoreComparison(options, ours, theirs, progress);
-      contest.run();
-      return contest.board;
+      comparison.run(theirs, ours);
+    }
+    // Last, so that the client has long been optimised and slows down neither store.
+    comparison.starts();
+    return comparison.board;
+  }
+
+  private void starts() throws InterruptedException {
+    int starts = Math.min(options.rounds(), MOST_STARTS);
+    for (int round = 1; round <= starts; round++) {
+      log("start %d of %d".formatted(round, starts));
+      both(
+          FIRST_WRITES,
+          firstWrites(new Etcd(options.electionTimeout())),
+          firstWrites(new Holdfast(options.electionTimeout())));
     }
   }
 
-  private void run() throws InterruptedException {
+  /// The rate of a cluster that has just become ready, which is stopped afterwards.
+  private static double firstWrites(ComparedStore started) throws InterruptedException {
+    try (started;
+        Target target = started.connect()) {
+      target.prepare(new Values(VALUE_OCTETS), 1);
+      return load(target, Work.WRITE, IN_FLIGHT, Duration.ZERO, FIRST).perSecond();
+    }
+  }
+
+  private void run(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
     for (ComparedStore each : List.of(theirs, ours)) {
       log("%s: warming up".formatted(each.name()));
       warmUp(each);
     }
     for (int round = 1; round <= options.rounds(); round++) {
       log("round %d of %d".formatted(round, options.rounds()));
-      loads();
-      publish(round);
+      loads(theirs, ours);
+      both(PUBLISHING, publishing(theirs, round), publishing(ours, round));
     }
-    memory();
+    memory(theirs, ours);
     for (int round = 1; round <= options.failOvers(); round++) {
       log("fail-over %d of %d".formatted(round, options.failOvers()));
       both(FAIL_OVER, seconds(theirs.failOver()), seconds(ours.failOver()));
@@ -84,9 +106,9 @@ public final class StoreComparison {
   private void warmUp(ComparedStore each) throws InterruptedException {
     try (Target target = each.connect()) {
       target.prepare(new Values(VALUE_OCTETS), KEYS);
-      load(target, Work.WRITE, IN_FLIGHT, options.warmUp());
-      load(target, Work.READ, IN_FLIGHT, options.warmUp().dividedBy(4));
-      load(target, Work.LOCAL_READ, IN_FLIGHT, options.warmUp().dividedBy(4));
+      load(target, Work.WRITE, IN_FLIGHT, UNCOUNTED, options.warmUp());
+      load(target, Work.READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
+      load(target, Work.LOCAL_READ, IN_FLIGHT, UNCOUNTED, options.warmUp().dividedBy(4));
     }
     long enough = System.nanoTime() + options.warmUp().dividedBy(4).toNanos();
     for (int version = 0; version == 0 || System.nanoTime() < enough; version++) {
@@ -95,7 +117,7 @@ public final class StoreComparison {
     }
   }
 
-  private void loads() throws InterruptedException {
+  private void loads(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
     try (Target etcd = theirs.connect();
         Target holdfast = ours.connect()) {
       LoadReport etcdWrites = load(etcd, Work.WRITE, IN_FLIGHT);
@@ -115,10 +137,11 @@ public final class StoreComparison {
   }
 
   private LoadReport load(Target target, Work work, int inFlight) throws InterruptedException {
-    return load(target, work, inFlight, options.measured());
+    return load(target, work, inFlight, UNCOUNTED, options.measured());
   }
 
-  private static LoadReport load(Target target, Work work, int inFlight, Duration measured)
+  private static LoadReport load(
+      Target target, Work work, int inFlight, Duration uncounted, Duration measured)
       throws InterruptedException {
     LoadReport report =
         Load.run(
@@ -126,7 +149,7 @@ public final class StoreComparison {
             LoadOptions.DEFAULT
                 .withMix(Mix.only(work))
                 .withInFlight(inFlight)
-                .lasting(Duration.ofSeconds(1), measured));
+                .lasting(uncounted, measured));
     if (report.failed() > 0 || report.done() == 0) {
       throw new ComparisonException(
           "%s: of %s, %d operations were done, %d refused and %d failed"
@@ -134,10 +157,6 @@ public final class StoreComparison {
                   target.name(), work.text(), report.done(), report.refused(), report.failed()));
     }
     return report;
-  }
-
-  private void publish(int round) throws InterruptedException {
-    both(PUBLISHING, publishing(theirs, round), publishing(ours, round));
   }
 
   private static double publishing(ComparedStore each, int round) throws InterruptedException {
@@ -148,7 +167,7 @@ public final class StoreComparison {
     return KEYS / seconds(taken);
   }
 
-  private void memory() throws InterruptedException {
+  private void memory(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
     for (ComparedStore each : List.of(theirs, ours)) {
       try (Target target = each.connect()) {
         target.prepare(new Values(VALUE_OCTETS), MANY_KEYS);
