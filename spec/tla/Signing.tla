@@ -56,12 +56,12 @@ Cache ==
 \* An outdated report is as good as none.
 Outdates == report' = IF ThisVersion /\ Published(zone') # Published(zone) THEN FALSE ELSE report
 
-ByOperator(step) == step /\ Outdates /\ UNCHANGED <<ttl, late, parent>> /\ Cache
+ByOperator == Outdates /\ UNCHANGED <<ttl, late, parent>> /\ Cache
 
-Sign   == ByOperator(SignZone(IF PastTtlsCount THEN ttl.longest ELSE ttl.now))
-Resume == ByOperator(SetSigning(ttl.longest))
-Roll   == \E ksk \in BOOLEAN : ByOperator(RollKey(ksk))
-Unsign == Unsigns /\ ByOperator(UnsignZone)
+Sign   == SignZone(IF PastTtlsCount THEN ttl.longest ELSE ttl.now) /\ ByOperator
+Resume == SetSigning(ttl.longest) /\ ByOperator
+Roll   == \E ksk \in BOOLEAN : RollKey(ksk) /\ ByOperator
+Unsign == Unsigns /\ UnsignZone /\ ByOperator
 
 ChangeTtl ==
     /\ \E t \in RecordTtls \ {ttl.now} : ttl' = [now |-> t, longest |-> Max({t, ttl.longest})]
