@@ -61,6 +61,7 @@ class ChaosRunIT {
             "sessions",
             "state sums",
             "DNS answers",
+            "DNSSEC",
             "equal states",
             "convergence",
             "traces",
