@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class PartitionIT {
 
-  private static final int ROUNDS = 8;
+  /// More with `-Dpartition.rounds`; a round takes some 4 s.
+  private static final int ROUNDS = Integer.getInteger("partition.rounds", 8);
 
   /// Far apart, so that the others often elect a new leader well before the old one gives up.
   private static final Duration ELECTION_MIN = Duration.ofMillis(500);
