@@ -35,7 +35,7 @@
 
     <!-- What a JVM that runs Holdfast is told: Netty's native transport and the shaded Netty of gRPC need both. -->
     <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</holdfast.jvm>
-    <!-- Only .ci/run waits for the thorough tests and for one part of the long ones. Some of them need other DNS servers on
+    <!-- Only .ci/run waits for the thorough tests and for some of the long ones. Some of them need other DNS servers on
          the machine. -->
     <tests.excluded>long | thorough</tests.excluded>
     <!-- JVMs that run a module's tests side by side, each with nodes and ports of its own. More than two where tests mostly

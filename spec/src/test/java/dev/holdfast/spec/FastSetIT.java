@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -18,13 +19,14 @@ class FastSetIT {
 
   @TestFactory
   Stream<DynamicTest> everyFastCheckIsAsExpected() throws InterruptedException, IOException {
-    return run(Check.Set.FAST, ProgressListener.NONE, REPORT);
+    return run(check -> check.set() == Check.Set.FAST, ProgressListener.NONE, REPORT);
   }
 
-  /// Runs the checks of a set, writes their table to `report`, and returns one test for each.
-  static Stream<DynamicTest> run(Check.Set set, ProgressListener listener, Path report)
+  /// Runs the selected checks, writes their table to `report`, and returns one test for each.
+  static Stream<DynamicTest> run(Predicate<Check> selected, ProgressListener listener, Path report)
       throws InterruptedException, IOException {
-    List<Check> checks = Checks.all().stream().filter(check -> check.set() == set).toList();
+    List<Check> checks = Checks.all().stream().filter(selected).toList();
+    assertThat(checks).isNotEmpty();
     List<CheckResult> results = Checker.run(checks, listener);
     Files.writeString(report, CheckTable.render(results));
     return results.stream()

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each bug is compiled into the product, real nodes run with it, and the check for it must report
 /// it. The same scenarios find nothing without the bug.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-2")
 class SeededBugsIT {
 
   private static final List<String> TABLE = new ArrayList<>();

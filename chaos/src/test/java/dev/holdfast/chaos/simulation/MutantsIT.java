@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The simulation must find each bug within a few seeds, as a breach of the right promise.
 @ExtendWith(QuietAgents.class)
-@Tag("thorough")
+@Tag("long")
+@Tag("part-6")
 class MutantsIT {
 
   private static final long SEEDS = 200;

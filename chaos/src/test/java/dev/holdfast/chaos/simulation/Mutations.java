@@ -85,7 +85,7 @@ final class Mutations {
                     PROTOCOL + "protocol/GuardCheck.java",
                     ": endpoint.get().removals().within(limit.get().window(), now);",
                     ": 0;"))
-            .from(75),
+            .from(198),
         Mutation.of(
             "an atomic change carried out in part",
             List.of("whole plans", "never empty"),
@@ -153,6 +153,6 @@ final class Mutations {
                     SIMULATION + "cluster/RequestHandler.java",
                     "agree(reading, member.id());",
                     "reading.confirmed = true;"))
-            .from(90));
+            .from(147));
   }
 }

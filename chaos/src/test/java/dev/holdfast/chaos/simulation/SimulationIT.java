@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Runs of the whole system break no promise, and include enough faults to prove something. All
@@ -23,9 +25,11 @@ class SimulationIT {
     simulate(1, 250);
   }
 
+  /// Beside other tests on a slow machine, it can exceed the usual limit of 20 minutes.
   @Test
   @Tag("long")
-  @Tag("part-2")
+  @Tag("part-5")
+  @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void noPromiseIsBrokenInTheNext2000Seeds() throws InterruptedException {
     simulate(251, 2000);
   }

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class LargeGraphEqualityIT {
 
   @Test
-  @Tag("thorough")
+  @Tag("long")
+  @Tag("part-6")
   void specAndMachineAgreeInLargerBounds() throws IOException {
     compare(50_000, "Commands_guards", "Commands_claims", "Commands_history");
   }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the comparison itself: it must find a missing or changed rule in the state machine, and
 /// accept one that only looks different.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-6")
 class MutationIT {
 
   private static final Path REPORT = Path.of("target", "mutations.txt");

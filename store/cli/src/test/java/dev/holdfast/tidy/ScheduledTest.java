@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 
 /// No test is run only by hand: one that is in no build stops checking unnoticed.
 ///
-/// `.ci/run` runs all tests but the `long` ones, and those of one part in turn. So a long test
-/// needs the tag of a part, and the table of docs/testing.md lists the tests of each part.
+/// `.ci/run` runs all tests but the `long` ones, and at least those of one part in turn. So a long
+/// test needs the tag of a part, and the table of docs/testing.md lists the tests of each part.
 record ScheduledTest() implements Rule {
 
   private static final String NAME = "scheduled-test";
   private static final Path PAGE = Path.of("docs/testing.md");
   private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!thorough\"|part-)([^\"]*)\"\\)");
   private static final Pattern LONG =
-      Pattern.compile("@Tag\\(\"long\"\\)\\s+@Tag\\(\"part-([1-4])\"\\)");
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| part ([1-4]) \\|(.*)\\|$");
+      Pattern.compile("@Tag\\(\"long\"\\)\\s+@Tag\\(\"part-([1-6])\"\\)");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| part ([1-6]) \\|(.*)\\|$");
   private static final Pattern QUOTED = Pattern.compile("`(\\w+)`");
 
   /// A test class and its part.
