@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Resident memory of processes, as the kernel reports it.
-final class ResidentMemory {
+public final class ResidentMemory {
 
   private ResidentMemory() {}
 
   /// `VmRSS` of the largest process.
-  static double mebibytes(List<Long> pids) {
+  public static double mebibytes(List<Long> pids) {
     return pids.stream().mapToLong(ResidentMemory::kibibytes).max().orElseThrow() / 1024.0;
   }
 
