@@ -49,9 +49,9 @@
     <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</integration.compiler>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->
-    <tests.patience>junit.jupiter.execution.timeout.default = 20 m
+    <tests.timeouts>junit.jupiter.execution.timeout.default = 20 m
       junit.jupiter.execution.timeout.threaddump.enabled = true
-      junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD</tests.patience>
+      junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD</tests.timeouts>
     <!-- Fuzz tests only repeat their known inputs, for which nothing needs to be instrumented; the profile "fuzz" looks for
          new ones. -->
     <tests.fuzzing>jazzer.hooks = false</tests.fuzzing>
@@ -508,7 +508,7 @@
             <forkCount>${tests.jvms}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <configurationParameters>${tests.patience}
+              <configurationParameters>${tests.timeouts}
                 ${tests.fuzzing}</configurationParameters>
             </properties>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -523,7 +523,7 @@
             <forkCount>${tests.jvms}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
-              <configurationParameters>${tests.patience}</configurationParameters>
+              <configurationParameters>${tests.timeouts}</configurationParameters>
             </properties>
             <includes>
               <include>**/*IT.java</include>

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLEngine;
 /// so the reason has to be found this way.
 public final class TlsProbe {
 
-  private static final int PATIENCE_MILLIS = 1000;
+  private static final int TIMEOUT_MILLIS = 1000;
 
   /// The first octet of what TLS answers to a greeting: a record of a handshake, or an alert.
   private static final int HANDSHAKE = 22;
@@ -31,8 +31,8 @@ public final class TlsProbe {
       socket.connect(
           new InetSocketAddress(
               address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
-          PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+          TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(greeting());
       int first = socket.getInputStream().read();
       return first == HANDSHAKE || first == ALERT;

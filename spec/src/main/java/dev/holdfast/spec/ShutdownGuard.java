@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /// and delays the end until the work is done.
 final class ShutdownGuard implements AutoCloseable {
 
-  private static final long PATIENCE_SECONDS = 5;
+  private static final long TIMEOUT_SECONDS = 5;
 
   private final CountDownLatch done = new CountDownLatch(1);
   private final Thread hook;
@@ -28,7 +28,7 @@ final class ShutdownGuard implements AutoCloseable {
   private void end(Thread worker) {
     worker.interrupt();
     try {
-      done.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

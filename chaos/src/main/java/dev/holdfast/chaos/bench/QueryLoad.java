@@ -27,7 +27,7 @@ final class QueryLoad {
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /// Queries without a response for this time are lost.
-  private static final int PATIENCE_SECONDS = 1;
+  private static final int TIMEOUT_SECONDS = 1;
 
   private static final int SOL_SOCKET = 1;
   private static final int SO_RCVTIMEO = 20;
@@ -139,7 +139,7 @@ final class QueryLoad {
   private static ByteBuffer timeout() {
     return ByteBuffer.allocateDirect(16)
         .order(ByteOrder.nativeOrder())
-        .putLong(PATIENCE_SECONDS)
+        .putLong(TIMEOUT_SECONDS)
         .putLong(0)
         .flip();
   }

@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
 final class TcpQueryLoad {
 
   private static final int BUFFER_OCTETS = 1 << 16;
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   private final byte[][] queries;
   private final ByteBuffer out = ByteBuffer.allocate(BUFFER_OCTETS);
@@ -39,7 +39,7 @@ final class TcpQueryLoad {
   private QueryLoad.Result run(InetSocketAddress server, int inFlight, Duration duration) {
     try (Socket socket = new Socket(server.getAddress(), server.getPort())) {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       long start = System.nanoTime();
       long now = start;
       send(socket.getOutputStream(), inFlight);

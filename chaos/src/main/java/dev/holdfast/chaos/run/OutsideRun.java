@@ -34,7 +34,7 @@ final class OutsideRun implements OutsideDns, AutoCloseable {
 
   private static final DomainName ZONE = DomainName.of(Zone.NAME);
   private static final Duration RECHECK = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
   private final Cluster cluster;
@@ -117,7 +117,7 @@ final class OutsideRun implements OutsideDns, AutoCloseable {
 
   @Override
   public boolean grasp() throws InterruptedException {
-    return free.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    return free.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

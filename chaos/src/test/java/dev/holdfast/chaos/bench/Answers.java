@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class Answers {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration UNTIL_ANSWERED = Duration.ofSeconds(20);
 
   private Answers() {}
 
@@ -36,7 +36,7 @@ final class Answers {
   /// @throws WrongResultException if a node does not in time
   static long await(List<NodeProcess> nodes, LargeZone zone) {
     Map<Question, Set<InetAddress>> last = expected(List.of(zone.endpoints().getLast()));
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + UNTIL_ANSWERED.toNanos();
     return nodes.parallelStream().filter(node -> await(node, last, deadline)).count();
   }
 

@@ -18,7 +18,7 @@ import java.util.function.IntFunction;
 final class WatchFleet implements AutoCloseable {
 
   private static final int WATCHES_PER_CONNECTION = 250;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final WatchProgress progress;
@@ -47,7 +47,7 @@ final class WatchFleet implements AutoCloseable {
               WatchRecordSetsRequest.newBuilder().setSelection(selections.apply(i)).build(),
               fleet.new Receiver());
     }
-    if (!fleet.begun.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!fleet.begun.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       fleet.close();
       throw new WrongResultException(
           "%d of %d watches did not start".formatted(fleet.begun.getCount(), watches));

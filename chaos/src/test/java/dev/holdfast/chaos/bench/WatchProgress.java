@@ -7,7 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Counts the watches that have received the newest change.
 final class WatchProgress {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final int expected;
   private final ReentrantLock lock = new ReentrantLock();
@@ -48,7 +48,7 @@ final class WatchProgress {
   ///
   /// @throws WrongResultException if they do not in time
   long await(long wanted, int watches) throws InterruptedException {
-    long nanos = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long nanos = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     lock.lock();
     try {
       while (revision < wanted || count < watches) {

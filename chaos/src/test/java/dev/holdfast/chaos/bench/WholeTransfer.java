@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 final class WholeTransfer {
 
   private static final int BUFFER_OCTETS = 1 << 18;
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
   private static final int HEADER_OCTETS = 12;
   private static final int ANSWERS = 6;
   private static final int AXFR = 252;
@@ -26,7 +26,7 @@ final class WholeTransfer {
       throws IOException {
     long start = System.nanoTime();
     try (Socket socket = new Socket(server.getAddress(), server.getPort())) {
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(request(zone));
       DataInputStream in =
           new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_OCTETS));

@@ -14,7 +14,7 @@ final class NodeClassCache {
   private static final String CLASS_PATH = "java.class.path";
 
   /// A node writes the cache while it stops, which takes much longer on a busy machine.
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private NodeClassCache() {}
 
@@ -36,7 +36,7 @@ final class NodeClassCache {
       client.zones().create(EmptyZone.named("classes.example."));
       NodeProcess node = cluster.nodes().getFirst();
       ProcessHandle.of(node.pid()).orElseThrow().destroy();
-      node.awaitExit(PATIENCE);
+      node.awaitExit(TIMEOUT);
     }
   }
 }

@@ -50,7 +50,7 @@ final class DelayedEnactorCluster implements AutoCloseable {
   /// More than clean-up keeps and an endpoint's history holds.
   private static final int MANY_PLANS = 50;
 
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final Observer.Pace ASKING =
       new Observer.Pace(Duration.ofMillis(5), Duration.ofMillis(500));
@@ -206,7 +206,7 @@ final class DelayedEnactorCluster implements AutoCloseable {
   /// Waits until the newest plan is live, and every running node answers with it.
   void awaitLive() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(10))
         .until(() -> ENDPOINTS.stream().allMatch(this::isLive));
   }
@@ -255,7 +255,7 @@ final class DelayedEnactorCluster implements AutoCloseable {
         client.audit().follow(StreamAuditRequest.newBuilder().setFollow(true).build())) {
       StreamAuditResponse next;
       do {
-        next = audit.next(PATIENCE).orElseThrow();
+        next = audit.next(TIMEOUT).orElseThrow();
         next.getEntriesList().stream()
             .filter(entry -> entry.getCaller().equals(caller))
             .forEach(entries::add);
@@ -268,7 +268,7 @@ final class DelayedEnactorCluster implements AutoCloseable {
   void letAllGo() throws Exception {
     for (HeldEnactor each : held) {
       each.letGo();
-      each.awaitDone(PATIENCE);
+      each.awaitDone(TIMEOUT);
       each.close();
     }
     held.clear();

@@ -75,14 +75,14 @@ final class HeldEnactor implements AutoCloseable {
 
   /// Waits until it has reached the step.
   void awaitHeld() throws InterruptedException, TimeoutException {
-    gate.awaitArrival(name, DelayedEnactorCluster.PATIENCE);
+    gate.awaitArrival(name, DelayedEnactorCluster.TIMEOUT);
   }
 
   /// Starts another instance, which completes a pass, as after an apparent crash. The next request
   /// of the held one is still on its way.
   void startAgain() throws Exception {
     try (HeldEnactor again = start(cluster, name + "-again", mode, Hold.NOWHERE, generation)) {
-      again.awaitDone(DelayedEnactorCluster.PATIENCE);
+      again.awaitDone(DelayedEnactorCluster.TIMEOUT);
     }
   }
 
@@ -91,8 +91,8 @@ final class HeldEnactor implements AutoCloseable {
   }
 
   /// Waits for the end of its pass.
-  void awaitDone(Duration patience) throws Exception {
-    pass.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+  void awaitDone(Duration timeout) throws Exception {
+    pass.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -21,7 +21,7 @@ record LateEnactorChecks(DelayedEnactorCluster scene) {
 
   void releaseAndCheck(Release release, HeldEnactor late) throws Exception {
     late.letGo();
-    late.awaitDone(DelayedEnactorCluster.PATIENCE);
+    late.awaitDone(DelayedEnactorCluster.TIMEOUT);
 
     scene.awaitLive();
     answersAreRight();

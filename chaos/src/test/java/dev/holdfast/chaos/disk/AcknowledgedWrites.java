@@ -27,7 +27,7 @@ final class AcknowledgedWrites implements AutoCloseable {
 
   private static final int WRITERS = 4;
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final HoldfastClient client;
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
@@ -86,7 +86,7 @@ final class AcknowledgedWrites implements AutoCloseable {
   /// Waits until writes are acknowledged again.
   void awaitProgress() {
     int before = acknowledged.size();
-    await().atMost(PATIENCE).until(() -> acknowledged.size() > before + 20);
+    await().atMost(TIMEOUT).until(() -> acknowledged.size() > before + 20);
   }
 
   /// Checks by linearizable reads that every acknowledged write exists.

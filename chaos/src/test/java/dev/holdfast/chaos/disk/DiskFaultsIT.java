@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskFaultsIT {
 
   private static final int STOPPED_ITSELF = 70;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir static Path seen;
   private static Cluster cluster;
@@ -77,7 +77,7 @@ class DiskFaultsIT {
   }
 
   private static void assertStoppedItself(NodeProcess node, String why) throws Exception {
-    assertThat(node.awaitExit(PATIENCE)).isEqualTo(STOPPED_ITSELF);
+    assertThat(node.awaitExit(TIMEOUT)).isEqualTo(STOPPED_ITSELF);
     assertThat(Files.readString(node.logFile())).contains("This node stops now: " + why);
   }
 
@@ -125,7 +125,7 @@ class DiskFaultsIT {
             List.of("-e", "trace=fsync", "-e", "inject=fsync:error=EIO"))) {
       NodeProcess leader = leader();
       leader.kill();
-      assertThat(follower.awaitExit(PATIENCE)).isEqualTo(STOPPED_ITSELF);
+      assertThat(follower.awaitExit(TIMEOUT)).isEqualTo(STOPPED_ITSELF);
       assertThat(Files.readString(follower.logFile()))
           .containsPattern(
               "This node stops now: .* could not be (synchronised|written); check the disk");
@@ -184,7 +184,7 @@ class DiskFaultsIT {
   private static void assertDoesNotStart(NodeProcess node, String why) throws Exception {
     long before = Files.size(node.logFile());
     node.start();
-    assertThat(node.awaitExit(PATIENCE)).isNotZero();
+    assertThat(node.awaitExit(TIMEOUT)).isNotZero();
     String log = Files.readString(node.logFile()).substring((int) before);
     assertThat(log).contains(why, "see 'A node that lost its data' in docs/operating.md");
   }

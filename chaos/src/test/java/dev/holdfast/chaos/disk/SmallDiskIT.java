@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class SmallDiskIT {
 
   private static final String KEPT = "kept." + AcknowledgedWrites.ZONE;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
   void aNearlyFullDiskStopsOnlyRequestsThatGrowTheState() throws Exception {
@@ -76,7 +76,7 @@ class SmallDiskIT {
 
   private static OverLimitException awaitRefusal(AcknowledgedWrites ledger) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 catchThrowableOfType(
@@ -102,7 +102,7 @@ class SmallDiskIT {
           .containsExactly(InetAddress.ofLiteral("192.0.2.2"));
     }
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(
                     ledger

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /// The records of a run: the clients' history, and the logs of the nodes.
 record Run(List<Entry> entries, List<NodeLog> logs) {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   History history() {
     return History.of(entries);
@@ -57,7 +57,7 @@ record Run(List<Entry> entries, List<NodeLog> logs) {
   }
 
   Verdict search() {
-    return LinearizabilityJudge.judge(history(), PATIENCE);
+    return LinearizabilityJudge.judge(history(), TIMEOUT);
   }
 
   Verdict watches() {

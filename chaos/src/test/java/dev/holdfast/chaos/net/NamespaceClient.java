@@ -14,7 +14,7 @@ import java.util.Map;
 final class NamespaceClient {
 
   private static final int PORT = 9;
-  private static final int PATIENCE_MILLIS = 500;
+  private static final int TIMEOUT_MILLIS = 500;
 
   /// At this rate the host's data takes 2 seconds.
   private static final int KILOBITS = 500;
@@ -79,7 +79,7 @@ final class NamespaceClient {
   private static long exchange(String host) throws IOException {
     long begun = System.nanoTime();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, PORT), PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(host, PORT), TIMEOUT_MILLIS);
       socket.setSoTimeout(LONG_MILLIS);
       socket.getInputStream().readAllBytes();
     }
@@ -88,7 +88,7 @@ final class NamespaceClient {
 
   private static void print(String when, Network network) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(network.host("a"), PORT), PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(network.host("a"), PORT), TIMEOUT_MILLIS);
       System.out.println(when + ": heard");
     } catch (IOException silent) {
       System.out.println(when + ": silence");

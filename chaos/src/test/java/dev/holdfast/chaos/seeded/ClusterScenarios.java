@@ -29,7 +29,7 @@ final class ClusterScenarios {
   private static final int READS = 10;
   private static final int ANSWERS = 5;
   private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private ClusterScenarios() {}
 
@@ -45,7 +45,7 @@ final class ClusterScenarios {
       reader.read(name);
       CUT.off(leader.id());
       try {
-        Caller writer = stage.callerOf(stage.leaderBeside(leader), session, PATIENCE);
+        Caller writer = stage.callerOf(stage.leaderBeside(leader), session, TIMEOUT);
         writer.put(name, "192.0.2." + round);
         for (int i = 0; i < READS; i++) {
           reader.read(name);
@@ -94,7 +94,7 @@ final class ClusterScenarios {
   /// Repeats the query until the answer is `wanted`.
   private static Set<InetAddress> answered(
       DigSocket dig, Question question, Set<InetAddress> wanted) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!dig.addresses(question).equals(wanted)) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException("%s was never answered".formatted(wanted));
@@ -105,7 +105,7 @@ final class ClusterScenarios {
 
   /// Repeats the query until there is an answer.
   private static Set<InetAddress> anyAnswer(DigSocket dig, Question question) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       Set<InetAddress> addresses = dig.addresses(question);
       if (!addresses.isEmpty()) {

@@ -16,7 +16,7 @@ final class ConsensusScenarios {
   /// Longer than a leader leads without a majority.
   private static final Duration WRITE = Duration.ofSeconds(5);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private ConsensusScenarios() {}
 
@@ -44,7 +44,7 @@ final class ConsensusScenarios {
     // Refused until the new node has started.
     try (HoldfastClient operator = stage.cluster().client("operator")) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(HoldfastException.class)
           .until(() -> operator.membership().add(add) != null);
     }

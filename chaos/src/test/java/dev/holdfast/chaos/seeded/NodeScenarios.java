@@ -32,7 +32,7 @@ final class NodeScenarios {
   private static final int MUCH_OCTETS = 700;
 
   private static final int WINDOW_SECONDS = 2;
-  private static final java.time.Duration PATIENCE = java.time.Duration.ofSeconds(20);
+  private static final java.time.Duration TIMEOUT = java.time.Duration.ofSeconds(20);
 
   /// The node's configuration in all scenarios.
   static final String SETTING = "replication.snapshot_changes: " + SNAPSHOT_CHANGES;
@@ -71,7 +71,7 @@ final class NodeScenarios {
     for (int i = 0; i < SNAPSHOT_CHANGES; i++) {
       caller.put("b." + zone, "192.0.2." + (i + 1));
     }
-    await().atMost(PATIENCE).until(() -> !before.containsAll(complete(snapshots)));
+    await().atMost(TIMEOUT).until(() -> !before.containsAll(complete(snapshots)));
     stage.killAndStart(stage.only());
     caller.putAs(zone + "first", "a." + zone, "192.0.2.1");
     caller.read("a." + zone);
@@ -123,7 +123,7 @@ final class NodeScenarios {
 
   private static long follow(Watch<WatchRecordSetsResponse> watch, long revision)
       throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (watch.revision() < revision && System.nanoTime() < deadline) {
       watch.next(java.time.Duration.ofSeconds(1));
     }

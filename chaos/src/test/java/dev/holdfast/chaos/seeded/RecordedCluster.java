@@ -37,7 +37,7 @@ final class RecordedCluster implements AutoCloseable {
   private static final Duration SEARCH = Duration.ofSeconds(20);
   private static final Duration LOOK_EVERY = Duration.ofMillis(25);
   private static final Duration TRY = Duration.ofSeconds(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Cluster cluster;
   private final boolean sound;
@@ -117,7 +117,7 @@ final class RecordedCluster implements AutoCloseable {
 
   private NodeProcess leader(List<NodeProcess> asked, Optional<String> not)
       throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       Set<String> leaders =
           asked.stream().map(node -> status(node).getLeaderId()).collect(Collectors.toSet());
@@ -127,7 +127,7 @@ final class RecordedCluster implements AutoCloseable {
       }
       Thread.sleep(LOOK_EVERY);
     }
-    throw new IllegalStateException("no leader was agreed on within " + PATIENCE);
+    throw new IllegalStateException("no leader was agreed on within " + TIMEOUT);
   }
 
   /// The status of a node; this call is not recorded.
@@ -138,7 +138,7 @@ final class RecordedCluster implements AutoCloseable {
             _ ->
                 HoldfastClient.connect(
                     List.of(node.grpcAddress()),
-                    ClientOptions.DEFAULT.withCaller("look").withDeadline(PATIENCE)))
+                    ClientOptions.DEFAULT.withCaller("look").withDeadline(TIMEOUT)))
         .cluster()
         .status(StatusRequest.getDefaultInstance());
   }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowedSignaturesIT {
 
   private static final String ZONE = "signed.test.";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final AtomicReference<Zones> zones = new AtomicReference<>(Zones.NONE);
   private final AtomicInteger transfers = new AtomicInteger();
@@ -57,15 +57,15 @@ class FollowedSignaturesIT {
           CompletableFuture.supplyAsync(
               () -> LiveNodes.run("zone", "follow", ZONE, "--from", address),
               Executors.newVirtualThreadPerTaskExecutor());
-      await().atMost(PATIENCE).until(() -> values().contains("192.0.2.1"));
+      await().atMost(TIMEOUT).until(() -> values().contains("192.0.2.1"));
 
       int before = transfers.get();
       publish(signed(2, "192.0.2.2").replaceFirst("192\\.0\\.2\\.2", "192.0.2.66"));
-      await().atMost(PATIENCE).until(() -> transfers.get() > before + 1);
+      await().atMost(TIMEOUT).until(() -> transfers.get() > before + 1);
       assertThat(values()).contains("192.0.2.1").doesNotContain("192.0.2.66");
 
       publish(signed(3, "192.0.2.3"));
-      await().atMost(PATIENCE).until(() -> values().contains("192.0.2.3"));
+      await().atMost(TIMEOUT).until(() -> values().contains("192.0.2.3"));
       LiveNodes.done("zone", "take-over", ZONE, "--from", address);
       assertThat(follower.get(60, TimeUnit.SECONDS).exitCode()).isZero();
     }

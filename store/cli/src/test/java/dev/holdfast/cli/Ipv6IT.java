@@ -35,7 +35,7 @@ import org.xbill.DNS.Update;
 @Tag("thorough")
 class Ipv6IT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -68,7 +68,7 @@ class Ipv6IT {
               SecondaryServer.Kind.BIND, folder.resolve("secondary"), secondary, primaries)) {
         InetSocketAddress behind = new InetSocketAddress("::1", bind.address().getPort());
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreException(PortUnreachableException.class)
             .until(() -> answers(behind, "six.test.", Type.SOA));
 
@@ -77,7 +77,7 @@ class Ipv6IT {
           update(node.dnsAddress(), "of-%s.six.test.".formatted(node.id()));
         }
 
-        await().atMost(PATIENCE).until(() -> answers(behind, "of-c.six.test.", Type.A));
+        await().atMost(TIMEOUT).until(() -> answers(behind, "of-c.six.test.", Type.A));
         assertThat(answers(behind, "www.six.test.", Type.AAAA)).isTrue();
         assertThat(done("zone", "secondaries").out()).contains("[::1]:" + secondary);
       }
@@ -110,9 +110,9 @@ class Ipv6IT {
                       "--notify",
                       "[::1]:" + FreePorts.next()),
               Executors.newVirtualThreadPerTaskExecutor());
-      await().atMost(PATIENCE).until(() -> done("zone", "list").out().contains(server));
+      await().atMost(TIMEOUT).until(() -> done("zone", "list").out().contains(server));
       done("zone", "take-over", "from.test.", "--from", server, "--tsig", key);
-      follower.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      follower.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
       done("zone", "create", "to.test.", "--name-server", "ns1.test.");
       done("records", "put", "api.to.test.", "60", "A", "192.0.2.7");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class MembershipIT {
 
   private static final String ZONE = "members.test.";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
   void noCallFailsWhileNodesAreRestartedAndReplaced() throws Exception {
@@ -72,7 +72,7 @@ class MembershipIT {
 
   private static void assertRefusesToStart(NodeProcess lost) throws IOException {
     lost.start();
-    Awaitility.await().atMost(PATIENCE).until(() -> !lost.isAlive());
+    Awaitility.await().atMost(TIMEOUT).until(() -> !lost.isAlive());
     assertThat(Files.readString(lost.logFile()))
         .contains("holds no data of node 'c', and it may not be initialised");
   }
@@ -80,7 +80,7 @@ class MembershipIT {
   private static void replace(Cluster cluster, NodeProcess lost) throws Exception {
     NodeProcess next = cluster.join("d");
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> Files.readString(next.logFile()).contains("takes calls at"));
     Cli itself = Cli.run("cluster", "replace", "d", "--config", next.configFile().toString());
     assertThat(itself.exitCode()).isEqualTo(2);
@@ -202,7 +202,7 @@ class MembershipIT {
     void awaitMore() {
       int before = done.get();
       Awaitility.await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> done.get() >= before + 5 * CALLERS || !failures.isEmpty());
     }
 

@@ -34,7 +34,7 @@ import org.xbill.DNS.Update;
 class ZoneTransferIT {
 
   private static final String ZONE = "moving.test.";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -82,13 +82,13 @@ class ZoneTransferIT {
         CompletableFuture.supplyAsync(
             () -> LiveNodes.run(from("zone", "follow", "second.test.", "--notify", notify)),
             Executors.newVirtualThreadPerTaskExecutor());
-    await().atMost(PATIENCE).until(() -> listed().contains("follows 127.0.0.1:"));
+    await().atMost(TIMEOUT).until(() -> listed().contains("follows 127.0.0.1:"));
     Cli refused = LiveNodes.run("records", "put", "x.second.test.", "60", "A", "192.0.2.9");
 
     update("delete", "down.second.test.");
     update("add", "new.second.test.");
     sendNotify(notify);
-    await().atMost(PATIENCE).until(() -> values("new.second.test.").contains("192.0.2.7"));
+    await().atMost(TIMEOUT).until(() -> values("new.second.test.").contains("192.0.2.7"));
     Cli takenOver = LiveNodes.done(from("zone", "take-over", "second.test."));
 
     assertThat(refused.exitCode()).isEqualTo(1);
@@ -112,7 +112,7 @@ class ZoneTransferIT {
             () -> LiveNodes.run("zone", "follow", "third.test.", "--from", primary),
             Executors.newVirtualThreadPerTaskExecutor());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> Files.readString(folder.resolve("log")).contains("'third.test/AXFR/IN' denied"));
 

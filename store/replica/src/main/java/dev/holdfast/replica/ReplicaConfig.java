@@ -132,7 +132,7 @@ public record ReplicaConfig(
       Retention kept,
       Safeguards guards,
       Optional<TraceOptions> recorded,
-      Optional<PortTls> protection) {
+      Optional<PortTls> certificates) {
     return new ReplicaConfig(
         cluster,
         node,
@@ -145,7 +145,7 @@ public record ReplicaConfig(
         kept,
         guards,
         recorded,
-        protection);
+        certificates);
   }
 
   private static SortedMap<String, Member> members(Map<String, InetSocketAddress> peers) {

@@ -110,7 +110,7 @@ class AlarmTest {
 
   private void awaitAlarm(Alarm.Kind kind, String node) {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertThat(cluster.node(cluster.leader()).checkup().alarms())
                 .anySatisfy(alarm -> {
@@ -121,7 +121,7 @@ class AlarmTest {
 
   private void awaitNoAlarm() {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> cluster.node(cluster.leader()).checkup().alarms().isEmpty());
   }
 

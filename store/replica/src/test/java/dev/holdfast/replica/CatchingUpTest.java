@@ -86,7 +86,7 @@ class CatchingUpTest {
   private void awaitFetched() {
     Path fetched = offered.newest().orElseThrow().file().getFileName();
     Path here = cluster.folder("n1").resolve("snapshots").resolve(fetched);
-    await().atMost(Cluster.PATIENCE).until(() -> Files.exists(here));
+    await().atMost(Cluster.TIMEOUT).until(() -> Files.exists(here));
   }
 
   @Test
@@ -113,7 +113,7 @@ class CatchingUpTest {
     SimulatedLeader second = leader("n3", 2);
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> second.logBeginsWith(50) == InstallSnapshotResult.SNAPSHOT_INSTALLED);
 
     assertFollows(second, 1, 100, 101);
@@ -143,7 +143,7 @@ class CatchingUpTest {
     Cluster.awaitApplied(node, 5);
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> leader.logBeginsWith(1) == InstallSnapshotResult.ALREADY_INSTALLED);
 
     assertFollows(leader, 1, 7, 9);
@@ -157,7 +157,7 @@ class CatchingUpTest {
     offer(1, 5);
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> leader.logBeginsWith(6) == InstallSnapshotResult.ALREADY_INSTALLED);
 
     assertThat(node.applied().index()).isEqualTo(5);

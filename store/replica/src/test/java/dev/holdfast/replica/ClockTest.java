@@ -46,7 +46,7 @@ class ClockTest {
       assertThat(cluster.node(cluster.leader()).applied().state().clock())
           .isBefore(Instant.now().plus(StoreClock.TOLERANCE).plusSeconds(1));
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .untilAsserted(() -> assertThat(cluster.leader()).isNotEqualTo(first));
       assertThat(cluster.node(first).clock().warning().orElseThrow()).contains("ahead of");
       cluster.submit(put(3));
@@ -71,7 +71,7 @@ class ClockTest {
       Instant then = cluster.node("n1").applied().state().clock();
       cluster.submit(put(3));
 
-      assertThat(then).isAfter(ahead).isBefore(ahead.plus(Cluster.PATIENCE));
+      assertThat(then).isAfter(ahead).isBefore(ahead.plus(Cluster.TIMEOUT));
       assertThat(cluster.node("n1").applied().state().clock()).isAfter(then);
     }
   }

@@ -40,7 +40,7 @@ public final class Cluster implements AutoCloseable {
   public static final List<String> NODES = List.of("n1", "n2", "n3");
 
   /// The timeout for everything that a test waits for, on a busy machine.
-  public static final Duration PATIENCE = Duration.ofSeconds(30);
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final ReplicaConfig.Timing TIMING =
       new ReplicaConfig.Timing(
@@ -181,7 +181,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   private static ConditionFactory patiently() {
-    return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20));
+    return await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20));
   }
 
   List<String> followers() {
@@ -227,7 +227,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public static Applied awaitApplied(RatisReplica replica, long index) {
-    return replica.awaitApplied(index).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return replica.awaitApplied(index).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   /// The distinct state hashes of all running nodes; one if they agree.

@@ -63,7 +63,7 @@ class DamagedLogTest {
   private int answerAfterStart() {
     replica = RatisReplica.start(at(folder.resolve("n1")));
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> replica.standing().role() == NodeStanding.Role.LEADER);
     long confirmed = replica.confirm().join();
     return Story.valueAt(Cluster.awaitApplied(replica, confirmed).state(), Story.endpoint(0));

@@ -50,7 +50,7 @@ class DivergenceTest {
     long index = cluster.submit(Story.put(Story.endpoint(1), 1)).index();
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertThat(cluster.all())
                 .allSatisfy(replica -> {
@@ -88,7 +88,7 @@ class DivergenceTest {
 
   @Test
   void aFullRecountFindsABitFlipInMemory() throws Exception {
-    await().atMost(Cluster.PATIENCE).until(() -> cluster.node(odd).checkup().comparedIndex() >= 0);
+    await().atMost(Cluster.TIMEOUT).until(() -> cluster.node(odd).checkup().comparedIndex() >= 0);
     Rdata address =
         cluster
             .node(odd)
@@ -117,7 +117,7 @@ class DivergenceTest {
     cluster.start(odd);
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertThat(cluster.all())
                 .allSatisfy(replica ->
@@ -136,13 +136,13 @@ class DivergenceTest {
     awaitOutOfService();
     cluster.stop(odd);
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() -> assertThat(cluster.node(third).checkup().alarms()).isEmpty());
   }
 
   private void awaitOutOfService() {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertThat(cluster.halts)
                 .anyMatch(halt -> halt.startsWith(odd + ": it takes itself out of service")));

@@ -132,7 +132,7 @@ class FailureTest {
       for (int i = 0; i < 30; i++) {
         cluster.submit(Story.put(Story.endpoint(i), taken));
       }
-      await().atMost(Cluster.PATIENCE).until(() -> snapshots().size() >= snapshots);
+      await().atMost(Cluster.TIMEOUT).until(() -> snapshots().size() >= snapshots);
     }
     var before = StateHash.of(cluster.node("n1").applied().state());
     cluster.stop("n1");
@@ -181,7 +181,7 @@ class FailureTest {
       cluster.submit(Story.put(Story.endpoint(i), i));
     }
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> cluster.node("n1").division().getRaftLog().getStartIndex() > 0);
     cluster.stop("n1");
     for (Path snapshot : snapshots()) {
@@ -242,7 +242,7 @@ class FailureTest {
 
   private void awaitHalt(String reason) {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() -> assertThat(cluster.halts).anyMatch(halt -> halt.startsWith(reason)));
   }
 

@@ -44,7 +44,7 @@ class FirstLeaderTest {
   private static void loseFirstLeader(RatisReplica second) throws IOException {
     SimulatedLeader first = new SimulatedLeader("n1", 1, second.division());
     assertThat(first.append(0, 0, 0, 0)).isEqualTo(AppendResult.SUCCESS);
-    await().atMost(Cluster.PATIENCE).until(() -> second.standing().committedIndex() == 0);
+    await().atMost(Cluster.TIMEOUT).until(() -> second.standing().committedIndex() == 0);
     first.handOver(0);
   }
 
@@ -68,10 +68,10 @@ class FirstLeaderTest {
 
     loseFirstLeader(second);
 
-    await().atMost(Cluster.PATIENCE).until(() -> second.standing().term() == 2);
+    await().atMost(Cluster.TIMEOUT).until(() -> second.standing().term() == 2);
     await()
         .during(Duration.ofSeconds(2))
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> second.standing().role() != NodeStanding.Role.LEADER);
   }
 }

@@ -179,7 +179,7 @@ class FormatTest {
       assertIsRecordedState(node.applied().state());
 
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> node.standing().role() == NodeStanding.Role.LEADER);
       Request next = Request.of("teller", new Command.Unfreeze(new Command.Held.WholeStore()));
       assertThat(node.submit(next).join().reply().revision())

@@ -59,7 +59,7 @@ class LeaderChangeTest {
     }
     String second = cluster.leader();
     assertThat(second).isNotEqualTo(first);
-    await().atMost(Cluster.PATIENCE).until(() -> fates.size() == 1501);
+    await().atMost(Cluster.TIMEOUT).until(() -> fates.size() == 1501);
     assertThat(fates.values())
         .contains("done")
         .isSubsetOf(
@@ -116,17 +116,17 @@ class LeaderChangeTest {
     CompletableFuture<Committed> write =
         alone.submit(Story.request(Story.put(Story.endpoint(1), 6)));
 
-    assertThatThrownBy(() -> read.get(Cluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> read.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .cause()
         .isInstanceOf(NotLeaderException.class)
         .hasMessageStartingWith("this node could not prove that it leads: ");
-    assertThatThrownBy(() -> write.get(Cluster.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> write.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .cause()
         .as("on a slow machine the leader may have given up before it was asked to write")
         .isInstanceOfAny(OutcomeUnknownException.class, NotLeaderException.class);
     assertThat(Story.valueAt(alone.applied().state(), Story.endpoint(1))).isEqualTo(known);
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> alone.standing().role() != NodeStanding.Role.LEADER);
     assertThat(alone.standing().sinceLeader()).isPositive();
   }

@@ -92,7 +92,7 @@ class MembershipTest {
     assertThat(without.voters().keySet()).hasSize(3).contains("n4").doesNotContain(old);
     assertThat(without.removed()).containsExactly(old);
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertThat(cluster.halts)
                 .contains(
@@ -155,7 +155,7 @@ class MembershipTest {
 
       assertThat(leading().transfer(Optional.of(wanted), ENOUGH).join()).isEqualTo(wanted);
 
-      await().atMost(Cluster.PATIENCE).until(() -> cluster.leader().equals(wanted));
+      await().atMost(Cluster.TIMEOUT).until(() -> cluster.leader().equals(wanted));
       assertThat(before).isNotEqualTo(wanted);
     }
     put(0, 1);
@@ -212,7 +212,7 @@ class MembershipTest {
     String other = cluster.followers().getLast();
     cluster.stop(lost);
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() ->
             assertRefused(
                 "would-lose-quorum",

@@ -61,9 +61,9 @@ class MixedVersionTest {
       awaitRefusal(cluster, "cannot ask n3");
       cluster.start("n3");
 
-      await().atMost(Cluster.PATIENCE).until(() -> outcome(cluster) instanceof Outcome.RoleGranted);
+      await().atMost(Cluster.TIMEOUT).until(() -> outcome(cluster) instanceof Outcome.RoleGranted);
       assertThat(cluster.hashes()).hasSize(1);
-      await().atMost(Cluster.PATIENCE).until(() -> inUse(cluster).equals(NEWEST));
+      await().atMost(Cluster.TIMEOUT).until(() -> inUse(cluster).equals(NEWEST));
       assertThat(cluster.halts).isEmpty();
     }
   }
@@ -73,12 +73,12 @@ class MixedVersionTest {
   void theFormatInUseStaysWhileAMemberIsAway() {
     try (Cluster cluster = Cluster.start(folder, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
-      await().atMost(Cluster.PATIENCE).until(() -> inUse(cluster).equals(NEWEST));
+      await().atMost(Cluster.TIMEOUT).until(() -> inUse(cluster).equals(NEWEST));
       for (int i = 0; i < 50; i++) {
         cluster.submit(Story.put(Story.endpoint(0), i));
       }
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> cluster.all().stream().allMatch(it -> it.snapshots().taken() > 0));
       cluster.stop("n3");
       upgrade(cluster, "n2");
@@ -134,7 +134,7 @@ class MixedVersionTest {
 
   private static void awaitRefusal(Cluster cluster, String because) {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .untilAsserted(() -> {
           Outcome outcome = outcome(cluster);
           assertThat(outcome).isInstanceOf(Outcome.Refused.class);

@@ -53,7 +53,7 @@ class NodeFilesTest {
     write(30);
     Path data = cluster.folder("n1");
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() ->
             Files.exists(data.resolve("seen-members"))
                 && Files.exists(data.resolve("acquaintances"))
@@ -104,7 +104,7 @@ class NodeFilesTest {
 
     try (FailingDisk disk = FailingDisk.fullAt("WRITE", file)) {
       startOnAFullDisk();
-      await().atMost(Cluster.PATIENCE).until(() -> disk.failures() > 0);
+      await().atMost(Cluster.TIMEOUT).until(() -> disk.failures() > 0);
       cluster.close();
     }
     cluster.start("n1");

@@ -97,7 +97,7 @@ class OldCopyTest {
     cluster.start(Cluster.NODES.stream().filter(it -> !it.equals(node)).findFirst().orElseThrow());
 
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> cluster.halts.stream().anyMatch(it -> it.contains("is an old copy")));
     cluster.halts.clear();
     cluster.stop(node);
@@ -140,7 +140,7 @@ class OldCopyTest {
                 seen,
                 MemberClocks.alone(node, InstantSource.system()))) {
       await()
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() ->
               caller.ask(others, 0).values().stream()
                       .filter(answer -> answer.getSeen().getIndex() >= index)

@@ -94,21 +94,19 @@ class RepeatedEntriesTest {
 
     synchronized (disk()) {
       connect().onNext(entries);
-      await()
-          .atMost(Cluster.PATIENCE)
-          .until(() -> node.division().getRaftLog().getNextIndex() == 1);
+      await().atMost(Cluster.TIMEOUT).until(() -> node.division().getRaftLog().getNextIndex() == 1);
       StreamObserver<AppendEntriesRequestProto> second = connect();
       second.onNext(entries);
       // A heartbeat: once it is answered, the node has processed the entry before it.
       second.onNext(leader.entries(0, 0, -1, -1));
-      await().atMost(Cluster.PATIENCE).until(() -> !replies.isEmpty());
+      await().atMost(Cluster.TIMEOUT).until(() -> !replies.isEmpty());
       await()
           .during(Duration.ofSeconds(1))
-          .atMost(Cluster.PATIENCE)
+          .atMost(Cluster.TIMEOUT)
           .until(() -> acknowledged().isEmpty());
     }
 
-    await().atMost(Cluster.PATIENCE).until(() -> acknowledged().size() == 2);
+    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 2);
     assertThat(acknowledged())
         .extracting(AppendEntriesReplyProto::getResult)
         .containsOnly(AppendResult.SUCCESS);

@@ -187,7 +187,7 @@ class RestartTest {
     cluster = Cluster.start(folder, Cluster.SMALL);
     write(0, 10);
     String lost = cluster.followers().getFirst();
-    await().atMost(Cluster.PATIENCE).until(() -> isKnownToAllOthers(lost));
+    await().atMost(Cluster.TIMEOUT).until(() -> isKnownToAllOthers(lost));
     cluster.stop(lost);
     deleteAll(cluster.folder(lost));
 
@@ -231,16 +231,14 @@ class RestartTest {
 
   private void awaitSnapshots() {
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> Cluster.NODES.stream().noneMatch(node -> snapshots(node).isEmpty()));
   }
 
   /// Waits until the logs of all running nodes begin after `index`, so that a node behind it needs
   /// a snapshot.
   private void awaitLogWithout(long index) {
-    await()
-        .atMost(Cluster.PATIENCE)
-        .until(() -> running().allMatch(node -> logBegin(node) > index));
+    await().atMost(Cluster.TIMEOUT).until(() -> running().allMatch(node -> logBegin(node) > index));
   }
 
   private Stream<RatisReplica> running() {

@@ -121,7 +121,7 @@ class RestoreTest {
   }
 
   private RatisReplica leader() {
-    await().atMost(Cluster.PATIENCE).until(() -> leading().isPresent());
+    await().atMost(Cluster.TIMEOUT).until(() -> leading().isPresent());
     return leading().orElseThrow();
   }
 

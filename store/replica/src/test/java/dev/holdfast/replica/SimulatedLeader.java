@@ -32,7 +32,7 @@ record SimulatedLeader(String id, long term, RaftServer.Division follower) {
     return follower
         .getRaftServer()
         .appendEntriesAsync(entries(previous, first, last, committed))
-        .orTimeout(Cluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .orTimeout(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .join()
         .getResult();
   }

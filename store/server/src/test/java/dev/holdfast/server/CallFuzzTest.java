@@ -132,7 +132,7 @@ class CallFuzzTest {
         EveryCall.contract().get(NAMES.get((input[0] & 0xff) % NAMES.size()));
     byte[] request = Arrays.copyOfRange(input, 1, input.length);
 
-    Status end = RawCall.make(ONE.node().channel(), RawCall.raw(method), request, patience(method));
+    Status end = RawCall.make(ONE.node().channel(), RawCall.raw(method), request, timeout(method));
 
     String what = method.getFullMethodName() + ": " + end;
     assertThat(isKnown(method, end)).as(what).isTrue();
@@ -155,7 +155,7 @@ class CallFuzzTest {
 
   /// A read may wait for a revision that never comes. A change must have ended before the next
   /// input.
-  private static Duration patience(MethodDescriptor<?, ?> method) {
+  private static Duration timeout(MethodDescriptor<?, ?> method) {
     return mayChange(method) ? Duration.ofSeconds(30) : Duration.ofMillis(400);
   }
 

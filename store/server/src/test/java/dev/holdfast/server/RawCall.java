@@ -21,11 +21,11 @@ final class RawCall extends ClientCall.Listener<byte[]> {
   private final boolean endless;
   private final CompletableFuture<Status> end = new CompletableFuture<>();
 
-  private RawCall(Channel channel, MethodDescriptor<byte[], byte[]> method, Duration patience) {
+  private RawCall(Channel channel, MethodDescriptor<byte[], byte[]> method, Duration timeout) {
     this.call =
         channel.newCall(
             method,
-            CallOptions.DEFAULT.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS));
+            CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
     this.endless = method.getType() == MethodDescriptor.MethodType.SERVER_STREAMING;
   }
 
@@ -36,8 +36,8 @@ final class RawCall extends ClientCall.Listener<byte[]> {
 
   /// The status of the call; OK as soon as a stream has returned a response.
   static Status make(
-      Channel channel, MethodDescriptor<byte[], byte[]> method, byte[] request, Duration patience) {
-    RawCall made = new RawCall(channel, method, patience);
+      Channel channel, MethodDescriptor<byte[], byte[]> method, byte[] request, Duration timeout) {
+    RawCall made = new RawCall(channel, method, timeout);
     made.call.start(made, new Metadata());
     made.call.request(made.endless ? 1 : Integer.MAX_VALUE);
     made.call.sendMessage(request);

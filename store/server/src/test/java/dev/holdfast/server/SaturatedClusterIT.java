@@ -20,7 +20,7 @@ class SaturatedClusterIT {
   private static final String ZONE = "busy.";
   private static final String ENDPOINT = "api.busy.";
   private static final int ROUNDS = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static ThreeNodes nodes;
 
@@ -43,7 +43,7 @@ class SaturatedClusterIT {
 
   private static void assertOperatorCallsSucceed(RunningNode loaded, RunningNode operators) {
     try (BulkLoad load = BulkLoad.at(loaded, ZONE, "planner-1", "planner-2", "planner-3")) {
-      await().atMost(PATIENCE).until(() -> load.exhausted() > 100 && load.done() > 0);
+      await().atMost(TIMEOUT).until(() -> load.exhausted() > 100 && load.done() > 0);
       long exhaustedBefore = load.exhausted();
       for (int i = 0; i < ROUNDS; i++) {
         new OperatorActions(operators, ENDPOINT).round();

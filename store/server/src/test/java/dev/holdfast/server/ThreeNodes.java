@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// A real cluster of three nodes.
 final class ThreeNodes implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Map<String, RunningNode> running = new ConcurrentSkipListMap<>();
   private final Path folder;
@@ -62,7 +62,7 @@ final class ThreeNodes implements AutoCloseable {
   /// Returns once every running node is ready.
   void awaitReady() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> running.values().stream().allMatch(n -> n.get("/readyz").statusCode() == 200));
   }
 
@@ -71,7 +71,7 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   RunningNode leader() {
-    await().atMost(PATIENCE).until(() -> running.values().stream().anyMatch(ThreeNodes::leads));
+    await().atMost(TIMEOUT).until(() -> running.values().stream().anyMatch(ThreeNodes::leads));
     return running.values().stream().filter(ThreeNodes::leads).findFirst().orElseThrow();
   }
 

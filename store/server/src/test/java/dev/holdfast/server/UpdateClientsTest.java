@@ -45,7 +45,7 @@ class UpdateClientsTest {
     KEY = Base64.getEncoder().encodeToString(SECRET);
   }
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @RegisterExtension private static final OneNode one = new OneNode();
 
@@ -104,7 +104,7 @@ class UpdateClientsTest {
 
   private static void awaitPort(int opened) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(() -> {
           new Socket("127.0.0.1", opened).close();
@@ -162,7 +162,7 @@ class UpdateClientsTest {
             """
                 .formatted(Files.readString(keyFile), folder, secondary, port));
     try (ServerProcess named = start("named", "-g", "-n", "1", "-c", config.toString())) {
-      await().atMost(PATIENCE).until(() -> named.printed().contains("Transfer completed"));
+      await().atMost(TIMEOUT).until(() -> named.printed().contains("Transfer completed"));
       update(secondary, "forwarded.example.");
       assertThat(values("forwarded.example.")).containsExactly("192.0.2.7");
     }
@@ -192,7 +192,7 @@ class UpdateClientsTest {
     try (ServerProcess _ = new ServerProcess(program.start(), log);
         DatagramSocket server = new DatagramSocket()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> {
             server.send(lease(leases));

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class Client {
 
   private static final long TIMEOUT_MICROS = 2_000_000;
-  private static final long PATIENCE_MICROS = 30_000_000;
+  private static final long RETRY_FOR_MICROS = 30_000_000;
   private static final long PAUSE_LEAST_MICROS = 50_000;
   private static final long PAUSE_MOST_MICROS = 400_000;
 
@@ -105,7 +105,7 @@ final class Client {
 
   /// @param arrived receives every answer, late ones too
   private Answer ask(Call call, Consumer<Answer> arrived) {
-    long until = process.nowMicros() + PATIENCE_MICROS;
+    long until = process.nowMicros() + RETRY_FOR_MICROS;
     for (int attempt = 0; process.nowMicros() < until; attempt++) {
       if (attempt > 0) {
         process.sleep(process.chance().between(PAUSE_LEAST_MICROS, PAUSE_MOST_MICROS));

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class NodeStoreClock {
 
   /// The longest age of a message whose clock still counts.
-  private static final long PATIENCE_NANOS = 1_000_000_000;
+  private static final long TIMEOUT_NANOS = 1_000_000_000;
 
   private final Member member;
   private final MemberClocks clocks;
@@ -28,7 +28,7 @@ final class NodeStoreClock {
   /// Another node's clock showed this when it sent a message.
   void read(int from, Instant clock, long sentNanos) {
     long now = member.nanos();
-    if (now - sentNanos <= PATIENCE_NANOS) {
+    if (now - sentNanos <= TIMEOUT_NANOS) {
       clocks.read(Member.name(from), Optional.of(clock), sentNanos, now);
     }
   }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 final class RequestHandler {
 
   private static final long BATCH_MICROS = 1_000;
-  private static final long READ_PATIENCE_MICROS = 3_000_000;
+  private static final long READ_TIMEOUT_MICROS = 3_000_000;
 
   private record Waiting(EncodedRequest request, Consumer<Answer> caller) {}
 
@@ -150,7 +150,7 @@ final class RequestHandler {
     Reading reading = new Reading(consensus.term(), consensus.committed(), caller);
     readings.put(round, reading);
     member.askTerms(new Message.AskTerm(reading.term, round));
-    member.after(READ_PATIENCE_MICROS, "read given up", () -> readings.remove(round));
+    member.after(READ_TIMEOUT_MICROS, "read given up", () -> readings.remove(round));
     agree(reading, member.id());
     release();
   }

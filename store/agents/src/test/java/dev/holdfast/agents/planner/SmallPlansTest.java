@@ -101,8 +101,8 @@ class SmallPlansTest {
   @Test
   void namesAllOnceWhileAnOlderPlanIsBeingWritten() throws IOException {
     planner.close();
-    Duration patience = Duration.ofSeconds(2);
-    planner = new Planner(folder, new StoredProposals(client, CALLER, CALLER, patience));
+    Duration timeout = Duration.ofSeconds(2);
+    planner = new Planner(folder, new StoredProposals(client, CALLER, CALLER, timeout));
     long older = client.plans().open("plan files in slow");
     lines.set(7, "e7: {type: A, value: 192.0.2.2}");
     write();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /// Every recent index has the sum of its state, once it has been computed.
 class StateSumsTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
   private StateSums sums;
@@ -33,7 +33,7 @@ class StateSumsTest {
   }
 
   private void awaitCounted(long index) {
-    await().atMost(PATIENCE).until(() -> sums.last() >= index && sums.recounted() >= 0);
+    await().atMost(TIMEOUT).until(() -> sums.last() >= index && sums.recounted() >= 0);
   }
 
   @Test
@@ -74,7 +74,7 @@ class StateSumsTest {
     sums.begin(10_000, fetched);
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(sums.at(10_000)).contains(StateSum.of(fetched)));
     assertThat(sums.at(states.size() - 1)).isEmpty();
     assertThat(sums.miscounts()).isZero();
@@ -94,9 +94,7 @@ class StateSumsTest {
 
     sums.recount();
 
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(sums.at(2)).contains(StateSum.of(held)));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(sums.at(2)).contains(StateSum.of(held)));
     assertThat(sums.miscounts()).isEqualTo(1);
   }
 }

@@ -28,7 +28,7 @@ class LeaderFailureTest {
   /// Too long for an election by timeout during a test.
   private static final ReplicaConfig.Timing PATIENT =
       new ReplicaConfig.Timing(
-          Cluster.PATIENCE.multipliedBy(4), Cluster.PATIENCE.multipliedBy(8), Cluster.PATIENCE);
+          Cluster.TIMEOUT.multipliedBy(4), Cluster.TIMEOUT.multipliedBy(8), Cluster.TIMEOUT);
 
   @TempDir Path folder;
   private Cluster cluster;
@@ -43,7 +43,7 @@ class LeaderFailureTest {
     for (String node : List.of("n2", "n3")) {
       cluster.start(node, config -> config.with(PATIENT));
     }
-    await().atMost(Cluster.PATIENCE).until(this::bothFollowIt);
+    await().atMost(Cluster.TIMEOUT).until(this::bothFollowIt);
   }
 
   @AfterEach
@@ -78,6 +78,6 @@ class LeaderFailureTest {
           .onCancel();
     }
 
-    await().during(Duration.ofSeconds(3)).atMost(Cluster.PATIENCE).until(this::bothFollowIt);
+    await().during(Duration.ofSeconds(3)).atMost(Cluster.TIMEOUT).until(this::bothFollowIt);
   }
 }

@@ -56,7 +56,7 @@ class SnapshotLeasesTest {
   private static void writeUntilTaken(Cluster cluster, int snapshots) {
     RatisReplica node = cluster.node("n1");
     await()
-        .atMost(Cluster.PATIENCE)
+        .atMost(Cluster.TIMEOUT)
         .until(() -> {
           cluster.submit(Story.put(Story.endpoint(0), 1));
           return node.snapshots().taken() >= snapshots;

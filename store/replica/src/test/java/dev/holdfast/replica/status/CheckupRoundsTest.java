@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// answers come sooner.
 class CheckupRoundsTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final ReplicaConfig.Safeguards OFTEN =
       new ReplicaConfig.Safeguards(Duration.ofMillis(1), Duration.ofMinutes(10), 0, Long.MAX_VALUE);
 
@@ -66,12 +66,12 @@ class CheckupRoundsTest {
                 reason -> {
                   throw new AssertionError(reason);
                 })) {
-      await().atMost(PATIENCE).until(() -> looks.get() > 10);
+      await().atMost(TIMEOUT).until(() -> looks.get() > 10);
       assertThat(sums.recounted()).isNegative();
       assertThat(rounds.last().sum()).isEmpty();
 
       led.set(true);
-      await().atMost(PATIENCE).until(() -> sums.recounted() == 7);
+      await().atMost(TIMEOUT).until(() -> sums.recounted() == 7);
     }
   }
 }
