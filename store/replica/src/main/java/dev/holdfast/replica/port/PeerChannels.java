@@ -24,6 +24,9 @@ public final class PeerChannels implements AutoCloseable {
   private static final Executor RETRIES =
       CompletableFuture.delayedExecutor(RETRY_EVERY.toMillis(), TimeUnit.MILLISECONDS);
 
+  private static final Executor HANDSHAKE_CHECKS =
+      CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+
   private record Link(String address, ManagedChannel channel) {}
 
   private final NodeChannels ports;
@@ -64,7 +67,21 @@ public final class PeerChannels implements AutoCloseable {
             .disableRetry()
             .build();
     keepConnected(channel);
+    limitHandshakes(channel);
     return channel;
+  }
+
+  /// gRPC waits without a limit for the handshake of a machine that accepted a connection and then
+  /// lost power.
+  private static void limitHandshakes(ManagedChannel channel) {
+    HANDSHAKE_CHECKS.execute(() -> {
+      if (!channel.isShutdown()) {
+        if (channel.getState(false) != ConnectivityState.READY) {
+          channel.enterIdle();
+        }
+        limitHandshakes(channel);
+      }
+    });
   }
 
   /// gRPC's own back-off would grow, and all calls would fail meanwhile. A peer that is away may

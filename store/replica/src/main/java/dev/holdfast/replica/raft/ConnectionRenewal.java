@@ -37,7 +37,8 @@ final class ConnectionRenewal implements AutoCloseable {
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
   /// A member that accepts connections, and is silent for so long on the one that Raft has, gets
-  /// another one: a firewall may have forgotten the old one.
+  /// another one: a firewall may have forgotten the old one, or its handshake may never end. All
+  /// members count as silent while this node knows no leader.
   private static final Duration LOST = Duration.ofSeconds(20);
 
   private final RaftServer server;
@@ -46,6 +47,7 @@ final class ConnectionRenewal implements AutoCloseable {
   private final Set<RaftPeerId> unreachable = new HashSet<>();
   private final Map<RaftPeerId, Long> renewedNanos = new HashMap<>();
   private final Thread thread;
+  private long ledNanos = System.nanoTime();
   private volatile boolean closed;
 
   /// @param followers the leader's view of them
@@ -76,9 +78,13 @@ final class ConnectionRenewal implements AutoCloseable {
         .toList();
   }
 
-  /// The members that this node hears nothing of, with the time since they last answered where it
-  /// is known.
+  /// The silent members, with the time since they last answered or this node last had a leader.
   private Map<RaftPeerId, Long> silentMillis() {
+    if (division.getInfo().isCandidate() || division.getInfo().getLeaderId() == null) {
+      long millis = Duration.ofNanos(System.nanoTime() - ledNanos).toMillis();
+      return others().stream().collect(Collectors.toMap(RaftPeer::getId, _ -> millis));
+    }
+    ledNanos = System.nanoTime();
     if (division.getInfo().isLeader()) {
       return followers.get().stream()
           .filter(it -> it.getLastRpcResponseTime().elapsedTimeMs() > SILENCE.toMillis())
@@ -86,9 +92,7 @@ final class ConnectionRenewal implements AutoCloseable {
               Collectors.toMap(
                   FollowerInfo::getId, it -> it.getLastRpcResponseTime().elapsedTimeMs()));
     }
-    return division.getInfo().isCandidate() || division.getInfo().getLeaderId() == null
-        ? others().stream().collect(Collectors.toMap(RaftPeer::getId, _ -> 0L))
-        : Map.of();
+    return Map.of();
   }
 
   private void look(RaftPeer peer, long silentMillis) {
@@ -101,8 +105,11 @@ final class ConnectionRenewal implements AutoCloseable {
       unreachable.add(peer.getId());
       return;
     }
-    if (unreachable.remove(peer.getId())
-        || (silentMillis > LOST.toMillis() && !isRenewed(peer.getId()))) {
+    if (unreachable.remove(peer.getId())) {
+      LOG.info("{} can be reached again; Raft gets a new connection to it", peer.getId());
+      renew(peer.getId());
+    } else if (silentMillis > LOST.toMillis() && !isRenewed(peer.getId())) {
+      LOG.info("Raft gets a new connection to {}, because the old one may be lost", peer.getId());
       renew(peer.getId());
     }
   }
@@ -115,7 +122,6 @@ final class ConnectionRenewal implements AutoCloseable {
   /// Closing the old connection takes Ratis some seconds.
   private void renew(RaftPeerId peer) {
     renewedNanos.put(peer, System.nanoTime());
-    LOG.info("{} can be reached again; Raft gets a new connection to it", peer);
     Thread.startVirtualThread(() ->
         server
             .getServerRpc()

@@ -142,12 +142,12 @@ public final class MemberStatusClient implements AutoCloseable {
     return call;
   }
 
-  /// After a partition TCP may be silent for long on a connection that is otherwise sound.
+  /// After a partition TCP may be silent for long on a connection that is otherwise sound, and gRPC
+  /// waits without a limit for the handshake of a new one.
   private void renewIfSilent(String address, ManagedChannel channel, boolean answered) {
     if (answered) {
       unanswered.remove(address);
-    } else if (unanswered.merge(address, 1, Integer::sum) % UNANSWERED == 0
-        && channel.getState(false) == ConnectivityState.READY) {
+    } else if (unanswered.merge(address, 1, Integer::sum) % UNANSWERED == 0) {
       channel.enterIdle();
     }
   }

@@ -32,6 +32,9 @@ public final class Peers implements AutoCloseable {
   private static final Executor RETRIES =
       CompletableFuture.delayedExecutor(RETRY_EVERY.toMillis(), TimeUnit.MILLISECONDS);
 
+  private static final Executor HANDSHAKE_CHECKS =
+      CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+
   private final Supplier<Map<String, String>> addresses;
   private final ChannelCredentials credentials;
   private final Map<String, Peer> byId = new ConcurrentHashMap<>();
@@ -78,7 +81,21 @@ public final class Peers implements AutoCloseable {
             .disableRetry()
             .build();
     keepConnected(channel);
+    limitHandshakes(channel);
     return channel;
+  }
+
+  /// gRPC waits without a limit for the handshake of a machine that accepted a connection and then
+  /// lost power.
+  private static void limitHandshakes(ManagedChannel channel) {
+    HANDSHAKE_CHECKS.execute(() -> {
+      if (!channel.isShutdown()) {
+        if (channel.getState(false) != ConnectivityState.READY) {
+          channel.enterIdle();
+        }
+        limitHandshakes(channel);
+      }
+    });
   }
 
   /// gRPC by itself would wait for longer and longer, and fail all calls meanwhile. A member that
