@@ -8,6 +8,7 @@ import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.FaultContext;
 import dev.holdfast.chaos.fault.NodeFaults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -84,7 +85,8 @@ public record FallBehind() implements Fault {
   private static long oldest(FaultContext world, NodeProcess but) throws IOException {
     long oldest = Long.MAX_VALUE;
     for (NodeProcess node : world.cluster().nodes()) {
-      if (!node.equals(but)) {
+      // A node that another fault replaces has lost its folder.
+      if (!node.equals(but) && Files.exists(node.dataFolder().resolve("raft"))) {
         oldest = Math.min(oldest, LogFile.beginning(node.dataFolder()));
       }
     }

@@ -61,8 +61,10 @@ public final class NetworkLab implements AutoCloseable {
     return lab;
   }
 
+  /// Without an address of its own the bridge takes the lowest of its ports. A new port could
+  /// change it, and hosts would send to the old one for some seconds.
   private void raiseBridge() {
-    ip(bridge, "link add br0 type bridge");
+    ip(bridge, "link add br0 address 02:00:00:00:00:01 type bridge");
     ip(bridge, "link set br0 up");
   }
 
