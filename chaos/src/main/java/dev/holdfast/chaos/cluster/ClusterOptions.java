@@ -106,7 +106,7 @@ public record ClusterOptions(
   }
 
   /// Gives nodes and callers certificates, as `holdfast up` does.
-  public ClusterOptions withProtection() {
+  public ClusterOptions withTls() {
     return with(jvm, settings, traces, classes, true);
   }
 

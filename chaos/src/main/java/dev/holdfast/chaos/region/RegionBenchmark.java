@@ -68,7 +68,7 @@ public final class RegionBenchmark {
   private static ClusterOptions cluster() {
     return ClusterOptions.asDistributed("region")
         .withElectionTimeout(Duration.ofMillis(1500), Duration.ofSeconds(3))
-        .withProtection();
+        .withTls();
   }
 
   private static void enableAccess(HoldfastClient client) {
