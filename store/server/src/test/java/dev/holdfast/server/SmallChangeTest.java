@@ -91,6 +91,8 @@ class SmallChangeTest {
     SortedTable<DomainName, RecordSets> planned = contents(first);
     Grant grant = new Grant(new Principal("ada"), Role.READER, new Scope.OneZone(ZONE));
     apply(new Command.GrantRole(grant));
+    // A deployment that enactors have not begun yet.
+    seal(endpoints, 99);
     StateHeap heap = new StateHeap();
     ZoneHistory transfers = new ZoneHistory(MANY, _ -> true);
     RecentChanges watches = new RecentChanges(MANY, MANY);
