@@ -28,6 +28,7 @@ public final class Enactor {
 
   private final HoldfastClient client;
   private final EnactorOptions options;
+  private final StoredPlans plans;
   private final EnactorPass pass;
   private final Backoff backoff = new Backoff();
   private long walked;
@@ -36,7 +37,8 @@ public final class Enactor {
   public Enactor(HoldfastClient client, EnactorOptions options, StepHook pace) {
     this.client = client;
     this.options = options;
-    this.pass = new EnactorPass(new StoredPlans(client), options, pace, Enactor::shuffle);
+    this.plans = new StoredPlans(client);
+    this.pass = new EnactorPass(plans, options, pace, Enactor::shuffle);
   }
 
   /// Fewer slices are written as fast by one enactor.
@@ -79,9 +81,11 @@ public final class Enactor {
   private boolean tryPass(PlanNews news, boolean complete) throws InterruptedException {
     try {
       if (complete) {
+        plans.readConfirmed();
         walked = pass.run(walked, news::hasArrived);
         completedNanos = System.nanoTime();
       } else {
+        plans.readFrom(news.revision());
         walked = pass.runNew(walked, news::hasArrived);
       }
       backoff.reset();

@@ -13,9 +13,15 @@ final class PlanNews {
 
   private final Watch<WatchPlansResponse> watch;
   private boolean arrived;
+  private long revision;
 
   PlanNews(Watch<WatchPlansResponse> watch) {
     this.watch = watch;
+  }
+
+  /// The revision up to which events have been taken.
+  long revision() {
+    return revision;
   }
 
   boolean isOver() {
@@ -50,6 +56,7 @@ final class PlanNews {
   }
 
   private boolean take(Optional<WatchPlansResponse> event) {
+    event.ifPresent(response -> revision = response.getRevision());
     arrived |=
         event.stream()
             .flatMap(response -> response.getEventsList().stream())

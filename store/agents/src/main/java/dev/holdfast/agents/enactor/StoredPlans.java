@@ -11,6 +11,7 @@ import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
+import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
@@ -28,8 +29,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// [SealedPlans] that calls a cluster.
-public record StoredPlans(HoldfastClient client) implements SealedPlans {
+/// [SealedPlans] that calls a cluster. Used by one enactor, since it keeps the revision for reads.
+public final class StoredPlans implements SealedPlans {
+
+  private final HoldfastClient client;
+
+  /// The least revision of local reads; 0 while the leader confirms each read.
+  private long revision;
+
+  public StoredPlans(HoldfastClient client) {
+    this.client = client;
+  }
+
+  /// Lets the leader confirm each read, as at the start.
+  void readConfirmed() {
+    revision = 0;
+  }
+
+  /// Lets any node answer reads that has this revision and the later writes of this enactor. That
+  /// takes one call where a confirmed read takes up to four. A stale answer can only cause delay,
+  /// because the store checks every write.
+  void readFrom(long least) {
+    revision = Math.max(revision, least);
+  }
+
+  private void wrote(ResponseHeader header) {
+    if (revision > 0) {
+      readFrom(header.getRevision());
+    }
+  }
+
+  private ReadOptions read() {
+    return revision == 0
+        ? ReadOptions.getDefaultInstance()
+        : ReadOptions.newBuilder()
+            .setConsistency(Consistency.CONSISTENCY_LOCAL)
+            .setMinRevision(revision)
+            .build();
+  }
 
   @Override
   public List<Long> newestFirst() {
@@ -37,7 +74,8 @@ public record StoredPlans(HoldfastClient client) implements SealedPlans {
   }
 
   private List<Long> in(PlanState state) {
-    ListPlansRequest request = ListPlansRequest.newBuilder().addStates(state).build();
+    ListPlansRequest request =
+        ListPlansRequest.newBuilder().addStates(state).setRead(read()).build();
     return client.plans().list(request).map(Plan::getGeneration).toList();
   }
 
@@ -55,6 +93,7 @@ public record StoredPlans(HoldfastClient client) implements SealedPlans {
             .setNamesOnly(true)
             .setWaitingOnly(true)
             .setPage(page(token))
+            .setRead(read())
             .build();
     GetPlanResponse page = unlessGone(() -> client.plans().page(request));
     return new Waiting(
@@ -81,7 +120,7 @@ public record StoredPlans(HoldfastClient client) implements SealedPlans {
   @Override
   public Due due(long generation, List<String> endpoints) {
     List<String> due = new ArrayList<>();
-    long revision = Long.MAX_VALUE;
+    long oldest = Long.MAX_VALUE;
     for (int from = 0; from < endpoints.size(); from += Limits.NAMES_PER_CALL) {
       int end = Math.min(endpoints.size(), from + Limits.NAMES_PER_CALL);
       DiffPlanRequest.Builder request =
@@ -96,11 +135,11 @@ public record StoredPlans(HoldfastClient client) implements SealedPlans {
             .filter(endpoint -> endpoint.getOutcome() == Verdict.Outcome.OUTCOME_ENACTED)
             .map(EndpointDiff::getName)
             .forEach(due::add);
-        revision = Math.min(revision, page.getHeader().getRevision());
+        oldest = Math.min(oldest, page.getHeader().getRevision());
         token = page.getNextPageToken();
       } while (!token.isEmpty());
     }
-    return new Due(due, revision);
+    return new Due(due, oldest);
   }
 
   @Override
@@ -129,7 +168,9 @@ public record StoredPlans(HoldfastClient client) implements SealedPlans {
 
   private EnactmentOutcome verdict(EnactPlanRequest request) {
     try {
-      return new EnactmentOutcome.Live(unlessGone(() -> client.plans().enact(request)));
+      EnactPlanResponse response = unlessGone(() -> client.plans().enact(request));
+      wrote(response.getHeader());
+      return new EnactmentOutcome.Live(response);
     } catch (RefusedException refused) {
       return new EnactmentOutcome.Refused(
           refused.refusals(),

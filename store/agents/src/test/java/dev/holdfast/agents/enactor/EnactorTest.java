@@ -8,6 +8,7 @@ import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,6 +214,29 @@ class EnactorTest {
         cluster.startNode(leader);
       }
     }
+  }
+
+  @Test
+  void readsAPlanOfAKnownRevisionWithoutTheLeader() {
+    LiveCluster cluster = LiveCluster.shared();
+    long generation = zone.seal(Map.of("api", List.of("192.0.2.1")));
+    StoredPlans plans = new StoredPlans(client);
+    plans.readFrom(
+        client
+            .plans()
+            .page(GetPlanRequest.newBuilder().setGeneration(generation).build())
+            .getHeader()
+            .getRevision());
+    String leader = cluster.leader(client);
+    List<String> followers = Stream.of("a", "b", "c").filter(id -> !id.equals(leader)).toList();
+    followers.forEach(cluster::stopNode);
+    try {
+      assertThat(plans.newestFirst()).contains(generation);
+      assertThat(plans.waiting(generation, "").endpoints()).containsExactly(zone.endpoint("api"));
+    } finally {
+      followers.forEach(cluster::startNode);
+    }
+    zone.enact(generation);
   }
 
   @Test
