@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /// A GET request over an open connection. The JDK's HTTP client cannot connect to an address and
 /// check the certificate for another name.
@@ -13,6 +14,7 @@ record HttpRequest(String host, String path) {
   private static final int MAX_LINE = 4096;
   private static final int MAX_HEADERS = 100;
   private static final int MAX_BODY = 65_536;
+  private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}( .*)?");
 
   /// Returns if the status is one of success. Nothing more is read.
   ///
@@ -44,7 +46,7 @@ record HttpRequest(String host, String path) {
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     InputStream in = new BufferedInputStream(socket.getInputStream(), MAX_LINE);
     String status = line(in);
-    if (!status.matches("HTTP/1\\.[01] [0-9]{3}( .*)?")) {
+    if (!STATUS_LINE.matcher(status).matches()) {
       throw new IOException("the answer is not HTTP");
     }
     String code = status.substring("HTTP/1.1 ".length());

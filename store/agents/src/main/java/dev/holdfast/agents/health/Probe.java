@@ -5,6 +5,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -90,7 +91,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
   /// @param secureHost for which the backend must have a certificate; empty without TLS
   private <T> T connect(HealthCheck check, int port, Optional<String> secureHost, Use<T> use)
       throws IOException {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(check.address(), port));
       if (secureHost.isEmpty()) {
         return use.apply(socket);

@@ -96,7 +96,9 @@ public final class PeerTerms {
 
     @Override
     public void onCompleted() {
-      term.completeExceptionally(new IOException(node + " answered with nothing"));
+      if (!term.isDone()) {
+        term.completeExceptionally(new IOException(node + " answered with nothing"));
+      }
     }
   }
 }

@@ -71,7 +71,9 @@ final class LeaderConfirmation implements Supplier<CompletableFuture<Long>> {
 
     @Override
     public void onCompleted() {
-      future.completeExceptionally(new NotLeaderException("the leader answered with nothing"));
+      if (!future.isDone()) {
+        future.completeExceptionally(new NotLeaderException("the leader answered with nothing"));
+      }
     }
   }
 }

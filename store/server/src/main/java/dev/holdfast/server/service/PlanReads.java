@@ -20,6 +20,7 @@ import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Reads of plans.
 final class PlanReads {
@@ -102,8 +103,9 @@ final class PlanReads {
   }
 
   ListPlansResponse list(ListPlansRequest request) {
-    if (request.getStatesList().contains(PlanState.UNRECOGNIZED)
-        || request.getStatesList().contains(PlanState.PLAN_STATE_UNSPECIFIED)) {
+    Set<PlanState> states = Set.copyOf(request.getStatesList());
+    if (states.contains(PlanState.UNRECOGNIZED)
+        || states.contains(PlanState.PLAN_STATE_UNSPECIFIED)) {
       throw Field.of("states").invalid("holds a state this node does not know");
     }
     Pagination page = Pagination.of(request);
@@ -116,10 +118,9 @@ final class PlanReads {
             older.descendingMap().values().iterator(),
             plan -> Long.toString(plan.generation()),
             plan ->
-                Optional.of(PlanMessages.plan(plan))
-                    .filter(message ->
-                        request.getStatesCount() == 0
-                            || request.getStatesList().contains(message.getState())));
+                states.isEmpty() || states.contains(PlanMessages.state(plan))
+                    ? Optional.of(PlanMessages.plan(plan))
+                    : Optional.empty());
     return ListPlansResponse.newBuilder()
         .setHeader(headers.of(moment))
         .addAllPlans(filled.messages())
