@@ -14,6 +14,12 @@ import java.util.concurrent.LinkedBlockingDeque;
 /// return as fail.
 final class BackendFailures implements RegionLoad.Part {
 
+  /// Three failed checks take 4 s at least, and five successful ones 8 s. Until shortly before
+  /// that, frequent queries would only take processor time from what is measured.
+  private static final Duration BEFORE_DOWN = Duration.ofMillis(3500);
+
+  private static final Duration BEFORE_UP = Duration.ofMillis(7500);
+
   private final RegionBackends backends;
   private final BackendHealth health;
   private final BlockingDeque<PoolOrder> free;
@@ -54,6 +60,7 @@ final class BackendFailures implements RegionLoad.Part {
     Awaited answer = new Awaited(pool.name(), addresses -> addresses.contains(backend) != fails);
     String what = "backend %s, which has %s,".formatted(address, fails ? "failed" : "returned");
     try {
+      Thread.sleep(fails ? BEFORE_DOWN : BEFORE_UP);
       Optional<Instant> live = load.await(what, List.of(answer));
       pool.settle();
       Optional<Instant> decision = health.decision(address, fails, began);

@@ -26,13 +26,15 @@ final class DnsClients implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(10);
   private static final Duration TIMEOUT = Duration.ofMillis(500);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(5);
+
+  /// The clients note the time of a change themselves, so this pause does not add to it.
+  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
 
   private final List<Watched> sample;
   private final Supplier<? extends Collection<String>> nodes;
   private final AnswerChecks checks;
   private final Stopwatch stopwatch = Stopwatch.start();
-  private final List<Awaited> awaited = new CopyOnWriteArrayList<>();
+  private final List<List<Awaited>> awaited = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean closed;
@@ -53,10 +55,8 @@ final class DnsClients implements AutoCloseable {
   private void query(String node, InetSocketAddress address) {
     try (DigSocket dig = new DigSocket(address, TIMEOUT)) {
       for (int turn = 0; !closed; turn++) {
-        for (Awaited change : awaited) {
-          if (!change.isReachedBy(List.of(node))) {
-            ask(dig, node, change.name(), Optional.of(change));
-          }
+        for (List<Awaited> changes : awaited) {
+          askUntilOneIsMissing(dig, node, changes);
         }
         ask(dig, node, sample.get(turn % sample.size()), Optional.empty());
         Thread.sleep(PAUSE);
@@ -65,6 +65,19 @@ final class DnsClients implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (IOException problem) {
       throw new UncheckedIOException("cannot query node " + node, problem);
+    }
+  }
+
+  /// Only the last of these changes counts, so the others need no query while one is missing.
+  private void askUntilOneIsMissing(DigSocket dig, String node, List<Awaited> changes)
+      throws IOException {
+    for (Awaited change : changes) {
+      if (!change.isReachedBy(List.of(node))) {
+        ask(dig, node, change.name(), Optional.of(change));
+        if (!change.isReachedBy(List.of(node))) {
+          return;
+        }
+      }
     }
   }
 
@@ -85,7 +98,7 @@ final class DnsClients implements AutoCloseable {
   /// @return when the last node did; empty if that took longer than `timeout`
   Optional<Instant> await(List<Awaited> changes, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    awaited.addAll(changes);
+    awaited.add(changes);
     try {
       while (!changes.stream().allMatch(change -> change.isReachedBy(nodes.get()))) {
         if (System.nanoTime() > deadline) {
@@ -95,7 +108,7 @@ final class DnsClients implements AutoCloseable {
       }
       return changes.stream().map(Awaited::last).max(Instant::compareTo);
     } finally {
-      awaited.removeAll(changes);
+      awaited.remove(changes);
     }
   }
 
