@@ -119,13 +119,16 @@ final class ConnectionRenewal implements AutoCloseable {
     return last != null && System.nanoTime() - last < LOST.toNanos();
   }
 
-  /// Closing the old connection takes Ratis some seconds.
+  /// Ratis would give calls on the old connection 3 s to end, and as long again on a second one.
+  /// They cannot end, and nothing is sent meanwhile. In an interrupted thread it ends them at once.
   private void renew(RaftPeerId peer) {
     renewedNanos.put(peer, System.nanoTime());
-    Thread.startVirtualThread(() ->
-        server
-            .getServerRpc()
-            .handleException(peer, new IOException("the connection was silent"), true));
+    Thread.startVirtualThread(() -> {
+      Thread.currentThread().interrupt();
+      server
+          .getServerRpc()
+          .handleException(peer, new IOException("the connection was silent"), true);
+    });
   }
 
   private static InetSocketAddress address(String text) {
