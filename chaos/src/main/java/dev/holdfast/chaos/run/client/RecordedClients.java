@@ -15,21 +15,21 @@ import java.util.List;
 /// Creates clients. Each is recorded as a session of its own.
 public record RecordedClients(Cluster cluster, History history, Stopwatch stopwatch) {
 
-  private static final ClientOptions PATIENT =
+  private static final ClientOptions LONG_TIMEOUTS =
       ClientOptions.DEFAULT
           .withDeadline(Duration.ofSeconds(8))
           .withTryTimeout(Duration.ofSeconds(2));
 
   /// A client that may use any node.
   public HoldfastClient anywhere(String name) {
-    return connect(name, cluster.grpcAddresses(), PATIENT);
+    return connect(name, cluster.grpcAddresses(), LONG_TIMEOUTS);
   }
 
   /// A client that begins at this node, and uses others only if it does not answer.
   HoldfastClient first(String name, NodeProcess node) {
     List<String> addresses = new ArrayList<>(cluster.grpcAddresses());
     Collections.rotate(addresses, -addresses.indexOf(node.grpcAddress()));
-    return connect(name, addresses, PATIENT);
+    return connect(name, addresses, LONG_TIMEOUTS);
   }
 
   /// A client that uses only this node, with a short timeout.
@@ -37,7 +37,7 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
     return connect(
         name,
         List.of(node.grpcAddress()),
-        PATIENT.withDeadline(Duration.ofSeconds(2)).withTryTimeout(Duration.ofSeconds(1)));
+        LONG_TIMEOUTS.withDeadline(Duration.ofSeconds(2)).withTryTimeout(Duration.ofSeconds(1)));
   }
 
   private HoldfastClient connect(String name, List<String> addresses, ClientOptions options) {

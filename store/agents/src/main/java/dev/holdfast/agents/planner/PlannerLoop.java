@@ -37,7 +37,7 @@ public final class PlannerLoop {
     new RepeatedWork("The planner", this::look).runUntilInterrupted();
   }
 
-  private static Duration patiently(Duration asked) {
+  private static Duration atLeastAMinute(Duration asked) {
     return asked.compareTo(FULL) < 0 ? FULL : asked;
   }
 
@@ -52,7 +52,7 @@ public final class PlannerLoop {
     } catch (HoldfastException trouble) {
       Interruption.check();
       Duration pause =
-          backoff.next(trouble.retryAfter().map(PlannerLoop::patiently)).plus(interval);
+          backoff.next(trouble.retryAfter().map(PlannerLoop::atLeastAMinute)).plus(interval);
       log.warn(
           "The plan could not be proposed; next try in {} ms. {}",
           pause.toMillis(),
