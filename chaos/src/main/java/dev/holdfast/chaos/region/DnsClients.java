@@ -68,7 +68,7 @@ final class DnsClients implements AutoCloseable {
     }
   }
 
-  /// Only the last of these changes counts, so the others need no query while one is missing.
+  /// The wait ends only when all changes are live, so one missing change is enough to query.
   private void askUntilOneIsMissing(DigSocket dig, String node, List<Awaited> changes)
       throws IOException {
     for (Awaited change : changes) {

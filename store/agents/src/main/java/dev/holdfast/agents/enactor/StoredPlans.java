@@ -46,9 +46,9 @@ public final class StoredPlans implements SealedPlans {
     revision = 0;
   }
 
-  /// Lets any node answer reads that has this revision and the later writes of this enactor. That
-  /// takes one call where a confirmed read takes up to four. A stale answer can only cause delay,
-  /// because the store checks every write.
+  /// Reads locally from any node that has this revision and this enactor's later writes. That takes
+  /// one call where a confirmed read takes up to four. A stale answer can only cause delay, because
+  /// the store checks every write.
   void readFrom(long least) {
     revision = Math.max(revision, least);
   }

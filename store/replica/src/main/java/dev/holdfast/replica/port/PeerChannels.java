@@ -72,7 +72,7 @@ public final class PeerChannels implements AutoCloseable {
   }
 
   /// gRPC waits without a limit for the handshake of a machine that accepted a connection and then
-  /// lost power.
+  /// lost power. So a channel that is not ready at a check connects anew.
   private static void limitHandshakes(ManagedChannel channel) {
     HANDSHAKE_CHECKS.execute(() -> {
       if (!channel.isShutdown()) {
