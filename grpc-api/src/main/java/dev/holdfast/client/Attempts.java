@@ -22,6 +22,8 @@ final class Attempts {
   /// for this client.
   private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
 
+  private static final Duration SHORTEST_ATTEMPT = Duration.ofMillis(250);
+
   private final ClientOptions options;
   private final boolean change;
 
@@ -189,7 +191,7 @@ final class Attempts {
 
   /// @return whether the pause fitted into the time left and nobody interrupted it
   private boolean slept(Duration pause) {
-    if (pause.toNanos() >= left()) {
+    if (pause.toNanos() + neededForAttempt() >= left()) {
       return false;
     }
     try {
@@ -199,6 +201,14 @@ final class Attempts {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /// An attempt that the deadline cuts short leaves the outcome of a change unknown. So a change
+  /// that was certainly not made ends a little early, and its caller learns that.
+  private long neededForAttempt() {
+    return change && !mayHaveHappened
+        ? Math.min(SHORTEST_ATTEMPT.toNanos(), options.deadline().toNanos() / 4)
+        : 0;
   }
 
   private static String sentence(String what, String message) {

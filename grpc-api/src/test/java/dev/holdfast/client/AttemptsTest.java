@@ -25,7 +25,7 @@ class AttemptsTest {
 
   @Test
   void keepsTheReasonOfANodeWhoseLastAttemptWasCutShort() {
-    Attempts change = Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofMillis(500)));
+    Attempts change = Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
     change.failed("a:1", new Failure.Unavailable("no leader is known", Duration.ZERO));
     while (change.timeout().toNanos() > 1) {
       Thread.onSpinWait();
@@ -35,6 +35,15 @@ class AttemptsTest {
         .isThrownBy(
             () -> change.failed("a:1", new Failure.OutcomeUnknown("id", false, "no answer")))
         .withMessageContaining("At a:1: no leader is known");
+  }
+
+  @Test
+  void startsNoAttemptOfAChangeJustBeforeTheDeadline() {
+    Attempts change = Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
+    Failure back = new Failure.Unavailable("no leader is known", Duration.ofMillis(800));
+
+    assertThatExceptionOfType(UnreachableException.class)
+        .isThrownBy(() -> change.failed("a:1", back));
   }
 
   @Test

@@ -215,7 +215,9 @@ class ChangeTest {
             caller.onError(
                 new Failure.Unavailable("It knows no leader", Duration.ofMillis(1)).toException());
 
-    try (HoldfastClient impatient = impatientClient()) {
+    // Attempts keep their long timeout: one that timed out would leave the outcome unknown.
+    try (HoldfastClient impatient =
+        cluster.client(options -> options.withDeadline(Duration.ofSeconds(2)))) {
       assertThatExceptionOfType(UnreachableException.class)
           .isThrownBy(() -> impatient.recordSets().put(PUT))
           .withMessageContaining("At %s: It knows no leader.", cluster.addresses().get(1))
