@@ -107,6 +107,7 @@ public final class Node implements AutoCloseable {
   /// have found its cluster yet.
   public static Node start(NodeConfig config) {
     NativeLibraries.prepare(config.dataFolder());
+    CarrierThreads.prepare();
     return start(config, Replication::open);
   }
 
