@@ -186,7 +186,7 @@ public final class DomainName implements Comparable<DomainName> {
   /// Whether the text of this name begins with `prefix`, in lower case. Most other names are
   /// excluded without their text, so that a search of a large zone takes little.
   public boolean beginsWith(String prefix) {
-    return hasFirstLabelLike(prefix) && toString().startsWith(prefix);
+    return prefix.isEmpty() || (hasFirstLabelLike(prefix) && toString().startsWith(prefix));
   }
 
   /// Compares the octets that are the same in the key and in the text.

@@ -69,6 +69,31 @@ class WatchSelectionTest {
   }
 
   @Test
+  void sendsOnlyTheNamesOfALargeChangeIfAsked() {
+    var watch =
+        watch(
+            WatchRecordSetsRequest.newBuilder()
+                .setSelection(Selection.newBuilder().setUnder("eu.example."))
+                .setNamesOnlyFrom(2));
+    watch.next();
+    Planner planner = one.planner();
+    planner.enactAll(
+        planner.seal(address("a.eu.example.", "192.0.2.3"), address("us.example.", "192.0.2.3")));
+    planner.enactAll(
+        planner.seal(address("a.eu.example.", "192.0.2.4"), address("b.eu.example.", "192.0.2.4")));
+
+    WatchRecordSetsResponse small = watch.next();
+    assertThat(small.getNamesOnly()).isFalse();
+    assertThat(small.getEndpoints(0).getRecordSets(0).getValuesList()).containsExactly("192.0.2.3");
+    WatchRecordSetsResponse large = watch.next();
+    assertThat(large.getNamesOnly()).isTrue();
+    assertThat(large.getEndpointsList())
+        .containsExactly(
+            LiveEndpoint.newBuilder().setName("a.eu.example.").setZone("example.").build(),
+            LiveEndpoint.newBuilder().setName("b.eu.example.").setZone("example.").build());
+  }
+
+  @Test
   void eachKindOfSelectionReceivesItsEndpoints() {
     Map<String, Selection> selections =
         Map.of(

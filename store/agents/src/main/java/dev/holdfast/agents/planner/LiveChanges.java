@@ -20,9 +20,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /// What becomes live at the endpoints of plan files: at first all that is live there, then the
 /// changes.
+///
+/// Large changes are usually deployments at other endpoints, so only their names are asked for. If
+/// one names an endpoint of the files, the watch starts again before it, with all contents.
 final class LiveChanges {
 
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -34,9 +39,18 @@ final class LiveChanges {
 
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(1);
 
+  /// Endpoints of a large change.
+  private static final int MANY = 100;
+
+  /// How long large changes come with contents after one of them concerned the files.
+  private static final Duration WITH_CONTENTS = Duration.ofMinutes(1);
+
   private final HoldfastClient client;
   private long retryNanos = System.nanoTime();
   private Optional<Watch<WatchRecordSetsResponse>> watch = Optional.empty();
+
+  /// Until when the watch has the contents of large changes; empty if it has only their names.
+  private OptionalLong contentsUntilNanos = OptionalLong.empty();
 
   /// The watch covers all endpoints at and below this name.
   private DomainName top = DomainName.ROOT;
@@ -59,14 +73,18 @@ final class LiveChanges {
     List<StoredContents> changes = new ArrayList<>();
     try {
       if (watch.isEmpty() || watch.get().isClosed() || !covers(endpoints)) {
-        open(endpoints);
-        readFirst(endpoints, changes);
+        top = top(endpoints);
+        covered = endpoints;
+        open(request().setCurrentFirst(true).setNamesOnlyFrom(MANY));
+        readUntil(event -> !event.getCurrent(), endpoints, changes);
+      } else if (contentsUntilNanos.stream().anyMatch(until -> System.nanoTime() - until > 0)) {
+        open(request().setAfterRevision(watch.get().revision()).setNamesOnlyFrom(MANY));
       }
       long start = System.nanoTime();
       long revision = all ? revision(endpoints.keySet().iterator().next()) : 0;
       Optional<WatchRecordSetsResponse> event = watch.get().next(MOMENT);
       while (event.isPresent()) {
-        add(event.get(), endpoints, changes);
+        take(event.get(), endpoints, changes);
         boolean isBefore = event.get().getRevision() < revision || event.get().getMore();
         boolean goesOn = isBefore || System.nanoTime() - start < LONGEST.toNanos();
         event = goesOn ? watch.get().next(MOMENT) : Optional.empty();
@@ -112,34 +130,47 @@ final class LiveChanges {
     return top;
   }
 
-  private void open(SortedTable<DomainName, RecordSets> endpoints) {
-    watch.ifPresent(Watch::close);
-    watch = Optional.empty();
-    top = top(endpoints);
-    covered = endpoints;
-    Selection.Builder selection = Selection.newBuilder();
-    if (!top.isRoot()) {
-      selection.setUnder(top.toString());
-    }
-    watch =
-        Optional.of(
-            client
-                .recordSets()
-                .watch(
-                    WatchRecordSetsRequest.newBuilder()
-                        .setSelection(selection)
-                        .setCurrentFirst(true)
-                        .build()));
+  private WatchRecordSetsRequest.Builder request() {
+    return WatchRecordSetsRequest.newBuilder()
+        .setSelection(Selection.newBuilder().setUnder(top.isRoot() ? "" : top.toString()));
   }
 
-  private void readFirst(
-      SortedTable<DomainName, RecordSets> endpoints, List<StoredContents> changes)
+  private void open(WatchRecordSetsRequest.Builder request) {
+    watch.ifPresent(Watch::close);
+    watch = Optional.empty();
+    watch = Optional.of(client.recordSets().watch(request.build()));
+    contentsUntilNanos =
+        request.getNamesOnlyFrom() == 0
+            ? OptionalLong.of(System.nanoTime() + WITH_CONTENTS.toNanos())
+            : OptionalLong.empty();
+  }
+
+  private void take(
+      WatchRecordSetsResponse event,
+      SortedTable<DomainName, RecordSets> endpoints,
+      List<StoredContents> changes)
       throws InterruptedException {
-    boolean isCurrent = true;
-    while (isCurrent && !watch.get().isClosed()) {
+    if (!event.getNamesOnly()) {
+      add(event, endpoints, changes);
+    } else if (event.getEndpointsList().stream()
+        .anyMatch(endpoint -> endpoints.containsKey(owner(endpoint, endpoints)))) {
+      open(request().setAfterRevision(event.getRevision() - 1));
+      readUntil(again -> again.getRevision() >= event.getRevision(), endpoints, changes);
+    }
+  }
+
+  private void readUntil(
+      Predicate<WatchRecordSetsResponse> isLast,
+      SortedTable<DomainName, RecordSets> endpoints,
+      List<StoredContents> changes)
+      throws InterruptedException {
+    boolean goesOn = true;
+    while (goesOn && !watch.get().isClosed()) {
       Optional<WatchRecordSetsResponse> event = watch.get().next(LONGEST_SILENCE);
-      event.ifPresent(message -> add(message, endpoints, changes));
-      isCurrent = event.filter(message -> !message.getCurrent()).isEmpty();
+      if (event.isPresent()) {
+        take(event.get(), endpoints, changes);
+      }
+      goesOn = event.filter(isLast).isEmpty();
     }
   }
 

@@ -142,6 +142,24 @@ class SmallPlansTest {
   }
 
   @Test
+  void putsBackWhatALargeOlderPlanOfSomebodyElseHasBrought() throws IOException {
+    // The first planner has seen its own large plan, and watches with all contents.
+    planner.close();
+    planner = new Planner(folder, new StoredProposals(client, CALLER));
+    long older = client.plans().open("a deployment");
+    lines.set(7, "e7: {type: A, value: 192.0.2.2}");
+    zone.enact(propose().getGeneration());
+
+    List<PlannedEndpoint> many = new ArrayList<>(List.of(address("e1", "192.0.2.9")));
+    for (int i = 0; i < 500; i++) {
+      many.add(address("other" + i, "192.0.2.9"));
+    }
+    client.plans().seal("a deployment", client.plans().stage(older, many));
+    zone.enact(older);
+    assertThat(names(awaitPlan())).containsExactly(zone.endpoint("e1"));
+  }
+
+  @Test
   void namesAgainWhatAnAbandonedPlanHad() throws IOException {
     lines.set(7, "e7: {type: A, value: 192.0.2.2}");
     client.plans().abandon(propose().getGeneration(), "a test");

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 
 /// The messages of a watch of record sets. A change that does not fit into one message is split;
 /// all parts but the last are marked as incomplete.
-record RecordSetEventMessages(EndpointSelection selected)
+///
+/// @param namesOnlyFrom a change of so many endpoints is sent without contents; 0 if none is
+record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom)
     implements WatchStarter.EventMessages<WatchRecordSetsResponse> {
 
   @Override
@@ -50,11 +52,30 @@ record RecordSetEventMessages(EndpointSelection selected)
 
   @Override
   public Iterator<WatchRecordSetsResponse> change(Change change) {
-    Iterator<LiveEndpoint> endpoints = Stream.concat(changed(change), gone(change)).iterator();
+    boolean namesOnly =
+        namesOnlyFrom > 0 && names(change).limit(namesOnlyFrom).count() == namesOnlyFrom;
+    Iterator<LiveEndpoint> endpoints =
+        (namesOnly ? names(change) : Stream.concat(changed(change), gone(change))).iterator();
     return endpoints.hasNext()
         ? new Split(
-            endpoints, WatchRecordSetsResponse.newBuilder().setRevision(change.revision()).build())
+            endpoints,
+            WatchRecordSetsResponse.newBuilder()
+                .setRevision(change.revision())
+                .setNamesOnly(namesOnly)
+                .build())
         : Collections.emptyIterator();
+  }
+
+  private Stream<LiveEndpoint> names(Change change) {
+    Stream<LiveEndpoint> changed =
+        change.endpoints().stream()
+            .filter(it -> selected.matches(it.zone(), it.owner()))
+            .map(it -> EndpointMessages.name(it.zone(), it.owner()));
+    return Stream.concat(
+        changed,
+        change.gone().stream()
+            .filter(it -> selected.matches(it.zone(), it.owner()))
+            .map(it -> EndpointMessages.name(it.zone(), it.owner())));
   }
 
   private Stream<LiveEndpoint> changed(Change change) {

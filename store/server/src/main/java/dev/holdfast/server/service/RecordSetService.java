@@ -193,7 +193,7 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
         WatchStarter.Beginning.of(
             request.hasAfterRevision(), request.getAfterRevision(), request.getCurrentFirst()),
         request.getRead(),
-        new RecordSetEventMessages(selected),
+        new RecordSetEventMessages(selected, Integer.toUnsignedLong(request.getNamesOnlyFrom())),
         observer);
   }
 }

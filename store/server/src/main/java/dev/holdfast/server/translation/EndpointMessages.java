@@ -52,6 +52,11 @@ public final class EndpointMessages {
         .build();
   }
 
+  /// Only which endpoint it is.
+  public static LiveEndpoint name(DomainName zone, DomainName owner) {
+    return LiveEndpoint.newBuilder().setName(owner.toString()).setZone(zone.toString()).build();
+  }
+
   public static PlannedEndpoint planned(DomainName owner, RecordSets contents) {
     String name = owner.toString();
     return PlannedEndpoint.newBuilder()
