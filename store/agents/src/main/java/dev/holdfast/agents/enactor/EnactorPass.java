@@ -149,7 +149,7 @@ public final class EnactorPass {
           generation, again ? plans.due(generation, endpoints) : new SealedPlans.Due(endpoints, 0));
       return true;
     }
-    Set<String> theirs = waiting(newer);
+    Set<String> theirs = endpoints.isEmpty() ? Set.of() : waiting(newer);
     List<String> own = endpoints.stream().filter(endpoint -> !theirs.contains(endpoint)).toList();
     if (own.isEmpty()) {
       return true;

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.enactor;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /// The endpoints that waited for a plan when they were read. Later they can only be fewer.
@@ -9,7 +9,7 @@ final class WaitingEndpoints {
 
   private final SealedPlans plans;
   private final long generation;
-  private final Set<String> names = new LinkedHashSet<>();
+  private final List<String> names = new ArrayList<>();
   private String next = "";
   private boolean complete;
 
@@ -41,7 +41,7 @@ final class WaitingEndpoints {
   }
 
   /// In canonical order.
-  Set<String> names() {
+  List<String> names() {
     return names;
   }
 }
