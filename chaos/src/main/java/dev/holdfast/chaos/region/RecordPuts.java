@@ -2,6 +2,7 @@ package dev.holdfast.chaos.region;
 
 import dev.holdfast.chaos.answer.PlanAddresses;
 import dev.holdfast.chaos.answer.Question.Family;
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
@@ -16,7 +17,13 @@ final class RecordPuts implements RegionLoad.Part {
 
   private static final Duration PAUSE = Duration.ofSeconds(1).dividedBy(PER_SECOND);
 
+  private final HoldfastClient client;
   private long version = 1;
+
+  /// @param client for puts alone, as `holdfast records put` shares no connection with a deployment
+  RecordPuts(HoldfastClient client) {
+    this.client = client;
+  }
 
   @Override
   public void run(LoadContext load) throws InterruptedException {
@@ -38,11 +45,10 @@ final class RecordPuts implements RegionLoad.Part {
         .build();
   }
 
-  private static void insist(LoadContext load, PutRecordSetsRequest put)
-      throws InterruptedException {
+  private void insist(LoadContext load, PutRecordSetsRequest put) throws InterruptedException {
     while (true) {
       try {
-        load.client().recordSets().put(put);
+        client.recordSets().put(put);
         return;
       } catch (HoldfastException failed) {
         if (!load.isGoing()) {

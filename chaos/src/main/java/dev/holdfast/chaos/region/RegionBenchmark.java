@@ -31,9 +31,11 @@ public final class RegionBenchmark {
   private static final Duration LATENESS = Duration.ofSeconds(3);
   private static final Duration WARM_UP = Duration.ofSeconds(20);
 
-  /// As the launcher starts planners and enactors.
+  /// As the launcher starts planners and enactors; without it, the JVM's defaults.
   private static final List<String> AGENT_JVM =
-      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3");
+      Stream.of(System.getProperty("holdfast.agent.jvm", "").split("\\s+"))
+          .filter(option -> !option.isEmpty())
+          .toList();
 
   private RegionBenchmark() {}
 
@@ -43,11 +45,12 @@ public final class RegionBenchmark {
       throws IOException, InterruptedException {
     progress.accept("starting three nodes");
     try (Cluster cluster = Cluster.start(cluster());
-        HoldfastClient client = cluster.client(Cluster.OPERATOR)) {
+        HoldfastClient client = cluster.client(Cluster.OPERATOR);
+        HoldfastClient putClient = cluster.client(Cluster.OPERATOR)) {
       enableAccess(client);
       Path plans = cluster.createFolder("plans");
       progress.accept("filling the store with %,d endpoints".formatted(options.endpoints()));
-      try (RegionLoad load = RegionLoad.prepare(options, cluster, client, plans)) {
+      try (RegionLoad load = RegionLoad.prepare(options, cluster, client, putClient, plans)) {
         progress.accept("starting planners and enactors");
         List<AgentProcess> planners = startPlanners(cluster, plans);
         List<AgentProcess> enactors = startEnactors(cluster);

@@ -56,7 +56,12 @@ public final class RegionLoad implements AutoCloseable {
   private final List<Part> parts;
   private final DnsClients dns;
 
-  private RegionLoad(RegionOptions options, Cluster cluster, HoldfastClient client, Path planFolder)
+  private RegionLoad(
+      RegionOptions options,
+      Cluster cluster,
+      HoldfastClient client,
+      HoldfastClient putClient,
+      Path planFolder)
       throws IOException {
     this.options = options;
     this.cluster = cluster;
@@ -72,7 +77,7 @@ public final class RegionLoad implements AutoCloseable {
             new BackendFailures(backends, health, pools, options.failures()),
             new ChangedLines(files),
             new Deployments(),
-            new RecordPuts());
+            new RecordPuts(putClient));
     this.dns =
         new DnsClients(
             Stream.concat(
@@ -86,11 +91,16 @@ public final class RegionLoad implements AutoCloseable {
   /// Creates the zone with all endpoints, the planners' files and the backends.
   ///
   /// @param client may do everything; closed by the caller
+  /// @param putClient the same, for single record sets
   /// @param planFolder the planners'
   public static RegionLoad prepare(
-      RegionOptions options, Cluster cluster, HoldfastClient client, Path planFolder)
+      RegionOptions options,
+      Cluster cluster,
+      HoldfastClient client,
+      HoldfastClient putClient,
+      Path planFolder)
       throws IOException, InterruptedException {
-    RegionLoad load = new RegionLoad(options, cluster, client, planFolder);
+    RegionLoad load = new RegionLoad(options, cluster, client, putClient, planFolder);
     try {
       load.fill();
       return load;
@@ -168,7 +178,9 @@ public final class RegionLoad implements AutoCloseable {
   public RegionTimes run(BooleanSupplier going) throws InterruptedException {
     RegionTimes times = new RegionTimes();
     LoadContext load = new LoadContext(names, client, dns, times, going);
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // A virtual thread would wait while others write a file or build a plan, and measure that.
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
       List<Future<?>> running = new ArrayList<>();
       for (Part part : parts) {
         running.add(

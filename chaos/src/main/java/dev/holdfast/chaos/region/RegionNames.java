@@ -89,9 +89,10 @@ record RegionNames(int pools, int fixed, int deployed) {
 
   /// What a deployment changes.
   Iterable<PlannedEndpoint> deployment(long version) {
+    PlannedEndpoint any = endpoint(question(deployed(0)), version);
     return () ->
         IntStream.range(0, deployed)
-            .mapToObj(index -> endpoint(question(deployed(index)), version))
+            .mapToObj(index -> any.toBuilder().setName(question(deployed(index)).name()).build())
             .iterator();
   }
 

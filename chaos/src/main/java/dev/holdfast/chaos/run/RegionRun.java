@@ -43,7 +43,7 @@ final class RegionRun implements AutoCloseable {
   private RegionRun(Cluster cluster, RecordedClients callers, Path plans)
       throws IOException, InterruptedException {
     this.callers = callers;
-    this.load = RegionLoad.prepare(OPTIONS, cluster, client("region"), plans);
+    this.load = RegionLoad.prepare(OPTIONS, cluster, client("region"), client("region"), plans);
     for (int number = 1; number <= PLANNERS; number++) {
       plan("region-planner-" + number, plans, number == PLANNERS);
     }
