@@ -46,6 +46,7 @@ final class LiveChanges {
   private static final Duration WITH_CONTENTS = Duration.ofMinutes(1);
 
   private final HoldfastClient client;
+  private final Duration withContents;
   private long retryNanos = System.nanoTime();
   private Optional<Watch<WatchRecordSetsResponse>> watch = Optional.empty();
 
@@ -58,7 +59,12 @@ final class LiveChanges {
   private SortedTable<DomainName, RecordSets> covered = SortedTable.empty();
 
   LiveChanges(HoldfastClient client) {
+    this(client, WITH_CONTENTS);
+  }
+
+  LiveChanges(HoldfastClient client, Duration withContents) {
     this.client = client;
+    this.withContents = withContents;
   }
 
   /// The contents that became live since the last call. None for a planner that may not read
@@ -141,7 +147,7 @@ final class LiveChanges {
     watch = Optional.of(client.recordSets().watch(request.build()));
     contentsUntilNanos =
         request.getNamesOnlyFrom() == 0
-            ? OptionalLong.of(System.nanoTime() + WITH_CONTENTS.toNanos())
+            ? OptionalLong.of(System.nanoTime() + withContents.toNanos())
             : OptionalLong.empty();
   }
 
