@@ -31,11 +31,11 @@ public final class RegionBenchmark {
   private static final Duration LATENESS = Duration.ofSeconds(3);
   private static final Duration WARM_UP = Duration.ofSeconds(20);
 
-  /// As the launcher starts planners and enactors; without it, the JVM's defaults.
+  /// As the launcher starts planners and enactors, or their main options without it.
   private static final List<String> AGENT_JVM =
-      Stream.of(System.getProperty("holdfast.agent.jvm", "").split("\\s+"))
-          .filter(option -> !option.isEmpty())
-          .toList();
+      List.of(
+          System.getProperty("holdfast.agent.jvm", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1")
+              .split(" +"));
 
   private RegionBenchmark() {}
 
