@@ -63,7 +63,7 @@ final class NodeScenarios {
 
   /// The same, with a restart from a snapshot in between.
   static void retryAfterSnapshot(RecordedCluster stage, String zone) throws Exception {
-    Caller caller = stage.caller("retry-after-snapshot");
+    Caller caller = stage.callerWithLongAttempts("retry-after-snapshot");
     caller.createZone(zone);
     caller.putAs(zone + "first", "a." + zone, "192.0.2.1");
     Path snapshots = stage.only().dataFolder().resolve("snapshots");

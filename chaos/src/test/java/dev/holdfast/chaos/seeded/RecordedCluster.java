@@ -94,11 +94,25 @@ final class RecordedCluster implements AutoCloseable {
     return caller(session, List.of(node.grpcAddress()), deadline);
   }
 
+  /// A client that does not repeat a call because a node is slow. The answer to a repeated change
+  /// may name no place in the log, and then it is not compared with the protocol's.
+  Caller callerWithLongAttempts(String session) {
+    return caller(session, cluster.grpcAddresses(), TIMEOUT, TIMEOUT);
+  }
+
   Caller caller(String session, List<String> addresses, Duration deadline) {
+    return caller(session, addresses, deadline, TRY);
+  }
+
+  private Caller caller(
+      String session, List<String> addresses, Duration deadline, Duration attempt) {
     HoldfastClient client =
         HoldfastClient.connect(
             addresses,
-            ClientOptions.DEFAULT.withCaller(session).withDeadline(deadline).withTryTimeout(TRY),
+            ClientOptions.DEFAULT
+                .withCaller(session)
+                .withDeadline(deadline)
+                .withTryTimeout(attempt),
             List.of(new Recorder(history, session, stopwatch)));
     clients.add(client);
     return new Caller(client);
