@@ -46,8 +46,10 @@ public final class HeapBudget {
   /// Ids of those requests.
   private final Set<String> ids = new HashSet<>();
 
-  /// Of requests that were applied after the state was last counted.
-  private long unseen;
+  /// Of all requests that were applied, and of those that the last measurement includes.
+  private long applied;
+
+  private long measured;
 
   /// @param state the newest one
   public HeapBudget(Supplier<State> state) {
@@ -62,20 +64,35 @@ public final class HeapBudget {
   /// Measures the state.
   ///
   /// @return its octets of heap
-  public synchronized long look() {
-    unseen = 0;
-    known = heap.moveTo(state.get());
-    isKnown = true;
-    measuredNanos = System.nanoTime();
-    return known;
+  public long look() {
+    long includes = applied();
+    // Without the lock: after large changes this takes a second, and every request would wait.
+    long octets = heap.moveTo(state.get());
+    synchronized (this) {
+      if (includes >= measured) {
+        measured = includes;
+        known = octets;
+      }
+      isKnown = true;
+      measuredNanos = System.nanoTime();
+    }
+    return octets;
+  }
+
+  private synchronized long applied() {
+    return applied;
   }
 
   /// Measures the state regularly where this node leads or has led: the state measured last stays
   /// in memory, with everything the store has dropped since.
-  public synchronized void refresh(boolean leads) {
-    if (isKnown ? System.nanoTime() - measuredNanos >= MEASURE_EVERY.toNanos() : leads) {
+  public void refresh(boolean leads) {
+    if (isDue(leads)) {
       look();
     }
+  }
+
+  private synchronized boolean isDue(boolean leads) {
+    return isKnown ? System.nanoTime() - measuredNanos >= MEASURE_EVERY.toNanos() : leads;
   }
 
   /// A warning about the heap of `node`: the store nearly fills it, or it is smaller than other
@@ -120,7 +137,7 @@ public final class HeapBudget {
       look();
     }
     Room room = admit(command, octets, inNeed, id, least.get());
-    if (room instanceof Room.Lacking && unseen > 0) {
+    if (room instanceof Room.Lacking && applied > measured) {
       look();
       return admit(command, octets, inNeed, id, least.get());
     }
@@ -137,7 +154,7 @@ public final class HeapBudget {
     HeapNeed need = HeapNeed.of(command, octets, now);
     long most = (long) ((inNeed ? USABLE_IN_NEED : USABLE) * least.getValue());
     long taken = need.now() + (long) need.endpoints() * RefusalCount.OCTETS;
-    long other = IDLE + known + unseen + underWay + need.later();
+    long other = IDLE + known + (applied - measured) + underWay + need.later();
     if (other + taken > most && need.endpoints() > 0) {
       taken = need.now() + RefusalCount.count(command, now) * RefusalCount.OCTETS;
     }
@@ -152,7 +169,7 @@ public final class HeapBudget {
   /// A request that was admitted has been applied, or will not be.
   public synchronized void applied(Room.Taken room) {
     underWay -= room.octets();
-    unseen += room.octets();
+    applied += room.octets();
     room.id().ifPresent(ids::remove);
   }
 

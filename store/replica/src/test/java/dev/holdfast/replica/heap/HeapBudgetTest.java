@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.Command;
@@ -9,6 +10,7 @@ import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class HeapBudgetTest {
@@ -33,6 +35,31 @@ class HeapBudgetTest {
     assertThat(budget.admit(file, 100, false)).isInstanceOf(HeapBudget.Room.Taken.class);
     assertThat(budget.admit(file, 100, false))
         .isEqualTo(new HeapBudget.Room.Taken(0, Optional.empty()));
+  }
+
+  @Test
+  void admitsRequestsWhileTheStateIsMeasured() throws Exception {
+    Semaphore measuring = new Semaphore(0);
+    Semaphore goOn = new Semaphore(0);
+    HeapBudget slow =
+        new HeapBudget(() -> {
+          if (Thread.currentThread().getName().equals("measuring")) {
+            measuring.release();
+            goOn.acquireUninterruptibly();
+          }
+          return plans.state();
+        });
+    slow.members(Map.of("n1", 1024 * MIB));
+    Thread thread = Thread.ofPlatform().name("measuring").start(() -> slow.refresh(true));
+    measuring.acquire();
+    try {
+      assertThat(supplyAsync(() -> admit(slow, new Command.OpenPlan(), 100, false)))
+          .succeedsWithin(Duration.ofSeconds(10))
+          .isInstanceOf(HeapBudget.Room.Taken.class);
+    } finally {
+      goOn.release();
+      thread.join();
+    }
   }
 
   @Test
