@@ -5,6 +5,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.log.Logging;
+import dev.holdfast.replica.LowPriority;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import java.util.concurrent.Callable;
@@ -43,6 +44,7 @@ public final class RunNode implements Callable<Integer> {
     // A signal during the start just ends the process: the data on disk is consistent at any
     // moment.
     Node node = start(read);
+    LowPriority.lowerMarking();
     UntilTerminated.run(() -> {
       try (node) {
         node.awaitClosed();

@@ -3,6 +3,7 @@ package dev.holdfast.replica.checkup;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.Digest;
+import dev.holdfast.replica.LowPriority;
 import dev.holdfast.replica.codec.StateSum;
 import java.time.Duration;
 import java.util.Arrays;
@@ -73,9 +74,7 @@ public final class StateSums implements AutoCloseable {
   /// @param index up to which `state` has been applied
   public StateSums(String node, long index, State state) {
     begin(new Beginning(index, state));
-    counting =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("state-count-" + node).factory());
+    counting = Executors.newSingleThreadExecutor(LowPriority.threads("state-count-" + node));
     thread = RepeatedWork.start("checksums at " + node, () -> !closed, this::sumNext);
   }
 

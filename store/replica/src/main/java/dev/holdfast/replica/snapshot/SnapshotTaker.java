@@ -3,6 +3,7 @@ package dev.holdfast.replica.snapshot;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.protocol.State;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.replica.LowPriority;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.storage.LogPosition;
@@ -85,7 +86,7 @@ public final class SnapshotTaker implements AutoCloseable {
                 .orElse(SnapshotCounts.NONE));
     this.writer =
         Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("snapshot-" + config.node()).factory());
+            LowPriority.threads("snapshot-" + config.node()));
   }
 
   /// Called when this node has applied again what it had applied before it stopped. No snapshot is
