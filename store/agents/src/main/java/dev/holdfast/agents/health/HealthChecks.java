@@ -72,15 +72,17 @@ public final class HealthChecks implements AutoCloseable {
     problems.keySet().retainAll(checks);
     List<HealthCheck> added =
         checks.stream().filter(check -> !backends.containsKey(check)).toList();
+    long now = System.nanoTime();
     for (int i = 0; i < added.size(); i++) {
       HealthCheck check = added.get(i);
       HealthCheck.Schedule schedule = check.options().schedule();
+      CheckTimes times = CheckTimes.spread(now, interval(check), i, added.size());
       Duration delay = interval(check).multipliedBy(i).dividedBy(added.size());
       Duration first = Collections.min(List.of(delay, FIRST_GAP.multipliedBy(i)));
       BackendState state = new BackendState(schedule.rise(), schedule.fall());
       BackendWeight weight = new BackendWeight();
       RepeatedWork repeated =
-          new RepeatedWork("The check " + check, () -> repeat(check, state, weight, first, delay));
+          new RepeatedWork("The check " + check, () -> repeat(check, state, weight, first, times));
       Future<?> work =
           threads.submit(() -> {
             repeated.runUntilInterrupted();
@@ -146,15 +148,15 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   private void repeat(
-      HealthCheck check, BackendState state, BackendWeight weight, Duration first, Duration delay)
+      HealthCheck check, BackendState state, BackendWeight weight, Duration first, CheckTimes times)
       throws InterruptedException {
     Thread.sleep(first);
     run(check, state, weight);
-    Thread.sleep(delay);
+    Thread.sleep(Duration.ofNanos(times.originNanos() - System.nanoTime()));
     while (true) {
       long start = System.nanoTime();
       run(check, state, weight);
-      Thread.sleep(interval(check).minusNanos(System.nanoTime() - start));
+      Thread.sleep(times.untilNext(start, System.nanoTime()));
     }
   }
 
