@@ -54,6 +54,11 @@ final class Differences {
   Set<DomainName> suspects(PlannedContents files, long generation) throws IOException {
     Set<DomainName> changed =
         compared.map(files::changesSince).orElseGet(() -> files.endpoints().keySet());
+    // Nobody has followed what became of an endpoint while the files did not name it.
+    compared.ifPresent(before ->
+        changed.stream()
+            .filter(owner -> !before.endpoints().containsKey(owner))
+            .forEach(stored::remove));
     Proposals.OtherPlans others = store.otherPlans(files, () -> files.only(changed), generation);
     unknown = others.newestUnknown();
     comparedFor = Math.max(comparedFor, generation);

@@ -80,6 +80,11 @@ final class StoredEndpoints {
     newest = Math.max(newest, generation);
   }
 
+  /// From here on it is not known what the endpoint has.
+  void remove(DomainName owner) {
+    endpoints.remove(owner);
+  }
+
   /// Takes in a plan of this planner.
   void addPlan(long generation, PlannedContents plan) {
     plan.endpoints().forEach((owner, contents) -> put(owner, generation, contents));

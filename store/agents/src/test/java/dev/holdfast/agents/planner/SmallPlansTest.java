@@ -160,6 +160,20 @@ class SmallPlansTest {
   }
 
   @Test
+  void namesALineThatReturnsAfterOthersHaveChangedItsEndpoint() throws IOException {
+    String line = lines.remove(1);
+    lines.set(6, "e7: {type: A, value: 192.0.2.2}");
+    zone.enact(propose().getGeneration());
+    zone.enact(zone.seal(Map.of("e1", List.of("192.0.2.9"))));
+    lines.set(6, "e7: {type: A, value: 192.0.2.3}");
+    zone.enact(propose().getGeneration());
+
+    lines.add(1, line);
+    lines.set(7, "e7: {type: A, value: 192.0.2.4}");
+    assertThat(names(propose())).containsExactly(zone.endpoint("e1"), zone.endpoint("e7"));
+  }
+
+  @Test
   void namesAgainWhatAnAbandonedPlanHad() throws IOException {
     lines.set(7, "e7: {type: A, value: 192.0.2.2}");
     client.plans().abandon(propose().getGeneration(), "a test");
