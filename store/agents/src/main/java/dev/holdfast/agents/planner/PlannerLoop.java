@@ -43,6 +43,8 @@ public final class PlannerLoop {
 
   private void look() throws InterruptedException {
     try {
+      // Large files take a while, and a backend that is down must not wait for them.
+      planner.lookAtHealth().ifPresent(plannerLog::log);
       FolderCheck look = planner.look();
       plannerLog.log(look);
       backoff.reset();
