@@ -18,6 +18,7 @@ import dev.holdfast.v1.GuardsSet;
 import dev.holdfast.v1.ListGuardsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PageRequest;
+import dev.holdfast.v1.ReadOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class GuardedRemovals {
   private static final int FEW = 5;
 
   private final HoldfastClient client;
+  private final ReadOptions read;
   private final Instant now;
 
   /// By endpoint its zone, and by zone what is set there, with an empty name for the zone itself.
@@ -47,13 +49,14 @@ public final class GuardedRemovals {
 
   private final Map<String, Map<String, GuardSettings>> settings = new HashMap<>();
 
-  private GuardedRemovals(HoldfastClient client, Instant now) {
+  private GuardedRemovals(HoldfastClient client, ReadOptions read, Instant now) {
     this.client = client;
+    this.read = read;
     this.now = now;
   }
 
-  static Limited limit(HoldfastClient client, PlannedContents chosen) {
-    return new GuardedRemovals(client, Instant.now()).limit(chosen);
+  static Limited limit(HoldfastClient client, ReadOptions read, PlannedContents chosen) {
+    return new GuardedRemovals(client, read, Instant.now()).limit(chosen);
   }
 
   private Limited limit(PlannedContents chosen) {
@@ -82,7 +85,7 @@ public final class GuardedRemovals {
   private Map<DomainName, RecordSets> live(Set<DomainName> owners) {
     Map<DomainName, RecordSets> live = new HashMap<>();
     owners.forEach(owner -> live.put(owner, RecordSets.NONE));
-    for (LiveEndpoint endpoint : KeptRecordSets.endpoints(client, owners)) {
+    for (LiveEndpoint endpoint : KeptRecordSets.endpoints(client, owners, read)) {
       DomainName owner = DomainName.of(endpoint.getName());
       live.put(owner, EndpointMessages.contents(endpoint.getRecordSetsList()));
       zones.put(owner, endpoint.getZone());
@@ -118,7 +121,9 @@ public final class GuardedRemovals {
   private GuardSettings settings(DomainName owner) {
     if (zones.size() <= FEW) {
       GetGuardsResponse guards =
-          client.guards().at(GetGuardsRequest.newBuilder().setName(owner.toString()).build());
+          client
+              .guards()
+              .at(GetGuardsRequest.newBuilder().setName(owner.toString()).setRead(read).build());
       return settings(guards.getZoneSettings(), guards.getEndpointSettings());
     }
     Map<String, GuardSettings> set = settings.computeIfAbsent(zones.get(owner), this::settingsOf);
@@ -129,7 +134,7 @@ public final class GuardedRemovals {
   private Map<String, GuardSettings> settingsOf(String zone) {
     return client
         .guards()
-        .list(ListGuardsRequest.newBuilder().setZone(zone).build())
+        .list(ListGuardsRequest.newBuilder().setZone(zone).setRead(read).build())
         .collect(Collectors.toMap(GuardsSet::getEndpoint, GuardsSet::getSettings));
   }
 
@@ -142,6 +147,7 @@ public final class GuardedRemovals {
     GetHistoryRequest request =
         GetHistoryRequest.newBuilder()
             .setName(owner.toString())
+            .setRead(read)
             .setPage(PageRequest.newBuilder().setPageSize(Limits.PAGE_SIZE_MAX))
             .build();
     List<LiveEndpoint> history = client.recordSets().history(request).getContentsList();

@@ -15,6 +15,7 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.ReadOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -138,8 +139,13 @@ public final class KeptRecordSets {
 
   /// Those of `names` that are live.
   static List<LiveEndpoint> endpoints(HoldfastClient client, Collection<DomainName> names) {
+    return endpoints(client, names, ReadOptions.getDefaultInstance());
+  }
+
+  static List<LiveEndpoint> endpoints(
+      HoldfastClient client, Collection<DomainName> names, ReadOptions read) {
     return calls(names).stream()
-        .map(some -> GetRecordSetsRequest.newBuilder().addAllNames(some).build())
+        .map(some -> GetRecordSetsRequest.newBuilder().addAllNames(some).setRead(read).build())
         .flatMap(request -> client.recordSets().read(request).getEndpointsList().stream())
         .toList();
   }

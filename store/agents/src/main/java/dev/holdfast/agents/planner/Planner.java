@@ -346,5 +346,6 @@ public final class Planner implements AutoCloseable {
   public void close() {
     reader.close();
     health.close();
+    proposals.stopWatching();
   }
 }

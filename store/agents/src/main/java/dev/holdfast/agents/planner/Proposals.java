@@ -134,4 +134,7 @@ public interface Proposals {
   ///
   /// @throws ProposalRefusedException if the store will not take it, now or later
   Plan propose(String reason, Source source) throws IOException;
+
+  /// Stops following what becomes live, until the next call of [#changes].
+  default void stopWatching() {}
 }

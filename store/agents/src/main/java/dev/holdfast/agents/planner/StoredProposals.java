@@ -14,11 +14,13 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportBackendsResponse;
 import io.grpc.Status;
@@ -41,12 +43,17 @@ public final class StoredProposals implements Proposals {
   /// The refusal until every node of the cluster has been upgraded.
   private static final String FORMAT_NOT_YET = "format-not-yet";
 
+  /// How long after a report its revision stands for the present.
+  private static final Duration RECENT = Duration.ofMillis(250);
+
   private final HoldfastClient client;
   private final String caller;
   private final String planner;
   private final LiveChanges live;
   private final OtherPlansReader plans;
   private final Delegations delegations = new Delegations();
+  private long reportedRevision;
+  private long recentUntilNanos = System.nanoTime();
 
   /// How long a planner may add nothing to an open plan until others stop waiting for it.
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
@@ -98,10 +105,19 @@ public final class StoredProposals implements Proposals {
   }
 
   @Override
+  public void stopWatching() {
+    live.close();
+  }
+
+  @Override
   public List<StoredContents> live(Collection<DomainName> owners) {
+    return live(owners, ReadOptions.getDefaultInstance());
+  }
+
+  private List<StoredContents> live(Collection<DomainName> owners, ReadOptions read) {
     Map<DomainName, Long> generations = new HashMap<>();
     Map<DomainName, RecordSets> contents = new HashMap<>();
-    for (LiveEndpoint endpoint : KeptRecordSets.endpoints(client, owners)) {
+    for (LiveEndpoint endpoint : KeptRecordSets.endpoints(client, owners, read)) {
       DomainName owner = DomainName.ofEndpoint(endpoint.getName());
       generations.put(owner, endpoint.getGeneration());
       contents.put(owner, EndpointMessages.contents(endpoint.getRecordSetsList()));
@@ -166,13 +182,13 @@ public final class StoredProposals implements Proposals {
 
   @Override
   public GuardedRemovals.Limited withinGuards(PlannedContents contents) {
-    return GuardedRemovals.limit(client, contents);
+    return GuardedRemovals.limit(client, recent(), contents);
   }
 
   @Override
   public Replaced replaced(long generation, PlannedContents contents, String version) {
     List<StoredContents> newer =
-        live(contents.endpoints().keySet()).stream()
+        live(contents.endpoints().keySet(), recent()).stream()
             .filter(endpoint -> endpoint.generation() > generation)
             .toList();
     if (newer.isEmpty()) {
@@ -217,7 +233,21 @@ public final class StoredProposals implements Proposals {
 
   private Agreement report(ReportBackendsRequest.Builder request) {
     ReportBackendsResponse response = client.backends().report(request.build());
+    reportedRevision = response.getHeader().getRevision();
+    recentUntilNanos = System.nanoTime() + RECENT.toNanos();
     return new Agreement(Set.copyOf(response.getDownList()), response.getWeightsMap());
+  }
+
+  /// For reads that prepare a plan and decide nothing: the store checks guards and generations
+  /// itself. Right after a report, any node that has its revision is recent enough. A confirmed
+  /// read would delay the fail-over as much as a write.
+  private ReadOptions recent() {
+    return System.nanoTime() - recentUntilNanos >= 0
+        ? ReadOptions.getDefaultInstance()
+        : ReadOptions.newBuilder()
+            .setConsistency(Consistency.CONSISTENCY_LOCAL)
+            .setMinRevision(reportedRevision)
+            .build();
   }
 
   @Override

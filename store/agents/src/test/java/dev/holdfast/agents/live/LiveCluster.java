@@ -22,6 +22,9 @@ import org.awaitility.Awaitility;
 /// Three nodes in this JVM, shared by all tests of a run; each test works in zones of its own.
 public final class LiveCluster {
 
+  /// The changed endpoints that nodes keep for watches: a tenth of the default.
+  public static final int WATCH_ENTRIES = 10_000;
+
   private static final List<String> IDS = List.of("a", "b", "c");
   private static final List<String> PURPOSES = List.of("raft", "grpc", "dns", "http");
   private static final LiveCluster SHARED = start();
@@ -77,9 +80,10 @@ public final class LiveCluster {
             data: data-%s
             initialise: true
             replication: {election_timeout_min: 300ms, election_timeout_max: 600ms, free_space_min: 1MiB}
+            limits: {watch_entries: %d}
             members:
             """
-                .formatted(self, self));
+                .formatted(self, self, WATCH_ENTRIES));
     addresses.forEach((id, own) -> {
       text.append("  - {id: ").append(id);
       own.forEach((purpose, address) -> text.append(", %s: '%s'".formatted(purpose, address)));

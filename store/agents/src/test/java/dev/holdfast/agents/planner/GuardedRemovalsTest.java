@@ -11,6 +11,7 @@ import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.VelocityLimit;
 import java.io.IOException;
@@ -67,7 +68,8 @@ class GuardedRemovalsTest {
 
   @Test
   void removesAllUnhealthyAddressesWithoutGuard() {
-    GuardedRemovals.Limited limited = GuardedRemovals.limit(client, healthy);
+    GuardedRemovals.Limited limited =
+        GuardedRemovals.limit(client, ReadOptions.getDefaultInstance(), healthy);
     assertThat(limited.warnings()).isEmpty();
     assertThat(limited.contents()).isEqualTo(healthy);
   }
@@ -75,11 +77,13 @@ class GuardedRemovalsTest {
   @Test
   void removesInStepsThatMaxRemovalAllows() {
     set(GuardSettings.newBuilder().setMaxRemovalPercent(50).build());
-    GuardedRemovals.Limited first = GuardedRemovals.limit(client, healthy);
+    GuardedRemovals.Limited first =
+        GuardedRemovals.limit(client, ReadOptions.getDefaultInstance(), healthy);
     assertThat(first.warnings()).singleElement().asString().contains("www." + zone.name());
     enact(first.contents());
     assertThat(zone.addresses("www")).containsExactlyInAnyOrder("192.0.2.1", "192.0.2.4");
-    GuardedRemovals.Limited second = GuardedRemovals.limit(client, healthy);
+    GuardedRemovals.Limited second =
+        GuardedRemovals.limit(client, ReadOptions.getDefaultInstance(), healthy);
     assertThat(second.warnings()).isEmpty();
     enact(second.contents());
     assertThat(zone.addresses("www")).containsExactly("192.0.2.4");
@@ -103,7 +107,9 @@ class GuardedRemovalsTest {
                 .setEndpoint(zone.endpoint("w3"))
                 .setSettings(GuardSettings.newBuilder().setMaxRemovalPercent(100))
                 .build());
-    GuardedRemovals.Limited limited = GuardedRemovals.limit(client, many.withoutDown(down(many)));
+    GuardedRemovals.Limited limited =
+        GuardedRemovals.limit(
+            client, ReadOptions.getDefaultInstance(), many.withoutDown(down(many)));
     assertThat(limited.warnings()).hasSize(7).noneMatch(line -> line.startsWith("w3."));
   }
 
@@ -115,10 +121,12 @@ class GuardedRemovalsTest {
             .setWindow(Duration.newBuilder().setSeconds(3600))
             .build();
     set(GuardSettings.newBuilder().setVelocity(half).build());
-    PlannedContents first = GuardedRemovals.limit(client, healthy).contents();
+    PlannedContents first =
+        GuardedRemovals.limit(client, ReadOptions.getDefaultInstance(), healthy).contents();
     enact(first);
     assertThat(zone.addresses("www")).containsExactlyInAnyOrder("192.0.2.1", "192.0.2.4");
-    GuardedRemovals.Limited second = GuardedRemovals.limit(client, healthy);
+    GuardedRemovals.Limited second =
+        GuardedRemovals.limit(client, ReadOptions.getDefaultInstance(), healthy);
     assertThat(second.warnings()).hasSize(1);
     assertThat(second.contents()).isEqualTo(first);
   }

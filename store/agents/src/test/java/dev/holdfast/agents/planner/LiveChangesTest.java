@@ -23,9 +23,11 @@ class LiveChangesTest {
 
   private final HoldfastClient client = LiveCluster.shared().client("watching-planner");
   private final LiveZone zone = LiveZone.create(client);
+  private final LiveChanges changes = new LiveChanges(client, Duration.ZERO);
 
   @AfterEach
   void stop() {
+    changes.close();
     client.close();
   }
 
@@ -35,7 +37,6 @@ class LiveChangesTest {
     own.put(DomainName.of(zone.endpoint("e0")), RecordSets.NONE);
     own.put(DomainName.of(zone.endpoint("unchanged")), RecordSets.NONE);
     SortedTable<DomainName, RecordSets> files = SortedTable.copyOf(own);
-    LiveChanges changes = new LiveChanges(client, Duration.ZERO);
     List<StoredContents> seen = new ArrayList<>(changes.next(files, false));
 
     List<Long> enacted = new ArrayList<>();
@@ -50,6 +51,28 @@ class LiveChangesTest {
 
     assertThat(seen).extracting(StoredContents::generation).isEqualTo(enacted);
     assertThat(seen).noneMatch(change -> change.contents().isEmpty());
+  }
+
+  @Test
+  void keepsUpWithMoreChangesThanNodesRememberWhileItsPlannerIsBusy() {
+    TreeMap<DomainName, RecordSets> own = new TreeMap<>();
+    for (String name : List.of("changed", "unchanged")) {
+      own.put(DomainName.of(zone.endpoint(name)), RecordSets.NONE);
+    }
+    SortedTable<DomainName, RecordSets> files = SortedTable.copyOf(own);
+    zone.enact(zone.seal(Map.of("unchanged", List.of("192.0.2.1"))));
+    assertThat(changes.next(files, true)).hasSize(1);
+
+    for (int deployment = 0; deployment < 30; deployment++) {
+      enact(LiveCluster.WATCH_ENTRIES / 5, "192.0.2." + deployment);
+    }
+    zone.enact(zone.seal(Map.of("changed", List.of("192.0.2.1"))));
+
+    List<StoredContents> seen =
+        await().until(() -> changes.next(files, true), news -> !news.isEmpty());
+    assertThat(seen)
+        .extracting(StoredContents::owner)
+        .containsExactly(DomainName.of(zone.endpoint("changed")));
   }
 
   private long enact(int endpoints, String address) {
