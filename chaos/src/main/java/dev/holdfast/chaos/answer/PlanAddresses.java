@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.answer;
 
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -32,8 +33,8 @@ public final class PlanAddresses {
     return switch (family) {
       case A ->
           List.of(
-              "198.%d.%d.%d".formatted(V4_SECOND_OCTETS[0], high, low),
-              "198.%d.%d.%d".formatted(V4_SECOND_OCTETS[1], high, low));
+              "198." + V4_SECOND_OCTETS[0] + "." + high + "." + low,
+              "198." + V4_SECOND_OCTETS[1] + "." + high + "." + low);
       case AAAA ->
           List.of(
               "2001:db8:0:%x::%x".formatted(V6_GROUPS[0], generation),
@@ -46,10 +47,11 @@ public final class PlanAddresses {
     byte[] octets = address.getAddress();
     int last = octets.length - 2;
     long generation = ((octets[last] & 0xffL) << 8) | (octets[last + 1] & 0xffL);
-    Question.Family family = octets.length == 4 ? Question.Family.A : Question.Family.AAAA;
-    return generation > 0 && isOneOf(of(generation, family), address)
-        ? OptionalLong.of(generation)
-        : OptionalLong.empty();
+    boolean isOfPlan =
+        octets.length == 4
+            ? (octets[0] & 0xff) == 198 && Arrays.binarySearch(V4_SECOND_OCTETS, octets[1]) >= 0
+            : generation > 0 && isOneOf(of(generation, Question.Family.AAAA), address);
+    return generation > 0 && isOfPlan ? OptionalLong.of(generation) : OptionalLong.empty();
   }
 
   /// What an answer with these addresses, at least one, shows.

@@ -39,11 +39,7 @@ final class BackendFailures implements RegionLoad.Part {
     List<Thread> changes = new ArrayList<>();
     while (load.isGoing()) {
       PoolOrder pool = free.take();
-      changes.add(
-          Thread.startVirtualThread(() -> {
-            change(load, pool);
-            free.addFirst(pool);
-          }));
+      changes.add(Thread.startVirtualThread(() -> change(load, pool)));
       Thread.sleep(pause);
     }
     for (Thread change : changes) {
@@ -63,6 +59,7 @@ final class BackendFailures implements RegionLoad.Part {
       Thread.sleep(fails ? BEFORE_DOWN : BEFORE_UP);
       Optional<Instant> live = load.await(what, List.of(answer));
       pool.settle();
+      free.addFirst(pool);
       Optional<Instant> decision = health.decision(address, fails, began);
       if (live.isPresent() && decision.isPresent()) {
         load.times()

@@ -7,10 +7,12 @@ import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.ListBackendsRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ final class BackendHealth implements AutoCloseable {
   private final List<PoolOrder> pools;
   private final Set<PoolOrder> mistaken = ConcurrentHashMap.newKeySet();
   private Optional<Thread> watching = Optional.empty();
+  private volatile CompletableFuture<List<Backend>> nextList = new CompletableFuture<>();
 
   BackendHealth(HoldfastClient client, List<PoolOrder> pools) {
     this.client = client;
@@ -43,17 +46,14 @@ final class BackendHealth implements AutoCloseable {
   ///
   /// @param began when it did
   Optional<Instant> decision(String address, boolean fails, Instant began) {
-    try {
-      return list()
-          .filter(backend -> address(backend).equals(address))
-          .flatMap(backend -> backend.getChangesList().stream())
-          .filter(change -> change.getDown() == fails)
-          .map(BackendHealth::at)
-          .filter(at -> !at.isBefore(began))
-          .findFirst();
-    } catch (HoldfastException _) {
-      return Optional.empty();
-    }
+    // The next list that is asked for. One for each change would be a load of its own.
+    return nextList.join().stream()
+        .filter(backend -> address(backend).equals(address))
+        .flatMap(backend -> backend.getChangesList().stream())
+        .filter(change -> change.getDown() == fails)
+        .map(BackendHealth::at)
+        .filter(at -> !at.isBefore(began))
+        .min(Comparator.naturalOrder());
   }
 
   /// Begins to look for working backends that health checks find down.
@@ -69,22 +69,33 @@ final class BackendHealth implements AutoCloseable {
   private void findMistakes() {
     try {
       while (true) {
+        CompletableFuture<List<Backend>> listed = nextList;
+        nextList = new CompletableFuture<>();
         try {
-          lookForMistakes();
+          listed.complete(lookForMistakes());
         } catch (HoldfastException _) {
           // The next look will do.
+        } finally {
+          listed.complete(List.of());
         }
         Thread.sleep(LOOK_EVERY);
       }
     } catch (InterruptedException _) {
       // Closed.
+    } finally {
+      nextList.complete(List.of());
     }
   }
 
-  private void lookForMistakes() {
+  /// @return all backends
+  private List<Backend> lookForMistakes() {
     List<PoolOrder.Phase> before = phases();
+    List<Backend> all = list().toList();
     Set<String> down =
-        list().filter(Backend::getDown).map(BackendHealth::address).collect(Collectors.toSet());
+        all.stream()
+            .filter(Backend::getDown)
+            .map(BackendHealth::address)
+            .collect(Collectors.toSet());
     List<PoolOrder.Phase> after = phases();
     for (int i = 0; i < pools.size(); i++) {
       PoolOrder pool = pools.get(i);
@@ -95,6 +106,7 @@ final class BackendHealth implements AutoCloseable {
         mistaken.add(pool);
       }
     }
+    return all;
   }
 
   private List<PoolOrder.Phase> phases() {

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.answer.Answer;
 import dev.holdfast.chaos.answer.DigSocket;
 import dev.holdfast.chaos.answer.Observation;
 import dev.holdfast.chaos.answer.Stopwatch;
+import dev.holdfast.contract.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,10 @@ final class DnsClients implements AutoCloseable {
   private final AnswerChecks checks;
   private final Stopwatch stopwatch = Stopwatch.start();
   private final List<List<Awaited>> awaited = new CopyOnWriteArrayList<>();
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  /// A virtual thread would wake two more threads for each answer.
+  private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("dig"));
+
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean closed;
 

@@ -41,9 +41,9 @@ public final class RegionLoad implements AutoCloseable {
   /// The timeout of a planner that finds the slow backends down.
   public static final Duration HASTY_TIMEOUT = RegionBackends.SLOWNESS.dividedBy(2);
 
-  private static final Duration START = Duration.ofMinutes(15);
+  static final Duration START = Duration.ofMinutes(15);
   private static final int ATTEMPTS = 10;
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
   private final RegionOptions options;
   private final Cluster cluster;
