@@ -95,6 +95,8 @@ final class LiveWatch implements AutoCloseable {
       // Closed.
     } catch (RuntimeException ended) {
       fail(ended);
+    } catch (Error broken) {
+      fail(new IllegalStateException("The watch of the store has ended", broken));
     }
   }
 
