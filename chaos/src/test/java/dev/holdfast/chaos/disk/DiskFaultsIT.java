@@ -88,7 +88,13 @@ class DiskFaultsIT {
         Strace.attach(
             leader.pid(),
             output(leader),
-            List.of("-e", "trace=fdatasync", "-e", "inject=fdatasync:error=EIO"))) {
+            List.of(
+                "-P",
+                LogFile.of(leader.dataFolder()).path().toString(),
+                "-e",
+                "trace=fdatasync",
+                "-e",
+                "inject=fdatasync:error=EIO"))) {
       assertStoppedItself(leader, "the Raft log could not be written; check the disk");
     }
     ledger.awaitProgress();
