@@ -238,7 +238,7 @@ public final class StoredProposals implements Proposals {
     return new Agreement(Set.copyOf(response.getDownList()), response.getWeightsMap());
   }
 
-  /// For reads that prepare a plan and decide nothing: the store checks guards and generations
+  /// For reads that only prepare a plan of health checks: the store checks guards and generations
   /// itself. Right after a report, any node that has its revision is recent enough. A confirmed
   /// read would delay the fail-over as much as a write.
   private ReadOptions recent() {
