@@ -151,8 +151,6 @@ public final class HealthChecks implements AutoCloseable {
       HealthCheck check, BackendState state, BackendWeight weight, Duration first, CheckTimes times)
       throws InterruptedException {
     Thread.sleep(first);
-    run(check, state, weight);
-    Thread.sleep(Duration.ofNanos(times.originNanos() - System.nanoTime()));
     while (true) {
       long start = System.nanoTime();
       run(check, state, weight);

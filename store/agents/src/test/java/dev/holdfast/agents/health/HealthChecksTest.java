@@ -41,6 +41,19 @@ class HealthChecksTest {
     }
   }
 
+  /// A short failure must not count twice.
+  @Test
+  void checksNewBackendAgainOnlyAfterHalfAnInterval() throws IOException {
+    Duration interval = Duration.ofSeconds(2);
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0);
+        HealthChecks slow = new HealthChecks(interval, interval)) {
+      long start = System.nanoTime();
+      slow.watch(Set.of(check(backend.port())));
+      await().atMost(Duration.ofSeconds(30)).until(() -> backend.requests().size() >= 2);
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(interval.dividedBy(2));
+    }
+  }
+
   @Test
   void takesSilentBackendAsDown() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {

@@ -48,24 +48,36 @@ class ManyBackendsTest {
     try (BufferedReader out = servers.inputReader();
         HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT)) {
       Set<HealthCheck> all = checks(ports(out));
+      long start = System.nanoTime();
       checks.watch(all);
       await()
           .atMost(Duration.ofMinutes(2))
           .until(() -> checks.down(all).equals(Optional.of(Set.of())));
-      out.readLine();
+      long earlier = requests(servers);
       long before = processorTime();
-      long requests = Long.parseLong(out.readLine());
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofMillis(500))
+          .until(() -> requests(servers) >= earlier + BACKENDS);
       long millis = (processorTime() - before) / 1_000_000;
+      long total = requests(servers);
+      double intervals = (System.nanoTime() - start) / (double) HealthChecks.INTERVAL.toNanos();
       System.gc();
       long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
       System.out.printf(
-          "%d checks in %d s: %d ms of processor time, %d MiB of heap%n",
-          requests, WebServers.REPORT.toSeconds(), millis, heap);
-      assertThat(requests).isBetween(BACKENDS / 2L, BACKENDS * 11L / 10);
+          "%d checks: %d ms of processor time, %d MiB of heap%n", total - earlier, millis, heap);
+      // Counted from the start: a late check moves into the next interval, but adds none.
+      assertThat(total / intervals).isBetween(BACKENDS * 0.5, BACKENDS * 1.1);
       assertThat(checks.down(all)).contains(Set.of());
     } finally {
       servers.destroy();
     }
+  }
+
+  private static long requests(Process servers) throws IOException {
+    servers.getOutputStream().write('?');
+    servers.getOutputStream().flush();
+    return Long.parseLong(servers.inputReader().readLine());
   }
 
   private static long processorTime() {
@@ -90,16 +102,14 @@ class ManyBackendsTest {
     return checks;
   }
 
-  /// Prints its ports, and then after each interval how many requests came.
+  /// Prints its ports, and then for each octet of input how many requests have come.
   static final class WebServers {
-
-    static final Duration REPORT = HealthChecks.INTERVAL;
 
     private static final AtomicLong REQUESTS = new AtomicLong();
 
     private WebServers() {}
 
-    public static void main(String... none) throws IOException, InterruptedException {
+    public static void main(String... none) throws IOException {
       for (int i = 0; i < SERVERS; i++) {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 1000);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -107,9 +117,8 @@ class ManyBackendsTest {
         server.start();
         System.out.println(server.getAddress().getPort());
       }
-      while (true) {
-        Thread.sleep(REPORT);
-        System.out.println(REQUESTS.getAndSet(0));
+      while (System.in.read() >= 0) {
+        System.out.println(REQUESTS.get());
       }
     }
 
