@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* How the nodes of a cluster agree on one log: Raft as Apache Ratis runs  *)
 (* it, with what Holdfast replaces or adds.  One action is one step of the *)
-(* running code; docs/consensus.md names the code.                         *)
+(* running code; spec/README.md names the code.                            *)
 (*                                                                         *)
 (* There are no messages.  A step reads the node's own state and facts     *)
 (* that never go away: who voted for whom, what a leader sent, who         *)

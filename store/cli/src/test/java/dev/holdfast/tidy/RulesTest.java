@@ -157,7 +157,7 @@ class RulesTest {
   @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
     String table = "| part 1 | `A` |\n| part 2 | `B` |\n";
-    write("docs/testing.md", table);
+    write("CONTRIBUTING.md", table);
     write("x/src/test/java/A.java", "@Tag(\"long\")\n@Tag(\"part-1\")\nclass A {}\n");
     write("x/src/test/java/B.java", "  @Tag(\"long\")\n  @Tag(\"part-2\")\n  void b() {}\n");
     write("x/src/test/java/C.java", "@Tag(\"thorough\")\nclass C {}\n");
@@ -173,7 +173,7 @@ class RulesTest {
     assertThat(breaches(new ScheduledTest()))
         .singleElement()
         .asString()
-        .startsWith("docs/testing.md:1");
+        .startsWith("CONTRIBUTING.md:1");
   }
 
   @Test

@@ -71,14 +71,14 @@ class NodeFilesTest {
     return FileSystems.getDefault().getPathMatcher("glob:" + name).matches(file);
   }
 
-  /// The first column of the table.
+  /// The names before the colon of each item of the lists.
   private static List<String> listed() throws IOException {
     return Files.readAllLines(MANUAL).stream()
         .dropWhile(line -> !line.equals("### The files of a data folder"))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))
-        .filter(line -> line.startsWith("| `"))
-        .map(line -> line.substring(3, line.indexOf('`', 3)))
+        .filter(line -> line.startsWith("- `"))
+        .flatMap(line -> Stream.of(line.substring(3, line.indexOf("`:")).split("`, `")))
         .toList();
   }
 

@@ -11,11 +11,15 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One valid call of each method, with the lowest role that it needs, and the scope of that role.
 ///
@@ -205,17 +209,29 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           "OverrideService/RevokeOverride", "the names of the override",
           "OutcomeService/GetOutcome", "any scope for your own requests, otherwise the store");
 
-  /// The line of `docs/access.md` for this call.
-  String row() {
+  /// The rows of `docs/access.md`: one for all calls that need the same.
+  static Stream<String> rows() {
+    return all().stream()
+        .sorted(Comparator.comparing((EveryCall call) -> call.role.orElseThrow()))
+        .collect(
+            Collectors.groupingBy(
+                EveryCall::need,
+                LinkedHashMap::new,
+                Collectors.mapping(
+                    call -> "`" + call.method.split("/")[1] + "`", Collectors.joining(", "))))
+        .entrySet()
+        .stream()
+        .map(row -> "| %s | %s |".formatted(row.getKey(), row.getValue()));
+  }
+
+  private String need() {
     String over =
         switch (where) {
-          case ZONE ->
-              method.startsWith("PlanService/") ? "all names concerned" : "the names or zone";
+          case ZONE -> "the names or zone";
           case STORE -> "the store";
           case ANYWHERE -> "any scope";
         };
-    return "| `%s` | %s | %s |"
-        .formatted(method, role.orElseThrow(), OVER.getOrDefault(method, over));
+    return "%s | %s".formatted(role.orElseThrow(), OVER.getOrDefault(method, over));
   }
 
   /// Methods for nodes only, or without any required role.

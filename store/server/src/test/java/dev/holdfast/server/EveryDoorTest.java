@@ -42,7 +42,7 @@ import org.xbill.DNS.ZoneTransferIn;
 class EveryDoorTest {
 
   private static final PageTable DOCUMENTED =
-      new PageTable(Path.of("../../docs/access.md"), "| call | role | over |");
+      new PageTable(Path.of("../../docs/access.md"), "| role | over | calls |");
 
   private static final TestCertificates CERTIFICATES = TestCertificates.create();
   private static final Scope ZONE = new Scope.OneZone(DomainName.of("example."));
@@ -100,12 +100,12 @@ class EveryDoorTest {
   void thePageListsEveryCall() throws IOException {
     DOCUMENTED.assertHasRows(
         Stream.concat(
-                EveryCall.all().stream().map(EveryCall::row).sorted(),
+                EveryCall.rows(),
                 Stream.of(
-                    "| DNS UPDATE | operator | the names; reader for prerequisites |",
-                    "| AXFR, IXFR | reader | the zone |",
-                    "| `/metrics`, reasons in `/readyz` | reader | any scope |",
-                    "| `/livez`, `/readyz`, gRPC health | none | |"))
+                    "| operator | the names; reader for prerequisites | DNS UPDATE |",
+                    "| reader | the zone | AXFR, IXFR |",
+                    "| reader | any scope | `/metrics`, reasons in `/readyz` |",
+                    "| none | | `/livez`, `/readyz`, gRPC health |"))
             .toList());
   }
 

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Goal: the page of limits has the same text as the refusals.
+/// Goal: the page of limits has the limits of the code.
 ///
 /// `-Dgolden.rewrite=true` writes it anew.
 class LimitsPageTest {
@@ -24,34 +24,34 @@ class LimitsPageTest {
       """
       # Limits
 
-      The refusal names the next step too.
+      Each refusal names the next step.
 
       ## The store
 
       The status is `RESOURCE_EXHAUSTED`, with a retry delay if waiting helps; for `plan-size` and `endpoint-size` it is `FAILED_PRECONDITION`.
 
-      | at most | of | refusal | next step |
-      |---|---|---|---|
+      | at most | of | refusal |
+      |--:|---|---|
       """;
 
   private static final String OF_A_CALL =
       """
 
-      The store deletes old plans that are no longer needed when it reaches a limit: [clean-up](protocol.md#clean-up).
+      At a limit, the store first [deletes old plans](protocol.md#clean-up).
 
       ## One call
 
       The Java client and `holdfast` send plans in chunks and read lists page by page.
 
-      | at most | of | next step |
-      |---|---|---|
+      | at most | of |
+      |--:|---|
       """;
 
   /// What follows is written by hand.
   private static final String BY_HAND = "\n## Connections\n";
 
   @Test
-  void thePageHasTheTextOfRefusals() throws IOException {
+  void thePageHasEveryLimit() throws IOException {
     String page =
         OF_THE_STORE
             + Arrays.stream(Limit.values()).map(LimitsPageTest::row).collect(Collectors.joining())
@@ -75,42 +75,29 @@ class LimitsPageTest {
   }
 
   private static String row(Limit limit) {
-    return "| %s | %s | `%s` | %s |\n"
-        .formatted(
-            number(limit.usual()),
-            limit.what(),
-            limit.rule(),
-            limit.wayOn().replaceAll("'([^']+)'", "`$1`"));
+    return "| %s | %s | `%s` |\n".formatted(number(limit.usual()), limit.what(), limit.rule());
   }
 
   private static List<String> ofCalls() {
     return List.of(
-        row(Limits.REQUEST_OCTETS, "octets of one message", "split it"),
-        row(
-            Limits.NAMES_PER_CALL,
-            "names, keys or record sets of one call",
-            "several calls, or a plan"),
-        row(
-            Limits.VALUES_PER_RECORD_SET,
-            "values of one record set",
-            "spread them over several names"),
-        row(Limits.PAGE_SIZE_MAX, "entries of a page", "read the next page"),
-        row(
-            Limits.OVERRIDES_PER_CALL,
-            "overrides named by one call",
-            "one override for several rules and endpoints"),
-        row(Limits.RULES_PER_OVERRIDE, "rules of one override", "a second override"),
-        row(Limits.OVERRIDE_USES, "changes by one override", "a second override"),
-        row(
-            Limits.OVERRIDE_LIFE_MAX.toDays(),
-            "days that an override lasts",
-            "a new one afterwards"),
-        row(Limits.CLAIM_LIFE_MAX.toDays(), "days that a claim lasts", "claim again"),
-        row(Limits.REASON_CHARACTERS, "characters of a reason", "a shorter one"));
+        row(Limits.REQUEST_OCTETS, "octets of a request or a chunk of a plan"),
+        row(Limits.RESPONSE_OCTETS, "octets of a response message or a page, about"),
+        row(Limits.NAMES_PER_CALL, "names, keys, record sets or preconditions"),
+        row(Limits.CARRIED_CALLS, "calls in one message of an exchange"),
+        row(Limits.VALUES_PER_RECORD_SET, "values of a record set"),
+        row(Limits.PAGE_SIZE_MAX, "entries of a page; by default " + Limits.PAGE_SIZE_DEFAULT),
+        row(Limits.OVERRIDES_PER_CALL, "overrides named"),
+        row(Limits.RULES_PER_OVERRIDE, "rules of an override"),
+        row(Limits.OVERRIDE_USES, "uses of an override"),
+        row(Limits.OVERRIDE_LIFE_MAX.toDays(), "days that an override lasts"),
+        row(Limits.CLAIM_LIFE_MAX.toDays(), "days that a claim lasts"),
+        row(Limits.REQUEST_ID_CHARACTERS, "characters of a request id"),
+        row(Limits.CALLER_CHARACTERS, "characters of a caller"),
+        row(Limits.REASON_CHARACTERS, "characters of a reason"));
   }
 
-  private static String row(long most, String what, String wayOn) {
-    return "| %s | %s | %s |\n".formatted(number(most), what, wayOn);
+  private static String row(long most, String what) {
+    return "| %s | %s |\n".formatted(number(most), what);
   }
 
   /// A number in the format of the documentation, in Mi if it is a multiple of it.
