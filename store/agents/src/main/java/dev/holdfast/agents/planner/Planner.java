@@ -126,6 +126,11 @@ public final class Planner implements AutoCloseable {
     return health.awaitChange(longest);
   }
 
+  /// Keeps this planner's vote while a look takes long. Another thread calls it.
+  void reportIfOverdue() {
+    health.reportIfOverdue(proposals);
+  }
+
   /// Looks at the health of backends only.
   ///
   /// @return empty if that changes no addresses

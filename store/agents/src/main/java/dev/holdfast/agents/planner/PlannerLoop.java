@@ -5,6 +5,7 @@ import dev.holdfast.agents.retry.Interruption;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.contract.RepeatedWork;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,8 @@ public final class PlannerLoop {
   /// The pause while files are changing.
   private static final Duration SOON = Duration.ofMillis(200);
 
+  private static final Duration LOOK_AT_REPORT = Duration.ofSeconds(2);
+
   private final Planner planner;
   private final Duration interval;
   private final PlannerLog plannerLog;
@@ -34,7 +37,19 @@ public final class PlannerLoop {
 
   /// Works until its thread is interrupted.
   public void run() throws InterruptedException {
-    new RepeatedWork("The planner", this::look).runUntilInterrupted();
+    AtomicBoolean running = new AtomicBoolean(true);
+    Thread reports = RepeatedWork.start("reporting backends", running::get, this::reportIfOverdue);
+    try {
+      new RepeatedWork("The planner", this::look).runUntilInterrupted();
+    } finally {
+      running.set(false);
+      reports.interrupt();
+    }
+  }
+
+  private void reportIfOverdue() throws InterruptedException {
+    Thread.sleep(LOOK_AT_REPORT);
+    planner.reportIfOverdue();
   }
 
   private static Duration atLeastAMinute(Duration asked) {

@@ -5,10 +5,8 @@ import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.health.PooledRecordSet.Selection;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.client.HoldfastException;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.v1.BackendReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -58,16 +56,15 @@ final class PoolHealth implements AutoCloseable {
 
   private final HealthChecks checks;
   private final InstantSource clock;
+  private final ReportSender sender;
   private Files files = new Files(Set.of(), SortedTable.empty());
   private Optional<PlannedContents> followed = Optional.empty();
   private Set<HealthCheck> followedChecks = Set.of();
   private Results reported = NOTHING;
-  private List<BackendReport> sent = List.of();
   private Set<HealthCheck> down = Set.of();
   private Map<HealthCheck, Integer> weights = Map.of();
   private Instant nextReport = Instant.MIN;
   private Instant nextTry = Instant.MIN;
-  private String trouble = "";
   private Instant pausedUntil = Instant.MIN;
   private Optional<Instant> behindSince = Optional.empty();
 
@@ -95,7 +92,7 @@ final class PoolHealth implements AutoCloseable {
   /// @param checks those with a result
   /// @param problems why backends are down
   /// @param weights that backends report
-  private record Results(
+  record Results(
       Set<HealthCheck> checks,
       Map<HealthCheck, String> problems,
       Map<HealthCheck, Integer> weights) {}
@@ -103,6 +100,7 @@ final class PoolHealth implements AutoCloseable {
   PoolHealth(HealthChecks checks, InstantSource clock) {
     this.checks = checks;
     this.clock = clock;
+    this.sender = new ReportSender(checks, clock);
   }
 
   /// Reports the results of the checks when they have changed, and at intervals. Only reported
@@ -114,21 +112,19 @@ final class PoolHealth implements AutoCloseable {
     if (results.checks().isEmpty() || !isDue || now.isBefore(nextTry)) {
       return;
     }
-    List<BackendReport> report =
-        ReportedBackends.of(results.checks(), results.problems(), results.weights(), poolNames());
-    try {
-      adopt(store.reportBackends(report, report.equals(sent)), results.checks());
-      sent = report;
+    Optional<Proposals.Agreement> agreed = sender.send(store, results, poolNames());
+    if (agreed.isPresent()) {
+      adopt(agreed.get(), results.checks());
       reported = results;
       nextReport = now.plus(isAgreed(results) ? REPORT_INTERVAL : REPORT_INTERVAL_APART);
-      trouble = "";
-    } catch (HoldfastException failure) {
+    } else {
       nextTry = now.plus(PAUSE_AFTER_FAILED_REPORT);
-      if (!trouble.equals(failure.getMessage())) {
-        trouble = failure.getMessage();
-        log.warn("The health of backends could not be reported. {}", trouble);
-      }
     }
+  }
+
+  /// The only method that another thread may call.
+  void reportIfOverdue(Proposals store) {
+    sender.sendIfOverdue(store);
   }
 
   /// Waits until a check has another result, but no longer than `longest`.

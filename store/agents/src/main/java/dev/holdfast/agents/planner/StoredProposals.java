@@ -37,7 +37,8 @@ import java.util.function.Supplier;
 
 /// [Proposals] that calls a cluster.
 ///
-/// Used by one planner, since it keeps what it has read of the store.
+/// Used by one planner, since it keeps what it has read of the store. A second thread may report
+/// backends.
 public final class StoredProposals implements Proposals {
 
   /// The refusal until every node of the cluster has been upgraded.
@@ -52,8 +53,8 @@ public final class StoredProposals implements Proposals {
   private final LiveChanges live;
   private final OtherPlansReader plans;
   private final Delegations delegations = new Delegations();
-  private long reportedRevision;
-  private long recentUntilNanos = System.nanoTime();
+  private volatile long reportedRevision;
+  private volatile long recentUntilNanos = System.nanoTime();
 
   /// How long a planner may add nothing to an open plan until others stop waiting for it.
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);

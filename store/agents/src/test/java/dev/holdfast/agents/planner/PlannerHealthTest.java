@@ -8,15 +8,28 @@ import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.HoldfastException;
 import dev.holdfast.record.Digest;
+import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanState;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -33,11 +46,12 @@ class PlannerHealthTest {
   private final int number = COUNT.incrementAndGet();
   private final String caller = "health-planner-" + number;
   private final HoldfastClient client = LiveCluster.shared().client(caller);
-  private Instant now = Instant.EPOCH;
+  private volatile Instant now = Instant.EPOCH;
 
   @TempDir Path folder;
   private TestBackend first;
   private TestBackend second;
+  private HealthChecks checks;
   private Planner planner;
 
   @BeforeEach
@@ -127,6 +141,105 @@ class PlannerHealthTest {
     assertThat(planner.look()).isInstanceOf(FolderCheck.Proposed.class);
   }
 
+  @Test
+  void reportsWhileALookTakesLong() throws InterruptedException {
+    CountDownLatch busy = new CountDownLatch(1);
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    replacePlanner(
+        "propose",
+        () -> {
+          busy.countDown();
+          return done.join();
+        });
+    Thread loop =
+        Thread.startVirtualThread(() -> {
+          try {
+            new PlannerLoop(planner, Duration.ofMillis(50)).run();
+          } catch (InterruptedException _) {
+            // The test is over.
+          }
+        });
+    try {
+      assertThat(busy.await(30, TimeUnit.SECONDS)).isTrue();
+      first.answerWith(503);
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> {
+            now = now.plus(ReportSender.OVERDUE);
+            return isFirstReportedDown();
+          });
+      done.complete(true);
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .ignoreExceptionsInstanceOf(HoldfastException.class) // Other tests clean up.
+          .untilAsserted(() -> assertThat(addresses(lastPlan())).containsExactly("127.0.0.2"));
+    } finally {
+      done.complete(true);
+      loop.interrupt();
+      loop.join();
+    }
+  }
+
+  @Test
+  void replacesAReportWhoseResponseWasLost() {
+    AtomicBoolean loses = new AtomicBoolean();
+    // Any failure of the client stands for the lost response.
+    replacePlanner(
+        "reportBackends",
+        () -> loses.get() && client.plans().contents(Long.MAX_VALUE).findAny().isPresent());
+    awaitPlan();
+    loses.set(true);
+    first.answerWith(503);
+    awaitLook(_ -> isFirstReportedDown());
+    loses.set(false);
+    first.answerWith(200);
+    awaitLook(_ -> checks.problems().isEmpty());
+    now = now.plus(PoolHealth.REPORT_INTERVAL);
+    planner.look();
+    assertThat(isFirstReportedDown()).isFalse();
+  }
+
+  /// Uses the real store, and runs `after` when the named method of [Proposals] has returned.
+  private void replacePlanner(String method, Callable<?> after) {
+    Proposals store = new StoredProposals(client, caller);
+    InvocationHandler calls =
+        (_, called, arguments) -> {
+          try {
+            Object result = called.invoke(store, arguments);
+            if (called.getName().equals(method)) {
+              after.call();
+            }
+            return result;
+          } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+          }
+        };
+    planner.close();
+    planner =
+        planner(
+            (Proposals)
+                Proxy.newProxyInstance(
+                    Proposals.class.getClassLoader(), new Class<?>[] {Proposals.class}, calls));
+  }
+
+  private boolean isFirstReportedDown() {
+    return client
+        .backends()
+        .list(ListBackendsRequest.getDefaultInstance())
+        .filter(
+            backend -> backend.getCheck().contains("127.0.0.1 port %d,".formatted(first.port())))
+        .anyMatch(Backend::getDown);
+  }
+
+  private Plan lastPlan() {
+    return client
+        .plans()
+        .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
+        .filter(plan -> plan.getAuthor().equals(caller))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static final class RefusingProposals implements Proposals {
 
     private boolean refuses;
@@ -147,7 +260,7 @@ class PlannerHealthTest {
   }
 
   private Planner planner(Proposals proposals) {
-    HealthChecks checks = new HealthChecks(Duration.ofMillis(50), Duration.ofSeconds(2));
+    checks = new HealthChecks(Duration.ofMillis(50), Duration.ofSeconds(2));
     return new Planner(
         folder,
         proposals,
