@@ -71,12 +71,12 @@ final class BackendHealth implements AutoCloseable {
       while (true) {
         CompletableFuture<List<Backend>> listed = nextList;
         nextList = new CompletableFuture<>();
+        // If this look fails, the next one has the same decisions.
+        var _ = nextList.thenAccept(listed::complete);
         try {
           listed.complete(lookForMistakes());
         } catch (HoldfastException _) {
           // The next look will do.
-        } finally {
-          listed.complete(List.of());
         }
         Thread.sleep(LOOK_EVERY);
       }

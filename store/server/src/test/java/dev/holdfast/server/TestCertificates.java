@@ -21,7 +21,8 @@ record TestCertificates(Path folder) {
   /// A new authority.
   static TestCertificates create() {
     try {
-      TestCertificates made = new TestCertificates(Files.createTempDirectory("holdfast-certs"));
+      Path build = Path.of("target").toAbsolutePath();
+      TestCertificates made = new TestCertificates(Files.createTempDirectory(build, "certs"));
       CertificateAuthority.create("test", VALID).write(made.folder());
       return made;
     } catch (IOException failed) {
