@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Continues one watch over any number of connections. `request` holds the position to continue
 /// from. It advances only when a revision was received completely; after an interruption within a
@@ -166,11 +167,14 @@ final class ResumingWatch<Q, E> implements Watch<E> {
     failures++;
     retryAtNanos = System.nanoTime() + Attempts.pause(failures).toNanos();
     trouble = node.address() + ": " + failure.message();
-    log.info(
-        "The watch at {} was interrupted and continues after revision {}: {}",
-        node.address(),
-        revision,
-        failure.message());
+    // An outage would otherwise fill the log with several lines a second.
+    log.atLevel(Integer.bitCount(failures) == 1 ? Level.INFO : Level.DEBUG)
+        .log(
+            "The watch at {} was interrupted and continues after revision {} (attempt {}): {}",
+            node.address(),
+            revision,
+            failures,
+            failure.message());
   }
 
   private void askTheOthers(Node node, Failure failure) {

@@ -3,6 +3,10 @@ package dev.holdfast.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlanEvent;
@@ -19,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /// Goal: a watch delivers every change once and in order, over any number of connections.
 class WatchTest {
@@ -95,6 +100,35 @@ class WatchTest {
     }
     assertThat(requests.get(0).hasAfterRevision()).isFalse();
     assertThat(requests.get(1).getAfterRevision()).isEqualTo(6);
+  }
+
+  @Test
+  void logsEverFewerAttemptsOfAnOutage() throws InterruptedException {
+    for (int node = 0; node < cluster.nodes.size(); node++) {
+      script(
+          node,
+          (_, caller) -> {
+            if (requests.size() <= 6) {
+              breakOff(caller);
+            } else {
+              caller.onNext(change(5));
+            }
+          });
+    }
+    Logger logger = (Logger) LoggerFactory.getLogger(ResumingWatch.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.setLevel(Level.INFO);
+    logger.addAppender(lines);
+    try (Watch<WatchRecordSetsResponse> watch = watch()) {
+      assertThat(take(watch, 1)).containsExactly(change(5));
+    } finally {
+      logger.detachAppender(lines);
+      logger.setLevel(null);
+    }
+    assertThat(List.copyOf(lines.list))
+        .extracting(line -> line.getFormattedMessage().replaceAll(".*\\((attempt .)\\).*", "$1"))
+        .containsExactly("attempt 1", "attempt 2", "attempt 4");
   }
 
   @Test
