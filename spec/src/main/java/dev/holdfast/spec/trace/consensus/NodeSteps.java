@@ -250,7 +250,8 @@ final class NodeSteps {
     if (leader.equals(node)) {
       lostAsLeader(disk, applied);
     } else if (found.isEmpty()) {
-      follow(new LogEnd(term, facts.reached(term)), committed);
+      // The run may have ended before the first entry of this term.
+      follow(facts.reached(term) < 0 ? end : new LogEnd(term, facts.reached(term)), committed);
     } else if (disk.term() <= term) {
       follow(disk, applied);
     }

@@ -107,6 +107,17 @@ class ConsensusCheckIT {
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
 
+  @Test
+  void aRunMayEndBetweenAnElectionAndItsFirstEntry() throws Exception {
+    Map<String, String> run = new TreeMap<>(RecordedRun.NODES);
+    run.replaceAll((_, text) -> text.replaceFirst("(?ms)^[^\\n]*\"last_term\":2.*", ""));
+    assertThat(run.get("b")).contains("leader \"term\":2");
+
+    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+
+    assertThat(report.accepted()).as(report.text()).isTrue();
+  }
+
   /// It stands for election and refuses its leader before its vote is on disk.
   @Test
   void aNodeMayRefuseItsLeaderBeforeItsVoteIsRecorded() throws Exception {
