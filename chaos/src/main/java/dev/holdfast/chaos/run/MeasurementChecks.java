@@ -104,18 +104,26 @@ final class MeasurementChecks {
   }
 
   /// The time in which the node was asked counts. Of one that was replaced, only the time in which
-  /// it answered: a power cut takes much of its short life.
+  /// it answered: a power cut takes much of its short life. The same holds after the faults, when
+  /// the run keeps a node down and [#convergence] judges its return.
   private void requireAnswers(AnswerSeries series, List<String> against) {
     List<Double> answered = series.answered();
     boolean isReplaced =
         answered.stream()
             .skip(Math.max(0, answered.size() - AT_THE_END))
             .allMatch(rate -> rate == 0);
+    long untilEndOfFaults =
+        recorded.faults().stream()
+            .mapToLong(bar -> bar.until().dividedBy(recorded.stretch()))
+            .max()
+            .orElse(Long.MAX_VALUE);
     long asked =
         IntStream.range(0, answered.size())
             .filter(i ->
                 answered.get(i) > 0
-                    || !isReplaced && series.notYet().get(i) + series.silent().get(i) > 0)
+                    || !isReplaced
+                        && i < untilEndOfFaults
+                        && series.notYet().get(i) + series.silent().get(i) > 0)
             .count();
     long seconds = asked * recorded.stretch().toSeconds();
     if (series.total() < Math.max(1, LEAST_ANSWERS_PER_SECOND * seconds)) {

@@ -153,6 +153,18 @@ class MeasurementChecksTest {
     assertThat(enough().window()).containsExactly("only 20 DNS answers of b in 10 s");
   }
 
+  /// The node joins with the last fault, and is the one that the run then keeps down.
+  @Test
+  void theSilenceOfANodeCountsOnlyUntilTheFaultsEnd() {
+    List<Double> answered = List.of(0.0, 20.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 20.0);
+    List<Double> asked = Collections.nCopies(10, 1.0);
+    dns = answers(List.of(), new AnswerSeries("c2", 40, answered, asked, asked));
+    assertThat(enough().window()).containsExactly("only 40 DNS answers of c2 in 10 s");
+
+    faults = List.of(new FaultBar(1, "kill", "", "b", Duration.ZERO, Duration.ofSeconds(2), ""));
+    assertThat(enough().window()).isEmpty();
+  }
+
   @Test
   void failsWithoutWatchEventsOrForABrokenClient() {
     watched = 0;
