@@ -90,14 +90,15 @@ CommitTo(n, r) ==
 DurableTo(n, r) == Least(r.durable, commit[n])
 
 (* Steps that a fault makes invalid one by one.  The configuration may     *)
-(* have changed within the stretch, or since a read began.                 *)
+(* have changed between the commit of an entry and its being applied, or   *)
+(* since a read began.                                                     *)
 IsMajorityAfter(first, ns, n) ==
     \/ IsMajority(ns, Members(n))
     \/ \E i \in {first} \cup UNION {LoggedIn(log[n], run) : run \in DOMAIN log[n]} :
            first <= i /\ IsMajority(ns, Configuration(Prefix(log[n], i)))
 
 Misfits(n, r) ==
-    (IF \A ns \in r.held : IsMajorityAfter(r.before, ns, n) THEN {} ELSE {"held_by"})
+    (IF \A entry \in r.held : IsMajorityAfter(entry.index, entry.by, n) THEN {} ELSE {"held_by"})
     \cup
     (IF \A read \in r.reads :
             /\ read.missing = 0

@@ -4,7 +4,6 @@ import dev.holdfast.spec.trace.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 
 /// Translates the records of one node.
@@ -147,7 +146,7 @@ final class NodeSteps {
         record.number("synced"),
         record.number("committed"),
         record.number("durable"),
-        record.list("commits"),
+        record.list("commits").stream().map(this::held).toList(),
         record.list("reads"),
         refused(record));
   }
@@ -171,7 +170,7 @@ final class NodeSteps {
       long newSynced,
       long newCommitted,
       long newDurable,
-      List<Fields> held,
+      List<Step.Held> held,
       List<Fields> reads,
       List<Long> refused) {
     long before = end.index();
@@ -192,9 +191,16 @@ final class NodeSteps {
             Math.max(synced, committed),
             committed,
             durable,
-            held.stream().<Set<String>>map(it -> new TreeSet<>(it.texts("held_by"))).toList(),
+            held,
             reads.stream().map(NodeSteps::read).toList(),
             refused));
+  }
+
+  /// Older files do not name the entry. DNS did not answer from it before it was applied.
+  private Step.Held held(Fields commit) {
+    return new Step.Held(
+        commit.has("index") ? commit.number("index") : durable,
+        new TreeSet<>(commit.texts("held_by")));
   }
 
   private static Step.Read read(Fields read) {

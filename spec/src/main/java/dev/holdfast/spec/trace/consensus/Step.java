@@ -17,6 +17,13 @@ sealed interface Step {
   /// In the syntax of `ConsensusTrace.tla`.
   String tla();
 
+  /// The last entry that a leader applied when these nodes held it.
+  record Held(long index, Set<String> by) {
+    String tla() {
+      return "[index |-> %d, by |-> %s]".formatted(index, names(by));
+    }
+  }
+
   /// A read, or several with the same voters.
   record Read(long from, long missing, Set<String> by) {
     String tla() {
@@ -67,7 +74,7 @@ sealed interface Step {
       long synced,
       long committed,
       long durable,
-      List<Set<String>> held,
+      List<Held> held,
       List<Read> reads,
       List<Long> refused)
       implements Step {
@@ -95,7 +102,7 @@ sealed interface Step {
       fields.put("synced", Long.toString(synced));
       fields.put("committed", Long.toString(committed));
       fields.put("durable", Long.toString(durable));
-      fields.put("held", Tla.set(held.stream().map(Step::names).toList()));
+      fields.put("held", Tla.set(held.stream().map(Held::tla).toList()));
       fields.put("reads", Tla.set(reads.stream().map(Read::tla).toList()));
       fields.put("refused", Tla.set(refused));
       return row("progress", term, fields);

@@ -91,6 +91,27 @@ class ConsensusCheckIT {
     assertThat(late.unexplained()).as(late.text()).isPresent();
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          before the fourth voter | "index":8, | true
+          after the fourth voter  | "index":9, | false
+          in a file without index | ``         | true
+          """)
+  void aCommitNeedsAMajorityOfTheMembersFromItsEntryOn(String entry, String index, boolean allowed)
+      throws Exception {
+    Map<String, String> run = new TreeMap<>(RecordedRun.PROMOTION);
+    assertThat(run.get("a")).contains("\"index\":8,");
+    run.computeIfPresent("a", (_, text) -> text.replace("\"index\":8,", index));
+
+    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+
+    assertThat(report.accepted()).as("%s: %s", entry, report.text()).isEqualTo(allowed);
+  }
+
   @Test
   void aLeaderMayLogItsFirstEntryAfterItsElectionIsRecorded() throws Exception {
     Map<String, String> run = new TreeMap<>(RecordedRun.NODES);

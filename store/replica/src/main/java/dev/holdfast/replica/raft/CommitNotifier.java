@@ -84,6 +84,12 @@ final class CommitNotifier implements AutoCloseable {
         .toList();
   }
 
+  /// Like [#followers], with those that get no entries any more. A leader that stops still applies
+  /// what it has committed with them.
+  List<FollowerInfo> lastViews() {
+    return appenders.values().stream().map(LogAppender::getFollower).toList();
+  }
+
   private void run() throws InterruptedException {
     long idleFrom = System.nanoTime();
     notified = awaitAfter(notified);

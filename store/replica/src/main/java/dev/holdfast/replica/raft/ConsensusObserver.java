@@ -32,7 +32,7 @@ final class ConsensusObserver {
   private final Supplier<List<FollowerInfo>> followers;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
 
-  /// @param followers the leader's view of them
+  /// @param followers the leader's last view of each, also if it has stopped sending to it
   ConsensusObserver(
       String node, ConsensusRecorder recorder, Supplier<List<FollowerInfo>> followers) {
     this.node = node;
@@ -140,7 +140,7 @@ final class ConsensusObserver {
       division
           .filter(raft -> raft.getInfo().isLeader())
           .filter(raft -> isOfOwnTerm(raft, index))
-          .ifPresent(raft -> recorder.committed(holders(raft.getRaftLog(), index)));
+          .ifPresent(raft -> recorder.committed(index, holders(raft.getRaftLog(), index)));
     }
   }
 

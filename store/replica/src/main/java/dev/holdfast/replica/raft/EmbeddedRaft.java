@@ -67,7 +67,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.threads = new RaftThreads(config.node(), halt);
     this.commitNews = new CommitNotifier(config.node());
     this.loops = new RaftPortThreads(config.node());
-    this.observer = new ConsensusObserver(config.node(), recorder, commitNews::followers);
+    this.observer = new ConsensusObserver(config.node(), recorder, commitNews::lastViews);
   }
 
   /// Starts the server.

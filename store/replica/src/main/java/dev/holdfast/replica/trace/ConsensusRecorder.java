@@ -61,10 +61,10 @@ public interface ConsensusRecorder extends AutoCloseable {
   /// A message of `leader` was refused, because this node knows a newer term than `term`.
   default void refused(long term, String leader) {}
 
-  /// This leader has committed an entry of its own term.
+  /// This leader has committed the entry at `index`, which is of its own term, and has applied it.
   ///
   /// @param holders the nodes known to have the entry on disk
-  default void committed(Set<String> holders) {}
+  default void committed(long index, Set<String> holders) {}
 
   default void logged(LoggedMembers members) {}
 

@@ -155,11 +155,11 @@ public final class ConsensusTrace implements ConsensusRecorder {
   }
 
   @Override
-  public void committed(Set<String> holders) {
+  public void committed(long index, Set<String> holders) {
     Optional<LogEnds> ends = log.get();
     synchronized (this) {
       ends.ifPresent(stretch::reach);
-      stretch.committed(holders);
+      stretch.committed(index, holders);
     }
   }
 

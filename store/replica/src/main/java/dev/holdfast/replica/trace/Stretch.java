@@ -4,7 +4,6 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,7 +30,10 @@ final class Stretch {
   private final String leader;
   private final LogEnds before;
   private final long durableBefore;
-  private final Set<Set<String>> holders = new LinkedHashSet<>();
+
+  /// The last entry that each set held. Members that count for it count for earlier ones too.
+  private final Map<Set<String>, Long> holders = new LinkedHashMap<>();
+
   private final Map<Set<String>, Reads> reads = new LinkedHashMap<>();
   private final Map<String, Long> refused = new TreeMap<>();
   private LogEnds ends;
@@ -73,10 +75,8 @@ final class Stretch {
     durable = Math.max(durable, index);
   }
 
-  void committed(Set<String> by) {
-    if (!holders.contains(by)) {
-      holders.add(new TreeSet<>(by));
-    }
+  void committed(long index, Set<String> by) {
+    holders.merge(new TreeSet<>(by), index, Math::max);
   }
 
   void read(long index, long missing, Set<String> answered) {
@@ -105,9 +105,10 @@ final class Stretch {
     json.name("committed").value(ends.committed());
     json.name("durable").value(durable);
     json.name("commits").beginArray();
-    for (Set<String> each : holders) {
+    for (Map.Entry<Set<String>, Long> each : holders.entrySet()) {
       json.beginObject();
-      names(json.name("held_by"), each);
+      json.name("index").value(each.getValue());
+      names(json.name("held_by"), each.getKey());
       json.endObject();
     }
     json.endArray();

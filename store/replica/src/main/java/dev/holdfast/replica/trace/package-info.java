@@ -46,7 +46,7 @@
 /// kept:
 ///
 /// - `commits`: each set of nodes that had acknowledged an entry when this leader applied it
-///   (`held_by`).
+///   (`held_by`), with the highest such `index`. Older files have no index.
 /// - `reads`: each set of voters whose answers confirmed reads (`confirmed_by`), with the lowest
 ///   `index`, and how many entries were `missing` that had been committed when a read began.
 /// - `refused`: each leader whose entries were refused, with its older `term`.

@@ -53,7 +53,7 @@ class ConsensusTraceTest {
       recorder.leads(4);
       for (int index = 10; index < 5_000; index++) {
         reach(4, index);
-        recorder.committed(Set.of(NODE, index % 2 == 0 ? "n2" : "n3"));
+        recorder.committed(index, Set.of(NODE, index % 2 == 0 ? "n2" : "n3"));
         recorder.read(4, index, 0, Set.of("n2"));
       }
     }
@@ -75,9 +75,9 @@ class ConsensusTraceTest {
   void keepsEachStepThatAFaultCouldMakeInvalid() throws Exception {
     try (ConsensusRecorder recorder = open(1 << 20)) {
       recorder.leads(3);
-      recorder.committed(Set.of(NODE, "n2"));
-      recorder.committed(Set.of(NODE));
-      recorder.committed(Set.of(NODE, "n2"));
+      recorder.committed(7, Set.of(NODE, "n2"));
+      recorder.committed(8, Set.of(NODE));
+      recorder.committed(9, Set.of(NODE, "n2"));
       recorder.read(3, 9, 0, Set.of("n2"));
       recorder.read(3, 7, 2, Set.of("n2"));
       recorder.read(3, 9, 0, Set.of());
@@ -85,7 +85,7 @@ class ConsensusTraceTest {
     }
 
     assertThat(String.join("\n", lines()))
-        .contains("{\"held_by\":[\"n1\"]}", "{\"held_by\":[\"n1\",\"n2\"]}")
+        .contains("{\"index\":8,\"held_by\":[\"n1\"]}", "{\"index\":9,\"held_by\":[\"n1\",\"n2\"]}")
         .contains("{\"index\":7,\"missing\":2,\"confirmed_by\":[\"n2\"]}")
         .contains("{\"index\":9,\"missing\":0,\"confirmed_by\":[]}")
         .contains("\"refused\":[{\"leader\":\"n3\",\"term\":2}]");
