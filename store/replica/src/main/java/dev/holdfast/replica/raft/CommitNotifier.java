@@ -142,7 +142,8 @@ final class CommitNotifier implements AutoCloseable {
     notifier.interrupt();
   }
 
-  /// Ratis' gRPC transport, with each new appender noted. Ratis makes it by its class name.
+  /// Ratis' gRPC transport, with a [ResendingAppender] for each follower, which is noted. Ratis
+  /// makes it by its class name.
   static final class Transport implements RpcType {
 
     @Override
@@ -157,7 +158,7 @@ final class CommitNotifier implements AutoCloseable {
         @Override
         public LogAppender newLogAppender(
             RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-          LogAppender appender = super.newLogAppender(server, state, follower);
+          LogAppender appender = new ResendingAppender(server, state, follower);
           news.appenders.put(appender.getFollowerId(), appender);
           return appender;
         }
