@@ -3,6 +3,7 @@ package dev.holdfast.agents.outside;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.client.ThrottledException;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ClaimEnactmentRequest;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,14 +37,14 @@ final class TargetReports {
 
   private final HoldfastClient client;
   private final String target;
-  private final RequestHeader header;
+  private final String reason;
   private final Map<DomainName, Long> reported = new HashMap<>();
   private boolean loaded;
 
   TargetReports(HoldfastClient client, String target, DomainName zone) {
     this.client = client;
     this.target = target;
-    this.header = RequestHeader.newBuilder().setReason("writing " + zone).build();
+    this.reason = "writing " + zone;
   }
 
   void claim(List<TargetChange> changes) {
@@ -55,7 +57,7 @@ final class TargetReports {
               .targets()
               .claim(
                   ClaimEnactmentRequest.newBuilder()
-                      .setHeader(header)
+                      .setHeader(header(reason))
                       .setTarget(target)
                       .setGeneration(generation)
                       .setValidFor(message(CLAIM))
@@ -105,22 +107,28 @@ final class TargetReports {
 
   private void report(long generation, List<DomainName> owners, Optional<Duration> delay) {
     ReportEnactmentRequest.Builder request =
-        ReportEnactmentRequest.newBuilder()
-            .setHeader(header)
-            .setTarget(target)
-            .setGeneration(generation);
-    delay.ifPresent(time -> {
-      request.setDelay(message(time));
-      request
-          .getHeaderBuilder()
-          .setReason(
-              "%s, name servers had it after %d s".formatted(header.getReason(), time.toSeconds()));
-    });
+        ReportEnactmentRequest.newBuilder().setTarget(target).setGeneration(generation);
+    delay.ifPresent(time -> request.setDelay(message(time)));
+    String why =
+        delay
+            .map(time -> "%s, name servers had it after %d s".formatted(reason, time.toSeconds()))
+            .orElse(reason);
     for (int from = 0; from < owners.size(); from += Limits.NAMES_PER_CALL) {
       int to = Math.min(owners.size(), from + Limits.NAMES_PER_CALL);
       List<String> names = owners.subList(from, to).stream().map(DomainName::toString).toList();
-      unlessRefused(() -> client.targets().report(request.clone().addAllEndpoints(names).build()));
+      unlessRefused(() ->
+          client
+              .targets()
+              .report(request.clone().setHeader(header(why)).addAllEndpoints(names).build()));
     }
+  }
+
+  /// The client does not wait for room in the store if a request brings its own id.
+  private static RequestHeader header(String why) {
+    return RequestHeader.newBuilder()
+        .setRequestId(UUID.randomUUID().toString())
+        .setReason(why)
+        .build();
   }
 
   private static com.google.protobuf.Duration message(Duration time) {
@@ -153,11 +161,12 @@ final class TargetReports {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /// Clean-up can delete a plan at any time; that changes no answer.
+  /// Clean-up can delete a plan at any time, and claims and reports have limits. Neither is a
+  /// reason to keep a change from the target.
   private static void unlessRefused(Runnable call) {
     try {
       call.run();
-    } catch (RefusedException refused) {
+    } catch (RefusedException | ThrottledException refused) {
       log.info("The store did not take a claim or a report. {}", refused.getMessage());
     }
   }

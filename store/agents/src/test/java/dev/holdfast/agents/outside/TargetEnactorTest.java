@@ -13,8 +13,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteZoneRequest;
+import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.HeldEndpoint;
@@ -170,6 +172,40 @@ class TargetEnactorTest {
     } finally {
       thread.interrupt();
       thread.join();
+    }
+  }
+
+  @Test
+  void writesAPlanForWhichTheStoreHasNoRoomForAClaim() {
+    new Adoption(client, target, zone).adopt();
+    List<String> busy = List.of("busy-1", "busy-2", "busy-3", "busy-4");
+    try {
+      assertThatThrownBy(() -> claimWithoutEnd(busy)).hasMessageContaining("too-many-claims");
+      long generation = enact("api", "192.0.2.2");
+
+      pass(true);
+
+      assertThat(held("api")).isEqualTo(new Endpoint(generation, Samples.address("192.0.2.2")));
+    } finally {
+      busy.forEach(name ->
+          client.targets().forget(ForgetTargetRequest.newBuilder().setTarget(name).build()));
+    }
+  }
+
+  private void claimWithoutEnd(List<String> targets) {
+    while (true) {
+      long generation = live.seal(Map.of("api", List.of("192.0.2.1")));
+      for (String name : targets) {
+        client
+            .targets()
+            .claim(
+                ClaimEnactmentRequest.newBuilder()
+                    .setHeader(RequestHeader.newBuilder().setRequestId(name + "-" + generation))
+                    .setTarget(name)
+                    .setGeneration(generation)
+                    .setValidFor(com.google.protobuf.Duration.newBuilder().setSeconds(600))
+                    .build());
+      }
     }
   }
 
