@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,7 +39,12 @@ final class NamespaceLauncher {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         output.accept(line);
       }
-      return RunInNamespaces.hasPassed(process.waitFor(), () -> tail(log));
+      boolean passed = RunInNamespaces.hasPassed(process.waitFor(), () -> tail(log));
+      if (!passed && options.keep().isPresent()) {
+        Path kept = options.keep().get().resolve("clients.log");
+        Files.copy(log, kept, StandardCopyOption.REPLACE_EXISTING);
+      }
+      return passed;
     } finally {
       process.destroyForcibly();
       Files.delete(log);
