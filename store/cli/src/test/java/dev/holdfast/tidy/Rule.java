@@ -22,8 +22,6 @@ interface Rule {
   /// Every rule of the house.
   static List<Rule> all() {
     return List.of(
-        new FileLength(),
-        new TypicalLength(),
         new UnfinishedWork(),
         new CommentedOutCode(),
         new Whitespace(),

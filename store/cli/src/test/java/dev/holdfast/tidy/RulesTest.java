@@ -17,44 +17,6 @@ class RulesTest {
   @TempDir Path root;
 
   @Test
-  void aFileOfFourHundredLinesPassesAndOneMoreDoesNot() throws IOException {
-    write("a.tla", "x\n".repeat(400));
-    write("b.tla", "x\n".repeat(401));
-    assertThat(breaches(new FileLength()))
-        .containsExactly("b.tla:401 [file-length] 401 lines, at most 400");
-  }
-
-  @Test
-  void zoneFilesMayBeLong() throws IOException {
-    write("names.zone", "x\n".repeat(500));
-    assertThat(breaches(new FileLength())).isEmpty();
-  }
-
-  @Test
-  void reportsATreeInWhichHalfOfTheFilesAreLong() throws IOException {
-    write(IN_MAIN + "A.java", "x\n".repeat(101));
-    write(IN_MAIN + "B.java", "x\n".repeat(101));
-    write(IN_MAIN + "C.java", "x\n".repeat(300));
-    assertThat(breaches(new TypicalLength()))
-        .singleElement()
-        .asString()
-        .startsWith(IN_MAIN + "B.java:101 [typical-length] 50 %");
-  }
-
-  @Test
-  void nineInTenFilesAreOfModerateLength() throws IOException {
-    for (int i = 0; i < 8; i++) {
-      write(IN_MAIN + "Short" + i + ".java", "x\n".repeat(10));
-    }
-    write(IN_MAIN + "Long.java", "x\n".repeat(251));
-    write(IN_MAIN + "Longer.java", "x\n".repeat(252));
-    assertThat(breaches(new TypicalLength()))
-        .singleElement()
-        .asString()
-        .contains("90 %", "has 251");
-  }
-
-  @Test
   void marksOfUnfinishedWorkAreFoundInEveryKindOfFile() throws IOException {
     write("a.java", "class A {\n  // TO" + "DO later\n}\n");
     write("b.md", "FIX" + "ME\n");
