@@ -99,7 +99,8 @@ class DistributionIT {
   void theFirstUpMakesACacheThatWorksInAMovedCopyUntilAJarChanges() throws Exception {
     var unpacked = copy();
     assertThat(originOfMain(unpacked)).startsWith("file:");
-    var up = Script.at(unpacked.resolve("bin/holdfast")).run("up", "--base-port", "70000");
+    var up =
+        Script.at(unpacked.resolve("bin/holdfast")).in(elsewhere).run("up", "--base-port", "70000");
     assertThat(up.err()).startsWith("Making the class cache, once");
     assertThat(up.exitCode()).isEqualTo(2);
     assertThat(unpacked.resolve("cache"))
