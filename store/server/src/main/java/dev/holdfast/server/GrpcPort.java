@@ -9,8 +9,6 @@ import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.protobuf.services.ProtoReflectionService;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -78,8 +76,7 @@ final class GrpcPort implements AutoCloseable {
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
             .permitKeepAliveTime(KEEP_ALIVE_PERMITTED.toNanos(), TimeUnit.NANOSECONDS)
             .permitKeepAliveWithoutCalls(true)
-            .addService(ProtoReflectionServiceV1.newInstance())
-            .addService(olderReflection());
+            .addServices(Reflection.services());
     Stream.concat(services.stream(), Stream.of(exchanges))
         .map(service -> UnreadableRequests.handedOn(service.bindService()))
         .forEach(builder::addService);
@@ -92,12 +89,6 @@ final class GrpcPort implements AutoCloseable {
       threads.shutdown();
       throw new UncheckedIOException("cannot listen for gRPC at " + address, unavailable);
     }
-  }
-
-  /// Reflection as `v1alpha`, which grpc_cli and older releases of other clients use.
-  @SuppressWarnings("deprecation")
-  private static BindableService olderReflection() {
-    return ProtoReflectionService.newInstance();
   }
 
   int port() {

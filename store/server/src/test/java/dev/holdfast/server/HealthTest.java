@@ -22,6 +22,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: a node reports its health and readiness, and DNS answers without a leader for exactly the
 /// configured time.
@@ -113,6 +115,25 @@ class HealthTest {
             "holdfast.v1.OverrideService",
             "holdfast.v1.ClusterService",
             "grpc.health.v1.Health");
+    call.halfClose();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "google.rpc.ErrorInfo",
+        "google.rpc.BadRequest",
+        "google.rpc.RetryInfo",
+        "holdfast.v1.Refusals",
+        "holdfast.v1.UnknownOutcome",
+        "grpc.reflection.v1.ServerReflection"
+      })
+  void reflectionDescribesItselfAndTheDetailsOfFailedCalls(String symbol) throws Exception {
+    BlockingClientCall<ServerReflectionRequest, ServerReflectionResponse> call =
+        ServerReflectionGrpc.newBlockingV2Stub(one.node().channel()).serverReflectionInfo();
+    call.write(ServerReflectionRequest.newBuilder().setFileContainingSymbol(symbol).build());
+
+    assertThat(call.read().getFileDescriptorResponse().getFileDescriptorProtoCount()).isPositive();
     call.halfClose();
   }
 
