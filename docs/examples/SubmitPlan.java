@@ -16,6 +16,10 @@ import java.util.List;
 class SubmitPlan {
 
   public static void main(String[] args) {
+    if (args.length != 2) {
+      System.err.println("usage: SubmitPlan.java CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...]");
+      System.exit(2);
+    }
     Path certs = Path.of(args[0]);
     List<String> addresses = List.of(args[1].split(","));
     TlsFiles files =

@@ -74,4 +74,8 @@ async function main(certificates, addresses) {
   records.close();
 }
 
+if (process.argv.length !== 4) {
+  console.error('usage: records.js CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...]');
+  process.exit(2);
+}
 main(...process.argv.slice(2));

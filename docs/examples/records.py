@@ -94,4 +94,7 @@ def main(certificates, addresses):
 
 
 if __name__ == "__main__":
+    if len(sys.argv) != 3:
+        print("usage: records.py CERTIFICATE_FOLDER HOST:PORT[,HOST:PORT...]", file=sys.stderr)
+        sys.exit(2)
     main(*sys.argv[1:])
