@@ -87,6 +87,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new BackendClient(calls);
   }
 
+  public PlannerClient planners() {
+    return new PlannerClient(calls);
+  }
+
   public AuditClient audit() {
     return new AuditClient(calls);
   }

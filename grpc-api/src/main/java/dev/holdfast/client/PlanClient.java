@@ -12,6 +12,7 @@ import dev.holdfast.v1.GetPlanResponse;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.ListPlansResponse;
 import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.OpenPlanResponse;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanServiceGrpc;
@@ -85,8 +86,12 @@ public final class PlanClient {
 
   /// Draws the generation of a new plan.
   public long open(String reason) {
-    OpenPlanRequest request = OpenPlanRequest.newBuilder().setHeader(header(reason)).build();
-    return calls.change(PlanServiceGrpc.getOpenPlanMethod(), request).getGeneration();
+    return open(OpenPlanRequest.newBuilder().setHeader(header(reason)).build()).getGeneration();
+  }
+
+  /// The same for a planner, which states where the contents come from.
+  public OpenPlanResponse open(OpenPlanRequest request) {
+    return calls.change(PlanServiceGrpc.getOpenPlanMethod(), request);
   }
 
   /// Stages the whole contents of an open plan, in chunks, and makes sure that the store holds as

@@ -103,6 +103,8 @@ final class Translation {
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
       case "ChangeKeys" -> changeKeys(event);
+      case "ReportPlanner", "ForgetPlanner" ->
+          rows.addNothing(event, "the reports of planners, which change no answer");
       case "ReportBackends" ->
           rows.addNothing(event, "the health of backends, which Backends.tla is about");
       default ->

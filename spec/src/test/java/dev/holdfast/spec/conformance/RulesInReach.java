@@ -34,6 +34,9 @@ final class RulesInReach {
           // Reports of backends are in spec/tla/Backends.tla, which BackendEqualityTest compares.
           Rule.TOO_MANY_PLANNERS,
           Rule.NO_BACKEND_REPORT,
+          // Reports of planners are in spec/tla/Planners.tla.
+          Rule.TOO_MANY_PLANNER_REPORTS,
+          Rule.NO_SUCH_PLANNER,
           // Roles and tokens are in spec/tla/Access.tla, which AccessEqualityTest compares.
           Rule.NOT_PERMITTED,
           Rule.ENABLER_NOT_ADMIN,

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// generation must outlive its records: a late plan is older than the retirement too.
 ///
 /// @param removals see [Removals]
-public record Endpoint(Live live, List<Live> history, Removals removals) {
+public record Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
 
   public Endpoint {
     history = List.copyOf(history);
@@ -17,7 +17,7 @@ public record Endpoint(Live live, List<Live> history, Removals removals) {
 
   /// An endpoint that has had no contents before.
   public static Endpoint first(Live live) {
-    return new Endpoint(live, List.of(), Removals.NONE);
+    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN);
   }
 
   /// This endpoint with `next` live. Every write passes here, and the fence is checked here.
@@ -27,14 +27,15 @@ public record Endpoint(Live live, List<Live> history, Removals removals) {
   ///   the store, since a command that asks for this is refused before
   public Endpoint enact(Live next, int historyLimit) {
     requireNewer(next.generation());
-    return new Endpoint(next, past(historyLimit), removals);
+    return new Endpoint(next, past(historyLimit), removals, provenance);
   }
 
   /// This endpoint with the same contents under a newer generation. Nothing changed, so history,
   /// author and time stay.
   public Endpoint keep(long generation) {
     requireNewer(generation);
-    return new Endpoint(new Live(generation, live.contents(), live.change()), history, removals);
+    return new Endpoint(
+        new Live(generation, live.contents(), live.change()), history, removals, provenance);
   }
 
   private void requireNewer(long generation) {
@@ -57,7 +58,11 @@ public record Endpoint(Live live, List<Live> history, Removals removals) {
   }
 
   public Endpoint with(Removals counted) {
-    return counted.equals(removals) ? this : new Endpoint(live, history, counted);
+    return counted.equals(removals) ? this : new Endpoint(live, history, counted, provenance);
+  }
+
+  public Endpoint with(Provenance changed) {
+    return changed == provenance ? this : new Endpoint(live, history, removals, changed);
   }
 
   public boolean isRetired() {

@@ -15,6 +15,14 @@ public sealed interface Plan {
   /// Who opened the plan, when, and why.
   Change opened();
 
+  /// The origin with which it was opened, if any.
+  Optional<PlanOrigin> stated();
+
+  /// Where its contents come from.
+  default PlanOrigin origin() {
+    return PlanOrigin.of(stated(), opened().reason());
+  }
+
   /// The digest of its contents: final once sealed, and kept after clean-up.
   Digest digest();
 
@@ -23,19 +31,25 @@ public sealed interface Plan {
 
   /// What is left of it once clean-up has taken its contents.
   default Cleaned cleanedBy(Change by) {
-    return new Cleaned(generation(), opened(), by, digest());
+    return new Cleaned(generation(), opened(), by, Optional.empty(), digest(), stated());
   }
 
   /// A plan being written.
   ///
   /// @param chunks how many chunks have been staged; the next one's index
   /// @param stagedAt when the last one was; when the plan was opened where there is none
-  record Open(long generation, Change opened, int chunks, Instant stagedAt, PlanContents contents)
+  record Open(
+      long generation,
+      Change opened,
+      int chunks,
+      Instant stagedAt,
+      PlanContents contents,
+      Optional<PlanOrigin> stated)
       implements Plan {
 
     /// A plan to which nothing was added after it was opened.
     public Open(long generation, Change opened, int chunks, PlanContents contents) {
-      this(generation, opened, chunks, opened.at(), contents);
+      this(generation, opened, chunks, opened.at(), contents, Optional.empty());
     }
 
     /// Whether nothing was added for at least `time`.
@@ -55,8 +69,19 @@ public sealed interface Plan {
   }
 
   /// A complete, immutable plan.
-  record Sealed(long generation, Change opened, Change sealed, PlanContents contents)
+  record Sealed(
+      long generation,
+      Change opened,
+      Change sealed,
+      PlanContents contents,
+      Optional<PlanOrigin> stated)
       implements Plan {
+
+    /// A plan that states no origin.
+    public Sealed(long generation, Change opened, Change sealed, PlanContents contents) {
+      this(generation, opened, sealed, contents, Optional.empty());
+    }
+
     @Override
     public Digest digest() {
       return contents.digest();
@@ -72,12 +97,17 @@ public sealed interface Plan {
   ///
   /// @param sealedAt absent where the plan was never sealed, or cleaned before format version 3
   record Cleaned(
-      long generation, Change opened, Change cleaned, Optional<Instant> sealedAt, Digest digest)
+      long generation,
+      Change opened,
+      Change cleaned,
+      Optional<Instant> sealedAt,
+      Digest digest,
+      Optional<PlanOrigin> stated)
       implements Plan {
 
     /// A plan of which nobody knows whether it was sealed.
     public Cleaned(long generation, Change opened, Change cleaned, Digest digest) {
-      this(generation, opened, cleaned, Optional.empty(), digest);
+      this(generation, opened, cleaned, Optional.empty(), digest, Optional.empty());
     }
 
     @Override

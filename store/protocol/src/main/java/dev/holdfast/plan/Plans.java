@@ -29,6 +29,12 @@ public record Plans(TreePMap<Long, Plan> byGeneration, PlanTotals totals) {
     return Optional.ofNullable(byGeneration.get(generation));
   }
 
+  /// Whether a generation that no known plan has may have been that of a plan.
+  public boolean mayHaveForgotten(long generation) {
+    return totals.cleaned() >= CLEANED_LIMIT
+        && generation < first(1, Plan.Cleaned.class, all().stream()).getFirst().generation();
+  }
+
   /// All plans, oldest first.
   public Collection<Plan> all() {
     return byGeneration.values();

@@ -87,7 +87,8 @@ final class CleanUpTransitions {
             plan.opened(),
             change,
             Optional.of(sealed.sealed().at()),
-            plan.digest())
+            plan.digest(),
+            plan.stated())
         : plan.cleanedBy(change);
   }
 

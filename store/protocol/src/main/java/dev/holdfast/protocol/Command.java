@@ -4,7 +4,10 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
@@ -45,7 +48,18 @@ public sealed interface Command {
 
   /// Draws a generation before the planner reads its sources: a slow plan has an old number.
   @Stored(1)
-  record OpenPlan() implements Command {}
+  record OpenPlan(Optional<PlanOrigin> stated) implements Command {
+
+    /// Opens a plan that states no origin.
+    public OpenPlan() {
+      this(Optional.empty());
+    }
+
+    /// The origin that the command states. See [PlanOrigin#of] for planners that state none.
+    public PlanOrigin origin() {
+      return stated.orElse(PlanOrigin.OTHER);
+    }
+  }
 
   /// Adds a chunk to an open plan. A chunk below the plan's next index was staged before and
   /// changes nothing; one above it is refused.
@@ -161,16 +175,56 @@ public sealed interface Command {
   ///
   /// @param planner its name, which differs from those of other planners
   /// @param unchanged whether the last report is still true; `backends` are ignored then
+  /// @param isPart whether `backends` are added to the last report, instead of replacing it
+  /// @param removed checks that leave the last report
   @Stored(value = 29, since = 3)
-  record ReportBackends(String planner, List<Backend> backends, boolean unchanged)
+  record ReportBackends(
+      String planner,
+      List<Backend> backends,
+      boolean unchanged,
+      boolean isPart,
+      List<String> removed)
       implements Command, AddsNothing {
     public ReportBackends(String planner, List<Backend> backends) {
       this(planner, backends, false);
     }
 
+    public ReportBackends(String planner, List<Backend> backends, boolean unchanged) {
+      this(planner, backends, unchanged, false, List.of());
+    }
+
     public ReportBackends {
       Limits.checkReport(planner, backends);
       backends = unchanged ? List.of() : List.copyOf(backends);
+    }
+  }
+
+  /// Reports a planner's zones, and the names that it leaves as they are although they differ from
+  /// what it wants. A part without entries only shows that the planner is at work.
+  ///
+  /// @param isPart whether it changes the last report, instead of replacing it
+  @Stored(value = 31, since = 6)
+  record ReportPlanner(
+      String planner,
+      PlannerStatus.Summary summary,
+      boolean isPart,
+      List<ReportedZone> zones,
+      List<DomainName> zonesGone,
+      List<ReportedDrift> drifts,
+      List<DomainName> resolved)
+      implements Command, AddsNothing {
+
+    public ReportPlanner {
+      Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
+    }
+  }
+
+  /// Removes the report of a planner that has stopped for good.
+  @Stored(value = 32, since = 6)
+  record ForgetPlanner(String planner) implements Command, AddsNothing {
+
+    public ForgetPlanner {
+      Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
     }
   }
 
@@ -203,9 +257,22 @@ public sealed interface Command {
   /// Permits named guards to be broken at named endpoints.
   ///
   /// @param validFor [Limits#WITHOUT_END] to let DHCP leases end for good
+  /// @param forEnactors whether enactments use it without naming it
   @Stored(9)
-  record GrantOverride(List<String> rules, List<DomainName> endpoints, Duration validFor, int uses)
+  record GrantOverride(
+      List<String> rules,
+      List<DomainName> endpoints,
+      Duration validFor,
+      int uses,
+      boolean forEnactors)
       implements Command, Urgent {
+
+    /// An override that only a change that names it can use.
+    public GrantOverride(
+        List<String> rules, List<DomainName> endpoints, Duration validFor, int uses) {
+      this(rules, endpoints, validFor, uses, false);
+    }
+
     public GrantOverride {
       Limits.checkOverride(rules, endpoints, validFor, uses);
     }
@@ -281,6 +348,16 @@ public sealed interface Command {
 
   /// The whole contents an endpoint is to have; none at all retires it.
   record Desired(DomainName owner, RecordSets contents) {}
+
+  /// @param problem why the zone's newest plan files are not in force; empty if they are
+  record ReportedZone(DomainName zone, String problem) {
+
+    public ReportedZone {
+      problem = Drift.line(problem);
+    }
+  }
+
+  record ReportedDrift(DomainName owner, Drift drift) {}
 
   record Put(DomainName owner, RecordSet recordSet) {
     DomainName endpoint(State state) {

@@ -43,6 +43,8 @@ final class CommandTable {
           TargetTransitions.reportEnactment(state, report, change);
       case Command.ForgetTarget forget -> TargetTransitions.forgetTarget(state, forget);
       case Command.ReportBackends report -> BackendTransitions.reportBackends(state, report);
+      case Command.ReportPlanner report -> PlannerTransitions.reportPlanner(state, report);
+      case Command.ForgetPlanner forget -> PlannerTransitions.forgetPlanner(state, forget);
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.SetGuards set -> GuardTransitions.setGuards(state, set);
@@ -69,11 +71,15 @@ final class CommandTable {
         needs(State.EMPTY, command).stream()
             .flatMap(Need::areas)
             .anyMatch(area -> area instanceof Area.Name(var owner) && owner.isOuterSide());
-    return namesOuterSide ? Formats.ZONE_RULES : formatOfKind(command);
+    return Math.max(namesOuterSide ? Formats.ZONE_RULES : Formats.OLDEST, formatOfKind(command));
   }
 
   private static int formatOfKind(Command command) {
     return switch (command) {
+      case Command.OpenPlan open when open.stated().isPresent() -> Formats.RECONCILING;
+      case Command.ReportBackends report when report.isPart() || !report.removed().isEmpty() ->
+          Formats.RECONCILING;
+      case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
           Formats.ZONE_RULES;
       case Command.AddToken add when add.key().isPresent() -> Formats.SIGNING;
@@ -126,6 +132,8 @@ final class CommandTable {
       case Command.ReportEnactment report -> List.of(Need.at(ENACTOR, report.endpoints()));
       case Command.ForgetTarget _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.ReportBackends _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.ReportPlanner _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.ForgetPlanner _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.Freeze freeze -> List.of(over(freeze.held()));
       case Command.Unfreeze unfreeze -> List.of(over(unfreeze.held()));
       case Command.SetGuards set ->
@@ -235,6 +243,8 @@ final class CommandTable {
               report.endpoints().size() + " endpoints");
       case Command.ForgetTarget forget -> few("target " + forget.target());
       case Command.ReportBackends report -> few("planner " + report.planner());
+      case Command.ReportPlanner report -> few("planner " + report.planner());
+      case Command.ForgetPlanner forget -> few("planner " + forget.planner());
       case Command.Freeze freeze -> held(freeze.held());
       case Command.Unfreeze unfreeze -> held(unfreeze.held());
       case Command.SetGuards set ->

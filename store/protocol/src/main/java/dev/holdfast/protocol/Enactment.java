@@ -32,11 +32,12 @@ final class Enactment {
     }
     LiveWriter writer =
         new LiveWriter(
-            state,
-            plan.generation(),
-            change,
-            OverrideUse.of(state, command.overrides()),
-            command.mode());
+                state,
+                plan.generation(),
+                change,
+                OverrideUse.of(state, command.overrides()),
+                command.mode())
+            .by(Provenances.Writer.of(plan.origin()));
     switch (command.scope()) {
       case Command.Scope.All() -> plan.contents().endpoints().forEach(writer::propose);
       case Command.Scope.Named(var endpoints) ->

@@ -10,12 +10,13 @@ package dev.holdfast.protocol;
 /// | 3 | only real changes make history, serials and events; each limit has a way on; plans can be abandoned; planners report backends; TSIG keys |
 /// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
 /// | 5 | zones that the nodes sign; encrypted TSIG keys |
+/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; the roll-back of a plan restores only what it changed |
 public final class Formats {
 
   public static final int OLDEST = 1;
 
   /// The newest that this software knows.
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   /// From here on a change that leaves an endpoint's record sets as they are is none, and what the
   /// store holds is bounded so that every limit has a way on.
@@ -28,6 +29,10 @@ public final class Formats {
 
   /// From here on keys can be stored encrypted.
   public static final int SIGNING = 5;
+
+  /// From here on the store keeps what planners need to compare their files with it, and what they
+  /// report about the differences.
+  public static final int RECONCILING = 6;
 
   private Formats() {}
 

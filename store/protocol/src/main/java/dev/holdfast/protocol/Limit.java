@@ -64,6 +64,17 @@ public enum Limit {
   /// Planners whose reports of backends have not expired.
   PLANNERS(Rule.TOO_MANY_PLANNERS, 64, "planners that report backends", WayOn.STOP_PLANNER),
 
+  /// Planners that report their zones and drift. A silent one makes room for a new one.
+  REPORTING_PLANNERS(
+      Rule.TOO_MANY_PLANNER_REPORTS, 256, "planners that report drift", WayOn.FORGET_PLANNER),
+
+  /// Zones and drifting names in the reports of all planners.
+  PLANNER_ENTRIES(
+      Rule.TOO_MANY_PLANNER_REPORTS,
+      1_000_000,
+      "zones and drifting names that planners report",
+      WayOn.FORGET_PLANNER),
+
   /// Overrides that are neither used up nor expired.
   OVERRIDES(Rule.TOO_MANY_OVERRIDES, 10_000, "overrides in force", WayOn.REVOKE_OVERRIDE),
 
@@ -138,6 +149,8 @@ public enum Limit {
     static final String STOP_PLANNER =
         "Stop a planner, and wait a minute until its last report expires";
 
+    static final String FORGET_PLANNER =
+        "Remove planners that have stopped with 'holdfast drift --forget PLANNER'";
     static final String REVOKE_OVERRIDE =
         "Revoke unused overrides with 'holdfast override revoke ID'";
 

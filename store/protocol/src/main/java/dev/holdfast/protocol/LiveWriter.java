@@ -2,6 +2,7 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.record.DomainName;
@@ -44,6 +45,8 @@ final class LiveWriter {
 
   private final NameLookup names;
 
+  private final Provenances provenances;
+  private Provenances.Writer writer = new Provenances.Writer.Hand();
   private Zones draft;
   private int alreadyLive;
 
@@ -62,6 +65,13 @@ final class LiveWriter {
     this.mode = mode;
     this.draft = state.zones();
     this.names = new NameLookup(state.zones());
+    this.provenances = new Provenances(state);
+  }
+
+  /// Sets who writes, where that is not a change by hand.
+  LiveWriter by(Provenances.Writer other) {
+    writer = other;
+    return this;
   }
 
   /// Permits changes of a signed zone, because its import replaces all signatures.
@@ -105,7 +115,7 @@ final class LiveWriter {
     }
     if (state.isBounded()) {
       if (contents.equals(found.contents())) {
-        unchanged.put(found.keep(generation, change));
+        unchanged.put(withProvenance(found.keep(generation, change)));
         return;
       }
       if (voidsSignatures(found, contents)) {
@@ -122,7 +132,15 @@ final class LiveWriter {
         return;
       }
     }
-    write(found.enact(new Live(generation, contents, change)));
+    write(withProvenance(found.enact(new Live(generation, contents, change))));
+  }
+
+  private EndpointUpdate withProvenance(EndpointUpdate update) {
+    if (!state.isReconciling()) {
+      return update;
+    }
+    Provenance provenance = provenances.after(update.before(), update.contents(), writer);
+    return new EndpointUpdate(update.before(), update.after().with(provenance));
   }
 
   /// The nodes make the signatures and keys of the zones that they sign, and the DS of such a zone

@@ -50,6 +50,8 @@ public sealed interface Outcome {
                   reported.reported(), reported.alreadyReported(), reported.refused().size());
       case TargetForgotten _ -> "forgotten";
       case BackendsReported reported -> reported.changed() + " backends went up or down";
+      case PlannerReported _ -> "reported";
+      case PlannerForgotten _ -> "forgotten";
       case Frozen frozen -> frozen.subjects() + " frozen";
       case Unfrozen unfrozen -> unfrozen.subjects() + " unfrozen";
       case GuardsSet _ -> "guards set";
@@ -142,6 +144,12 @@ public sealed interface Outcome {
   /// @param changed backends that the planner had reported otherwise
   @Stored(30)
   record BackendsReported(int changed) implements Outcome {}
+
+  @Stored(32)
+  record PlannerReported() implements Outcome {}
+
+  @Stored(33)
+  record PlannerForgotten() implements Outcome {}
 
   /// @param subjects how many things were frozen: the store, a zone, or endpoints
   @Stored(18)

@@ -36,19 +36,31 @@ public final class ParentDs {
 
   /// `contents` with the DS that the zone below the cut asks for, if `found` is such a cut.
   static RecordSets kept(Zones zones, NameState found, RecordSets contents) {
+    if (!contents.has(RecordType.NS) || !follows(zones, found)) {
+      return contents;
+    }
+    DomainName apex = found.owner().plain();
+    Signing signing = zones.find(apex).flatMap(Zone::signing).orElseThrow();
+    return switch (signing.stage().kind()) {
+      case SIGNED -> contents.with(ds(apex, signing));
+      case ENDING, STARTING, SHARED -> contents.without(RecordType.DS);
+    };
+  }
+
+  /// Whether the DS at `found` follows the signing of a zone below it.
+  static boolean follows(Zones zones, NameState found) {
     DomainName apex = found.owner().plain();
     Optional<Signing> signing = zones.find(apex).flatMap(Zone::signing);
     if (signing.isEmpty()
-        || !contents.has(RecordType.NS)
         || parent(zones, apex)
-            .filter(it -> it.name().equals(found.zone().orElseThrow().name()))
+            .map(Zone::name)
+            .filter(name -> found.zone().map(Zone::name).equals(Optional.of(name)))
             .isEmpty()) {
-      return contents;
+      return false;
     }
     return switch (signing.get().stage().kind()) {
-      case SIGNED -> contents.with(ds(apex, signing.get()));
-      case ENDING -> contents.without(RecordType.DS);
-      case STARTING, SHARED -> contents;
+      case SIGNED, ENDING -> true;
+      case STARTING, SHARED -> false;
     };
   }
 
@@ -77,11 +89,12 @@ public final class ParentDs {
     State drawn = made.state().drawingGeneration();
     LiveWriter writer =
         new LiveWriter(
-            drawn,
-            drawn.lastGeneration(),
-            change,
-            OverrideUse.of(drawn, List.of()),
-            Command.Mode.ATOMIC);
+                drawn,
+                drawn.lastGeneration(),
+                change,
+                OverrideUse.of(drawn, List.of()),
+                Command.Mode.ATOMIC)
+            .by(new Provenances.Writer.Nodes());
     writer.propose(cut, wanted);
     WriteResult written = writer.conclude();
     if (written.refused()) {

@@ -26,7 +26,9 @@ final class PlanTransitions {
       return Transition.of(state, Outcome.Refused.because(tooMany.get()));
     }
     State drawn = room.state().drawingGeneration();
-    Plan plan = new Plan.Open(drawn.lastGeneration(), change, 0, PlanContents.NONE);
+    Plan plan =
+        new Plan.Open(
+            drawn.lastGeneration(), change, 0, change.at(), PlanContents.NONE, command.stated());
     return new Transition(
         drawn.with(plan),
         new Outcome.PlanOpened(plan.generation()),
@@ -84,7 +86,8 @@ final class PlanTransitions {
     }
     Instant now = state.isBounded() ? state.clock() : plan.stagedAt();
     Plan.Open longer =
-        new Plan.Open(plan.generation(), plan.opened(), plan.chunks() + 1, now, contents);
+        new Plan.Open(
+            plan.generation(), plan.opened(), plan.chunks() + 1, now, contents, plan.stated());
     return new Transition(room.state().with(longer), staged(longer), room.eventsAnd());
   }
 
@@ -142,7 +145,8 @@ final class PlanTransitions {
           "%d endpoints and %d record sets, as staged".formatted(endpoints, recordSets),
           "%d and %d".formatted(command.endpoints(), command.recordSets()));
     }
-    Plan.Sealed sealed = new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents());
+    Plan.Sealed sealed =
+        new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents(), plan.stated());
     return Transition.of(state.with(sealed), sealed(sealed), new Event.PlanChanged(sealed));
   }
 

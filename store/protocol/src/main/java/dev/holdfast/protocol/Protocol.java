@@ -81,12 +81,14 @@ public final class Protocol {
     return new Step(after, reply, transition.events());
   }
 
-  /// Adds a command and its outcome to the audit log. A planner's regular report that changes
-  /// nothing is left out, because there are thousands a day, and so is the renewal of signatures.
+  /// Adds a command and its outcome to the audit log. The regular reports of planners are left out
+  /// unless a backend went up or down, because there are thousands a day, and so is the renewal of
+  /// signatures.
   ///
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome) {
-    if (outcome instanceof Outcome.BackendsReported(int changed) && changed == 0) {
+    if (outcome instanceof Outcome.BackendsReported(int changed) && changed == 0
+        || outcome instanceof Outcome.PlannerReported) {
       return after;
     }
     Object command =

@@ -4,6 +4,7 @@ import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
@@ -69,6 +70,7 @@ public final class Restoration {
         .with(plans())
         .with(targets())
         .with(BackendReports.NONE)
+        .with(Planners.NONE)
         .withOverrides(TreePMap.empty())
         .with(audit());
   }
@@ -103,7 +105,8 @@ public final class Restoration {
               new Endpoint(
                   new Live(generation(), live.contents(), live.change()),
                   endpoint.history(),
-                  endpoint.removals()));
+                  endpoint.removals(),
+                  endpoint.provenance()));
         });
     return Zone.of(
         zone.name(),

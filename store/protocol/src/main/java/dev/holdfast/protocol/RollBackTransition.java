@@ -97,11 +97,12 @@ final class RollBackTransition {
     State drawn = state.drawingGeneration();
     LiveWriter writer =
         new LiveWriter(
-            drawn,
-            drawn.lastGeneration(),
-            change,
-            OverrideUse.ofRollBack(state, command.overrides()),
-            Command.Mode.ATOMIC);
+                drawn,
+                drawn.lastGeneration(),
+                change,
+                OverrideUse.ofRollBack(state, command.overrides()),
+                Command.Mode.ATOMIC)
+            .by(new Provenances.Writer.RollBack());
     List<DomainName> distinct = endpoints.stream().distinct().toList();
     for (DomainName owner : distinct) {
       propose(state, owner, command.destination(), writer);

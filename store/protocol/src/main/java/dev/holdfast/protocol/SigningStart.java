@@ -173,11 +173,12 @@ final class SigningStart {
     State drawn = owners.isEmpty() ? signed : signed.drawingGeneration();
     LiveWriter writer =
         new LiveWriter(
-            drawn,
-            drawn.lastGeneration(),
-            change,
-            OverrideUse.of(drawn, overrides),
-            Command.Mode.ATOMIC);
+                drawn,
+                drawn.lastGeneration(),
+                change,
+                OverrideUse.of(drawn, overrides),
+                Command.Mode.ATOMIC)
+            .by(new Provenances.Writer.Nodes());
     for (DomainName owner : owners) {
       writer.propose(drawn.zones().nameIn(zone.name(), owner), zone.contents(owner));
     }

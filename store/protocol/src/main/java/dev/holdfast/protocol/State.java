@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import dev.holdfast.access.Access;
 import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
+import dev.holdfast.drift.Planners;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Targets;
@@ -24,6 +25,7 @@ import org.pcollections.TreePMap;
 /// @param access who may do what
 /// @param requests the replies given to requests that had an id
 /// @param audit the newest commands applied, refused ones included
+/// @param planners what planners report about their zones and drift
 public record State(
     Rules rules,
     Counters counters,
@@ -35,7 +37,8 @@ public record State(
     TreePMap<Long, GuardOverride> overrides,
     Access access,
     RequestTable requests,
-    AuditLog audit) {
+    AuditLog audit,
+    Planners planners) {
 
   /// The state of a new cluster.
   public static final State EMPTY =
@@ -50,7 +53,8 @@ public record State(
           TreePMap.empty(),
           Access.NONE,
           RequestTable.EMPTY,
-          AuditLog.EMPTY);
+          AuditLog.EMPTY,
+          Planners.NONE);
 
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
@@ -80,6 +84,11 @@ public record State(
   /// Whether the rules of format version 4 are in force: see [Formats].
   public boolean hasZoneRules() {
     return rules.format() >= Formats.ZONE_RULES;
+  }
+
+  /// Whether the rules of format version 6 are in force: see [Formats].
+  public boolean isReconciling() {
+    return rules.format() >= Formats.RECONCILING;
   }
 
   /// The endpoint whose record set of `type` is named by `owner`: see [Zones#endpointOf].
@@ -126,25 +135,25 @@ public record State(
   public State with(Rules changed) {
     return new State(
         changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State with(Counters changed) {
     return new State(
         rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State with(Zones changed) {
     return new State(
         rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State with(Plans changed) {
     return new State(
         rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State with(Plan changed) {
@@ -154,25 +163,31 @@ public record State(
   State with(Targets changed) {
     return new State(
         rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State with(BackendReports changed) {
     return new State(
         rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
-        audit);
+        audit, planners);
+  }
+
+  State with(Planners changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, changed);
   }
 
   State with(Freezes changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
-        audit);
+        audit, planners);
   }
 
   State withOverrides(TreePMap<Long, GuardOverride> changed) {
     return new State(
-        rules, counters, zones, plans, targets, backends, freezes, changed, access, requests,
-        audit);
+        rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
+        planners);
   }
 
   /// This state if everybody might do everything: for judging a change by itself.
@@ -183,18 +198,18 @@ public record State(
   State with(Access changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
-        audit);
+        audit, planners);
   }
 
   State with(RequestTable changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
-        audit);
+        audit, planners);
   }
 
   State with(AuditLog changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        changed);
+        changed, planners);
   }
 }

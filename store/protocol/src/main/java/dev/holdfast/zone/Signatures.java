@@ -15,6 +15,11 @@ public final class Signatures {
 
   private Signatures() {}
 
+  /// The types of signatures and proofs of absence, in ascending order.
+  public static List<RecordType> types() {
+    return TYPES.stream().sorted().map(RecordType::of).toList();
+  }
+
   /// Whether `zone` was signed elsewhere.
   public static boolean areIn(Zone zone) {
     return zone.contents(zone.name()).has(RecordType.RRSIG);

@@ -86,6 +86,8 @@ final class StepText {
                   o.refused().size());
       case Outcome.TargetForgotten o -> "target %s forgotten".formatted(o.target());
       case Outcome.BackendsReported o -> "%d backends went up or down".formatted(o.changed());
+      case Outcome.PlannerReported _ -> "planner reported";
+      case Outcome.PlannerForgotten _ -> "planner forgotten";
       case Outcome.Frozen o -> "%d frozen".formatted(o.subjects());
       case Outcome.Unfrozen o -> "%d unfrozen".formatted(o.subjects());
       case Outcome.GuardsSet o -> "guards of %s set".formatted(o.endpoint().orElse(o.zone()));

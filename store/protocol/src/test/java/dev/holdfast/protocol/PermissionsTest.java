@@ -13,6 +13,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.Digest;
@@ -49,7 +50,8 @@ class PermissionsTest {
               Command.StageRecordSets.class,
               Command.SealPlan.class,
               Command.AbandonPlan.class,
-              Command.ReportBackends.class),
+              Command.ReportBackends.class,
+              Command.ReportPlanner.class),
           ENACTOR,
           List.of(
               Command.EnactPlan.class, Command.ClaimEnactment.class, Command.ReportEnactment.class),
@@ -75,6 +77,7 @@ class PermissionsTest {
   private static final Map<Class<? extends Command>, Role> OF_THE_STORE =
       Map.ofEntries(
           entry(Command.CleanUp.class, ENACTOR),
+          entry(Command.ForgetPlanner.class, OPERATOR),
           entry(Command.ForgetTarget.class, OPERATOR),
           entry(Command.EnableAccess.class, ADMIN),
           entry(Command.DisableAccess.class, ADMIN),
@@ -129,6 +132,15 @@ class PermissionsTest {
         new Command.ReportEnactment("bind", sealed, List.of(INSIDE)),
         new Command.ForgetTarget("bind"),
         new Command.ReportBackends("planner-1", List.of()),
+        new Command.ReportPlanner(
+            "planner-1",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of()),
+        new Command.ForgetPlanner("planner-1"),
         new Command.Freeze(new Command.Held.Endpoints(List.of(INSIDE))),
         new Command.Unfreeze(new Command.Held.WholeZone(ZONE)),
         new Command.SetGuards(ZONE, Optional.of(INSIDE), GuardSettings.NONE),
@@ -225,7 +237,8 @@ class PermissionsTest {
     boolean anywhere =
         command instanceof Command.OpenPlan
             || command instanceof Command.ClaimEnactment
-            || command instanceof Command.ReportBackends;
+            || command instanceof Command.ReportBackends
+            || command instanceof Command.ReportPlanner;
     boolean there =
         switch (scope) {
           case Scope.WholeStore() -> true;

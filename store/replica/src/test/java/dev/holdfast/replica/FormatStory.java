@@ -68,6 +68,9 @@ final class FormatStory {
     if (format >= 5) {
       new FormatFiveStory(this::submit).run();
     }
+    if (format >= 6) {
+      new FormatSixStory(this::submit).run();
+    }
   }
 
   private void zonesAndRecordSets() {

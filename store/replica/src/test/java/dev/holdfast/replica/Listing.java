@@ -51,13 +51,14 @@ final class Listing {
 
   private void components(String path, Record record) {
     RecordComponent[] components = record.getClass().getRecordComponents();
-    if (components.length == 0) {
-      lines.add("%s = %s".formatted(path, record.getClass().getSimpleName()));
-    }
+    int before = lines.size();
     for (RecordComponent component : components) {
       if (!DERIVED.contains(component.getName())) {
         add(path + "." + component.getName(), component(record, component));
       }
+    }
+    if (lines.size() == before) {
+      lines.add("%s = %s".formatted(path, record.getClass().getSimpleName()));
     }
   }
 

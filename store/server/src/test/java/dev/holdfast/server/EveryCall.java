@@ -190,6 +190,13 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("ZoneService/ListSecondaries", Role.READER, Where.STORE, ""),
         of("ClusterService/Status", Role.READER, Where.ANYWHERE, ""),
         of("BackendService/ReportBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
+        of(
+            "PlannerService/InspectEndpoints",
+            Role.PLANNER,
+            Where.ANYWHERE,
+            "names: 'api.eu.example.'"),
+        of("PlannerService/ReportPlanner", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
+        of("PlannerService/ForgetPlanner", Role.OPERATOR, Where.STORE, "planner: 'planner-1'"),
         of("BackendService/ListBackends", Role.READER, Where.STORE, ""),
         // Last, since it disables the checks for all later calls.
         of("AccessService/DisableAccess", Role.ADMIN, Where.STORE, ""));

@@ -32,6 +32,7 @@ class LimitRecoveryTest {
       "soa { primary_name_server: 'ns1.example.' responsible_mailbox: 'admin.example.'"
           + " refresh_seconds: 3600 retry_seconds: 600 expire_seconds: 86400 minimum_seconds: 60"
           + " ttl_seconds: 60 }";
+  private static final String FORGET_PLANNER = "PlannerService/ForgetPlanner planner: 'one'";
   private static final String OVERRIDE =
       "OverrideService/GrantOverride header { reason: 'test' } rules: 'min-addresses' endpoints:"
           + " 'a.example.' expires_in { seconds: 60 }";
@@ -78,6 +79,9 @@ class LimitRecoveryTest {
             List.of(backends("one") + " backends { check: 'web' }"),
             backends("two") + " backends { check: 'web' }",
             backends("one")),
+        new Case(
+            Limit.REPORTING_PLANNERS, 1, List.of(planner("one")), planner("two"), FORGET_PLANNER),
+        new Case(Limit.PLANNER_ENTRIES, 1, List.of(planner("one")), planner("two"), FORGET_PLANNER),
         new Case(
             Limit.OVERRIDES,
             1,
@@ -246,6 +250,10 @@ class LimitRecoveryTest {
   private static String report(String target) {
     return "TargetService/ReportEnactment target: '%s' generation: 1 endpoints: 'a.example.'"
         .formatted(target);
+  }
+
+  private static String planner(String name) {
+    return "PlannerService/ReportPlanner planner: '%s' zones { name: 'example.' }".formatted(name);
   }
 
   private static String backends(String planner) {

@@ -4,6 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
@@ -55,7 +56,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
         overrides(),
         start.access(),
         start.requests(),
-        start.audit());
+        start.audit(),
+        start.planners());
   }
 
   private Zone zone() {
@@ -139,7 +141,7 @@ record StateBuilder(SpecState seen, InitialState setting) {
 
   private static Endpoint endpoint(SpecState.Endpoint seen) {
     List<Live> history = seen.history().stream().map(StateBuilder::live).toList();
-    return new Endpoint(live(seen.live()), history, Removals.NONE);
+    return new Endpoint(live(seen.live()), history, Removals.NONE, Provenance.UNKNOWN);
   }
 
   private static Live live(SpecState.Live seen) {

@@ -67,6 +67,7 @@ final class TimePassing {
         overrides,
         state.access(),
         state.requests(),
-        state.audit());
+        state.audit(),
+        state.planners());
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
@@ -37,7 +38,9 @@ final class ItemCodec {
     DELETED_ZONE,
     SPENT_ID,
     PLANNER_REPORT,
-    LAST_SERIAL
+    LAST_SERIAL,
+    PROVENANCE,
+    PLANNER_STATUS
   }
 
   private ItemCodec() {}
@@ -105,6 +108,19 @@ final class ItemCodec {
     of(form, Item.REMOVALS).name(zone).name(owner);
     for (Removals.Removal removal : removals.oldestFirst()) {
       form.instant(removal.at()).count(removal.addresses());
+    }
+  }
+
+  static void provenance(
+      ItemEncoder form, DomainName zone, DomainName owner, Provenance provenance) {
+    of(form, Item.PROVENANCE).name(zone).name(owner);
+    switch (provenance) {
+      case Provenance.Unknown() -> form.octet(0);
+      case Provenance.Planned(long filesVersion) -> form.octet(1).number(filesVersion);
+      case Provenance.ByHand(var planned, var types) -> {
+        form.octet(2).contents(planned);
+        types.forEach(type -> form.count(type.code()));
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.WireFormat;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -34,6 +35,9 @@ final class OwnerReader {
   private static final int LIVES = tag(2);
   private static final int REMOVALS = tag(3);
 
+  private static final int FILES_VERSION = 4 << 3 | WireFormat.WIRETYPE_FIXED64;
+  private static final int BY_HAND = tag(5);
+  private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
   private static final Form REMOVAL = Forms.message(Removals.Removal.class);
 
   private final ChangeTable changes;
@@ -41,6 +45,9 @@ final class OwnerReader {
 
   /// The zones of endpoints, shared: millions of endpoints have the same few.
   private final Map<ByteString, DomainName> apexes = new HashMap<>();
+
+  /// Shared as well: all endpoints of a plan have the same.
+  private final Map<Long, Provenance> versions = new HashMap<>();
 
   OwnerReader(ChangeTable changes, StateBuilder building) {
     this.changes = changes;
@@ -109,6 +116,15 @@ final class OwnerReader {
     for (; tag == REMOVALS; tag = in.readTag()) {
       removals.add((Removals.Removal) REMOVAL.read(new WireInput(in, changes)));
     }
+    Provenance provenance = Provenance.UNKNOWN;
+    if (tag == FILES_VERSION) {
+      provenance = versions.computeIfAbsent(in.readFixed64(), Provenance.Planned::new);
+      tag = in.readTag();
+    } else if (tag == BY_HAND) {
+      var edit = (StateRecord.HandEdit) HAND_EDIT.read(new WireInput(in, changes));
+      provenance = new Provenance.ByHand(at(edit.planned(), contents), edit.types());
+      tag = in.readTag();
+    }
     requireEnd(tag);
     building.endpoint(
         zone,
@@ -116,7 +132,8 @@ final class OwnerReader {
         new Endpoint(
             lives.getFirst(),
             lives.subList(1, lives.size()),
-            removals.isEmpty() ? Removals.NONE : new Removals(removals)));
+            removals.isEmpty() ? Removals.NONE : new Removals(removals),
+            provenance));
   }
 
   private void wanted(CodedInputStream in, DomainName owner, List<RecordSets> contents)

@@ -6,6 +6,8 @@ import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
@@ -61,12 +63,18 @@ final class StateBuilder {
     }
   }
 
+  private record PlannerInProgress(
+      StateRecord.Planner head,
+      ByOwner<PlannerStatus.ZoneFiles> zones,
+      ByOwner<PlannerStatus.Drifting> names) {}
+
   private final LoadingHeap heap = new LoadingHeap();
   private Optional<StateRecord.Totals> totals = Optional.empty();
   private final SortedMap<DomainName, ZoneInProgress> zones = new TreeMap<>();
   private final SortedMap<DomainName, Long> deletedZones = new TreeMap<>();
   private final SortedMap<DomainName, Serial> lastSerials = new TreeMap<>();
   private final SortedMap<Long, PlanInProgress> plans = new TreeMap<>();
+  private final SortedMap<String, PlannerInProgress> planners = new TreeMap<>();
   private Targets targets = Targets.NONE;
   private BackendReports backends = BackendReports.NONE;
   private Freezes freezes = Freezes.NONE;
@@ -98,6 +106,11 @@ final class StateBuilder {
       case StateRecord.Target it -> targets = targets.with(it.target());
       case StateRecord.Report it -> targets = targets.with(with(it));
       case StateRecord.Backends it -> backends = backends.with(it.planner(), it.report());
+      case StateRecord.Planner it ->
+          planners.put(it.planner(), new PlannerInProgress(it, new ByOwner<>(), new ByOwner<>()));
+      case StateRecord.PlannerZone it -> planner(it.planner()).zones().add(it.zone(), it.files());
+      case StateRecord.PlannerDrift it ->
+          planner(it.planner()).names().add(it.owner(), it.drifting());
       case StateRecord.Granted(var grant, var by) -> access = access.with(grant, by);
       case StateRecord.Credential(var token) -> access = access.with(token);
       case StateRecord.Request(var entry) -> requests.add(entry);
@@ -107,6 +120,14 @@ final class StateBuilder {
       case StateRecord.Owner _, StateRecord.End _ ->
           throw new CodecException("a state holds a record where none of its kind can be");
     }
+  }
+
+  private PlannerInProgress planner(String key) {
+    PlannerInProgress in = planners.get(key);
+    if (in == null) {
+      throw new CodecException("a report is of planner %s, which is not there".formatted(key));
+    }
+    return in;
   }
 
   private void guardsAt(StateRecord.GuardsAt stored) {
@@ -180,7 +201,21 @@ final class StateBuilder {
         overrides,
         access.enabled(stored.accessEnabled()),
         RequestTable.of(requests, stored.nextSequence(), spentIds),
-        new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()));
+        new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()),
+        planners());
+  }
+
+  private Planners planners() {
+    SortedMap<String, PlannerStatus> built = new TreeMap<>();
+    planners.forEach((key, in) ->
+        built.put(
+            key,
+            new PlannerStatus(
+                in.head().reportedAt(),
+                in.head().summary(),
+                in.zones().table(),
+                in.names().table())));
+    return new Planners(TreePMap.fromSortedMap(built));
   }
 
   private Zones zones() {

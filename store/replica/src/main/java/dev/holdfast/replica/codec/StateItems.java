@@ -4,6 +4,7 @@ import dev.holdfast.audit.AuditLog;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
@@ -121,6 +122,11 @@ final class StateItems {
   private void endpoint(
       DomainName zone, DomainName owner, Optional<Endpoint> was, Optional<Endpoint> is) {
     contents(zone, owner, was, is);
+    Optional<Provenance> then = provenance(was);
+    Optional<Provenance> now = provenance(is);
+    if (!then.equals(now)) {
+      pair(then, now, (form, provenance) -> ItemCodec.provenance(form, zone, owner, provenance));
+    }
     Removals before = was.map(Endpoint::removals).orElse(Removals.NONE);
     Removals after = is.map(Endpoint::removals).orElse(Removals.NONE);
     if (before != after) {
@@ -129,6 +135,11 @@ final class StateItems {
           Optional.of(after).filter(it -> it != Removals.NONE),
           (form, removals) -> ItemCodec.removals(form, zone, owner, removals));
     }
+  }
+
+  /// Empty where it is unknown, as it is everywhere before format 6.
+  private static Optional<Provenance> provenance(Optional<Endpoint> endpoint) {
+    return endpoint.map(Endpoint::provenance).filter(it -> !(it instanceof Provenance.Unknown));
   }
 
   /// Each content is an item of its own: a change adds one content and moves the others, which stay

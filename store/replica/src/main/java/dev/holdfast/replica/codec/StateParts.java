@@ -1,5 +1,7 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
@@ -8,6 +10,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.codec.ItemCodec.Item;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.pcollections.TreePMap;
 
 /// The parts of a state that are small sorted maps, in the order in which they are stored. An entry
@@ -78,6 +81,36 @@ final class StateParts {
         before.access().tokens(),
         after.access().tokens(),
         (_, token) -> new StateRecord.Credential(token));
+    MapDiff.differences(before.planners().byKey(), after.planners().byKey(), parts::planner);
+  }
+
+  private void planner(String key, Optional<PlannerStatus> was, Optional<PlannerStatus> is) {
+    Function<PlannerStatus, StateRecord> head =
+        it -> new StateRecord.Planner(key, it.reportedAt(), it.summary());
+    sink.entry(Item.PLANNER_STATUS, was.map(head), is.map(head));
+    table(
+        was.map(PlannerStatus::zones),
+        is.map(PlannerStatus::zones),
+        (zone, it) -> new StateRecord.PlannerZone(key, zone, it));
+    table(
+        was.map(PlannerStatus::names),
+        is.map(PlannerStatus::names),
+        (owner, it) -> new StateRecord.PlannerDrift(key, owner, it));
+  }
+
+  private <V> void table(
+      Optional<SortedTable<DomainName, V>> before,
+      Optional<SortedTable<DomainName, V>> after,
+      BiFunction<DomainName, V, StateRecord> record) {
+    before
+        .orElseGet(SortedTable::empty)
+        .differences(
+            after.orElseGet(SortedTable::empty),
+            (key, was, is) ->
+                sink.entry(
+                    Item.PLANNER_STATUS,
+                    was.map(it -> record.apply(key, it)),
+                    is.map(it -> record.apply(key, it))));
   }
 
   private <K extends Comparable<? super K>, V> void map(

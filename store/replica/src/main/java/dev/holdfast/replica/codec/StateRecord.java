@@ -6,6 +6,7 @@ import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.GuardOverride;
@@ -14,11 +15,13 @@ import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;
@@ -125,7 +128,8 @@ sealed interface StateRecord {
       Digest digest,
       long recordSets,
       Stage stage,
-      Optional<Instant> sealedAt)
+      Optional<Instant> sealedAt,
+      Optional<PlanOrigin> origin)
       implements StateRecord {
 
     static PlanHead of(Plan plan) {
@@ -145,7 +149,13 @@ sealed interface StateRecord {
     private static PlanHead of(
         Plan plan, long recordSets, Stage stage, Optional<Instant> sealedAt) {
       return new PlanHead(
-          plan.generation(), plan.opened(), plan.digest(), recordSets, stage, sealedAt);
+          plan.generation(),
+          plan.opened(),
+          plan.digest(),
+          recordSets,
+          stage,
+          sealedAt,
+          plan.stated());
     }
 
     /// The plan with these endpoints, of which it takes so many octets.
@@ -153,9 +163,11 @@ sealed interface StateRecord {
       PlanContents contents = new PlanContents(endpoints, recordSets, octets, digest);
       return switch (stage) {
         case Stage.Open(int chunks, var stagedAt) ->
-            new Plan.Open(generation, opened, chunks, stagedAt.orElse(opened.at()), contents);
-        case Stage.Sealed(Change by) -> new Plan.Sealed(generation, opened, by, contents);
-        case Stage.Cleaned(Change by) -> new Plan.Cleaned(generation, opened, by, sealedAt, digest);
+            new Plan.Open(
+                generation, opened, chunks, stagedAt.orElse(opened.at()), contents, origin);
+        case Stage.Sealed(Change by) -> new Plan.Sealed(generation, opened, by, contents, origin);
+        case Stage.Cleaned(Change by) ->
+            new Plan.Cleaned(generation, opened, by, sealedAt, digest, origin);
       };
     }
   }
@@ -182,7 +194,17 @@ sealed interface StateRecord {
       implements StateRecord {}
 
   /// @param lives what is live first, then the history, newest first
-  record InZone(DomainName zone, List<LiveAt> lives, List<Removals.Removal> removals) {}
+  /// @param filesVersion of an endpoint that is as a planner asked
+  /// @param byHand of an endpoint that was changed by hand
+  record InZone(
+      DomainName zone,
+      List<LiveAt> lives,
+      List<Removals.Removal> removals,
+      Optional<Fixed64> filesVersion,
+      Optional<HandEdit> byHand) {}
+
+  /// @param planned the place of these contents among those of the owner
+  record HandEdit(int planned, List<RecordType> types) {}
 
   /// @param contents their place among those of the owner
   record LiveAt(long generation, int contents, Change change) {}
@@ -281,6 +303,19 @@ sealed interface StateRecord {
       return new PlannerReport(at, TreePMap.fromSortedMap(byCheck));
     }
   }
+
+  /// The report of a planner without its zones and names, which follow it.
+  @Stored(value = 18, since = 6)
+  record Planner(String planner, Instant reportedAt, PlannerStatus.Summary summary)
+      implements StateRecord {}
+
+  @Stored(value = 19, since = 6)
+  record PlannerZone(String planner, DomainName zone, PlannerStatus.ZoneFiles files)
+      implements StateRecord {}
+
+  @Stored(value = 20, since = 6)
+  record PlannerDrift(String planner, DomainName owner, PlannerStatus.Drifting drifting)
+      implements StateRecord {}
 
   /// @param problem empty while the backend is up
   record Result(String check, String problem, List<String> pools, Instant since, int weight) {

@@ -2,6 +2,7 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.protocol.ForgottenRequestIds;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.RecordSets;
@@ -86,7 +87,17 @@ public final class StateWriter {
       List<StateRecord.LiveAt> lives = new ArrayList<>(1 + endpoint.history().size());
       lives.add(live(endpoint.live(), contents));
       endpoint.history().forEach(past -> lives.add(live(past, contents)));
-      endpoints.add(new StateRecord.InZone(in.zone(), lives, endpoint.removals().oldestFirst()));
+      Optional<Fixed64> version =
+          endpoint.provenance() instanceof Provenance.Planned(long files)
+              ? Optional.of(new Fixed64(files))
+              : Optional.empty();
+      Optional<StateRecord.HandEdit> edit =
+          endpoint.provenance() instanceof Provenance.ByHand(var planned, var types)
+              ? Optional.of(new StateRecord.HandEdit(place(planned, contents), types))
+              : Optional.empty();
+      endpoints.add(
+          new StateRecord.InZone(
+              in.zone(), lives, endpoint.removals().oldestFirst(), version, edit));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()

@@ -153,7 +153,8 @@ public final class StateHeap {
   }
 
   private static long others(State state) {
-    long items = state.requests().bySequence().size() + state.audit().entries().size();
+    long items = state.planners().entries();
+    items += state.requests().bySequence().size() + state.audit().entries().size();
     items += state.plans().byGeneration().size() + state.overrides().size();
     items += state.access().grants().size() + state.access().tokens().size();
     items += state.freezes().zones().size() + state.freezes().endpoints().size();

@@ -34,6 +34,7 @@ import dev.holdfast.v1.MembershipServiceGrpc;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.OverrideServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.Selection;
@@ -133,6 +134,10 @@ final class MethodAccess {
   private void plans() {
     put(PlanServiceGrpc.getListPlansMethod(), ANYTHING);
     put(PlanServiceGrpc.getWatchPlansMethod(), ANYTHING);
+    // It judges each name by itself, so that one forbidden name holds up no other.
+    put(
+        PlannerServiceGrpc.getInspectEndpointsMethod(),
+        new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
     readsPlan(PlanServiceGrpc.getGetPlanMethod(), GetPlanRequest::getGeneration);
     readsPlan(PlanServiceGrpc.getDiffPlanMethod(), DiffPlanRequest::getGeneration);
     reads(

@@ -4,6 +4,7 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;
+import dev.holdfast.server.translation.PlannerMessages;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AbandonPlanResponse;
 import dev.holdfast.v1.DiffPlanRequest;
@@ -60,7 +61,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
 
   @Override
   public void openPlan(OpenPlanRequest request, StreamObserver<OpenPlanResponse> observer) {
-    var opened = changes.make(request, new Command.OpenPlan(), Outcome.PlanOpened.class);
+    var opened =
+        changes.make(
+            request,
+            PlannerMessages.open(request, changes.state().isReconciling()),
+            Outcome.PlanOpened.class);
     observer.onNext(
         OpenPlanResponse.newBuilder()
             .setHeader(opened.header())

@@ -95,6 +95,7 @@ public final class Services {
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, ground.targetDelays()),
             new BackendService(changes, reads, headers, ground.backends()),
+            new PlannerService(changes, reads, headers),
             new AuditService(replica, reads, headers, ground.audit(), ground.bookmarkInterval()),
             new BackupService(
                 reads, headers, ground.cluster(), ground.version(), InstantSource.system()),
@@ -144,6 +145,7 @@ public final class Services {
             OverrideService.CHANGING,
             TargetService.CHANGING,
             BackendService.CHANGING,
+            PlannerService.CHANGING,
             AccessService.CHANGING,
             MembershipService.CHANGING));
   }

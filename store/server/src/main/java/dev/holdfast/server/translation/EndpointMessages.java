@@ -77,7 +77,7 @@ public final class EndpointMessages {
     return recordSet(owner.toString(), set);
   }
 
-  private static dev.holdfast.v1.RecordSet recordSet(String name, RecordSet set) {
+  static dev.holdfast.v1.RecordSet recordSet(String name, RecordSet set) {
     dev.holdfast.v1.RecordSet.Builder message =
         dev.holdfast.v1.RecordSet.newBuilder()
             .setName(name)

@@ -3,6 +3,7 @@ package dev.holdfast.server.translation;
 import com.google.protobuf.ByteString;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.PlanState;
@@ -14,6 +15,7 @@ public final class PlanMessages {
 
   public static Plan plan(dev.holdfast.plan.Plan plan) {
     Change opened = plan.opened();
+    PlanOrigin origin = plan.origin();
     Plan.Builder message =
         Plan.newBuilder()
             .setGeneration(plan.generation())
@@ -21,7 +23,10 @@ public final class PlanMessages {
             .setAuthor(opened.author())
             .setReason(opened.reason())
             .setDigest(ByteString.copyFrom(plan.digest().toBytes()))
-            .setOpenedAt(Times.message(opened.at()));
+            .setOpenedAt(Times.message(opened.at()))
+            .setSource(PlannerMessages.source(origin))
+            .setPlanner(origin.planner())
+            .setFilesVersion(origin.filesVersion());
     switch (plan) {
       case dev.holdfast.plan.Plan.Open open ->
           counted(message, open.contents()).setNextChunkIndex(open.chunks());

@@ -156,6 +156,7 @@ final class RefusalSentences {
           limit(Rule.TOO_MANY_CLAIMS, tooMany("there would be {3} claims on plans")),
           limit(Rule.TOO_MANY_REPORTS, tooMany("targets would report {3} endpoints")),
           limit(Rule.TOO_MANY_PLANNERS, tooMany("{3} planners would report backends")),
+          limit(Rule.TOO_MANY_PLANNER_REPORTS, tooMany("the reports of planners would have {3}")),
           limit(Rule.TOO_MANY_OVERRIDES, tooMany("{3} overrides are in force")),
           limit(Rule.TOO_MANY_GRANTS, tooMany("{3} roles are granted")),
           limit(Rule.TOO_MANY_TOKENS, tooMany("there are {3} tokens")),
@@ -197,6 +198,10 @@ final class RefusalSentences {
                   "(format version \\d+) .*",
                   "(version \\d+) in use: (?s:(.*))",
                   "{1} needs {2}, and the cluster uses {3}: {4}")),
+          rule(
+              Rule.NO_SUCH_PLANNER,
+              "List the planners with 'holdfast drift'",
+              always("{1} has no report in the store")),
           rule(
               Rule.NO_BACKEND_REPORT,
               "Send the report in full",

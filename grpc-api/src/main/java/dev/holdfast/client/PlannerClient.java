@@ -1,0 +1,32 @@
+package dev.holdfast.client;
+
+import dev.holdfast.v1.ForgetPlannerRequest;
+import dev.holdfast.v1.ForgetPlannerResponse;
+import dev.holdfast.v1.InspectEndpointsRequest;
+import dev.holdfast.v1.InspectEndpointsResponse;
+import dev.holdfast.v1.PlannerServiceGrpc;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.ReportPlannerResponse;
+
+/// Calls of the planner service.
+public final class PlannerClient {
+
+  private final Calls calls;
+
+  PlannerClient(Calls calls) {
+    this.calls = calls;
+  }
+
+  /// The status of the endpoints, or of as many of the first ones as fit into one response.
+  public InspectEndpointsResponse inspect(InspectEndpointsRequest request) {
+    return calls.read(PlannerServiceGrpc.getInspectEndpointsMethod(), request);
+  }
+
+  public ReportPlannerResponse report(ReportPlannerRequest request) {
+    return calls.change(PlannerServiceGrpc.getReportPlannerMethod(), request);
+  }
+
+  public ForgetPlannerResponse forget(ForgetPlannerRequest request) {
+    return calls.change(PlannerServiceGrpc.getForgetPlannerMethod(), request);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.holdfast.drift;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
+import java.time.Duration;
+import java.time.Instant;
+
+/// What one planner has reported.
+///
+/// @param zones those that it has plan files for
+/// @param names those that it leaves as they are, although they are not as it wants
+public record PlannerStatus(
+    Instant reportedAt,
+    Summary summary,
+    SortedTable<DomainName, ZoneFiles> zones,
+    SortedTable<DomainName, Drifting> names) {
+
+  /// A planner that has not reported for this long counts as stuck or gone.
+  public static final Duration SILENT_AFTER = Duration.ofMinutes(1);
+
+  /// What a planner reports about itself.
+  ///
+  /// @param trouble what hinders it in all its zones, such as a missing folder; empty if nothing
+  /// @param unlisted drifting names beyond those that a report may list
+  /// @param missed differences that only its full comparison has found, since its start
+  public record Summary(String trouble, long unlisted, long missed) {
+
+    public Summary {
+      trouble = Drift.line(trouble);
+    }
+  }
+
+  /// The plan files of a zone.
+  ///
+  /// @param problem why the newest files are not in force; empty if they are
+  /// @param since when the problem began or ended
+  public record ZoneFiles(String problem, Instant since) {}
+
+  /// @param since when the name was first reported, with whatever cause
+  public record Drifting(Drift drift, Instant since) {}
+
+  public boolean isSilent(Instant now) {
+    return !now.isBefore(reportedAt.plus(SILENT_AFTER));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.holdfast.drift;
+
+import dev.holdfast.record.DomainName;
+import org.pcollections.TreePMap;
+
+/// The reports of all planners, by [dev.holdfast.backend.Reporter#key].
+public record Planners(TreePMap<String, PlannerStatus> byKey) {
+
+  public static final Planners NONE = new Planners(TreePMap.empty());
+
+  public Planners with(String key, PlannerStatus status) {
+    return new Planners(byKey.plus(key, status));
+  }
+
+  public Planners without(String key) {
+    return new Planners(byKey.minus(key));
+  }
+
+  /// Whether some planner has plan files for this zone, even one that is silent.
+  public boolean cover(DomainName zone) {
+    for (PlannerStatus status : byKey.values()) {
+      if (status.zones().containsKey(zone)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// The zones and names in all reports together.
+  public long entries() {
+    return byKey.values().stream()
+        .mapToLong(status -> (long) status.zones().size() + status.names().size())
+        .sum();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.holdfast.plan;
+
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Where the contents of a plan come from.
+///
+/// @param planner the name of the planner that made the plan; empty if it is not known
+/// @param filesVersion identifies the plan files from which a planner made the plan; 0 if there are
+///   none
+public record PlanOrigin(Source source, String planner, long filesVersion) {
+
+  /// The origin of a plan that no planner made.
+  public static final PlanOrigin OTHER = new PlanOrigin(Source.OTHER, "", 0);
+
+  private static final Pattern RELEASED_REASON =
+      Pattern.compile("(?:(plan files)|health checks) in .*, version ([0-9a-f]{16})");
+
+  /// What has caused a plan.
+  public enum Source {
+    /// A planner follows its plan files.
+    FILES,
+    /// A planner follows health checks, and changes nothing but the addresses of pools.
+    HEALTH,
+    /// A person or another program. Planners treat such a plan as a change by hand.
+    OTHER
+  }
+
+  /// The origin of a plan that was opened with this reason.
+  ///
+  /// Planners of releases before format 6 state no origin, and no plan has one while a cluster uses
+  /// an older format. For these plans only, it is read from the reason that planners give.
+  public static PlanOrigin of(Optional<PlanOrigin> stated, String reason) {
+    return stated.orElseGet(() -> ofReleasedPlanner(reason));
+  }
+
+  private static PlanOrigin ofReleasedPlanner(String reason) {
+    Matcher parts = RELEASED_REASON.matcher(reason);
+    if (!parts.matches()) {
+      return OTHER;
+    }
+    Source source = parts.group(1) == null ? Source.HEALTH : Source.FILES;
+    return new PlanOrigin(source, "", HexFormat.fromHexDigitsToLong(parts.group(2)));
+  }
+
+  /// The reason of a planner's plan, in the form that planners of earlier releases understand.
+  ///
+  /// @param folder the name of the folder with the plan files
+  public String reason(String folder) {
+    return "%s in %s, version %016x"
+        .formatted(source == Source.HEALTH ? "health checks" : "plan files", folder, filesVersion);
+  }
+
+  public boolean isPlanner() {
+    return source != Source.OTHER;
+  }
+}

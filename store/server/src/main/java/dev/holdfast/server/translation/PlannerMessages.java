@@ -1,0 +1,160 @@
+package dev.holdfast.server.translation;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Limits;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.EndpointStatus;
+import dev.holdfast.v1.ForgetPlannerRequest;
+import dev.holdfast.v1.HandEdit;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.WaitingPlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/// Requests and responses of the planner service, and the origin of plans.
+public final class PlannerMessages {
+
+  public static final EndpointStatus NOT_PERMITTED =
+      EndpointStatus.newBuilder().setNotPermitted(true).build();
+
+  private PlannerMessages() {}
+
+  /// @param storesOrigins whether the cluster's format can hold an origin. A plan is opened without
+  ///   one until then, so that planners keep working during an upgrade
+  public static Command.OpenPlan open(OpenPlanRequest request, boolean storesOrigins) {
+    Optional<PlanOrigin.Source> source =
+        switch (request.getSource()) {
+          case PLAN_SOURCE_UNSPECIFIED -> Optional.empty();
+          case PLAN_SOURCE_FILES -> Optional.of(PlanOrigin.Source.FILES);
+          case PLAN_SOURCE_HEALTH -> Optional.of(PlanOrigin.Source.HEALTH);
+          case PLAN_SOURCE_OTHER -> Optional.of(PlanOrigin.Source.OTHER);
+          case UNRECOGNIZED -> throw Field.of("source").invalid("is no source this node knows");
+        };
+    String planner = plannerName(request.getPlanner(), 0);
+    return new Command.OpenPlan(
+        source
+            .filter(_ -> storesOrigins)
+            .map(stated -> new PlanOrigin(stated, planner, request.getFilesVersion())));
+  }
+
+  private static String plannerName(String name, int least) {
+    Field field = Field.of("planner");
+    field.count(name.length(), least, Limits.PLANNER_NAME, "characters");
+    if (name.chars().anyMatch(Character::isISOControl)) {
+      throw field.invalid("holds a control character");
+    }
+    return name;
+  }
+
+  static PlanSource source(PlanOrigin origin) {
+    return switch (origin.source()) {
+      case FILES -> PlanSource.PLAN_SOURCE_FILES;
+      case HEALTH -> PlanSource.PLAN_SOURCE_HEALTH;
+      case OTHER -> PlanSource.PLAN_SOURCE_OTHER;
+    };
+  }
+
+  public static EndpointStatus status(dev.holdfast.protocol.EndpointStatus status) {
+    EndpointStatus.Builder message =
+        EndpointStatus.newBuilder()
+            .setGeneration(status.generation())
+            .addAllRecordSets(recordSets(status.live()))
+            .setRemovableAddresses(status.removable())
+            .addAllTypesOwnedByNodes(types(status.ownedByNodes()))
+            .setApex(status.isApex());
+    switch (status.provenance()) {
+      case Provenance.Unknown() -> message.clearProvenance();
+      case Provenance.Planned(long version) -> message.setFilesVersion(version);
+      case Provenance.ByHand(var planned, var types) ->
+          message.setByHand(
+              HandEdit.newBuilder().addAllPlanned(recordSets(planned)).addAllTypes(types(types)));
+    }
+    status
+        .waiting()
+        .ifPresent(plan ->
+            message.setWaiting(
+                WaitingPlan.newBuilder()
+                    .setGeneration(plan.generation())
+                    .setSource(source(plan.origin()))
+                    .setPlanner(plan.origin().planner())
+                    .setFilesVersion(plan.origin().filesVersion())
+                    .addAllRecordSets(recordSets(plan.contents()))));
+    return message.build();
+  }
+
+  /// Without their name, which the caller has sent.
+  private static List<RecordSet> recordSets(RecordSets contents) {
+    return contents.asList().stream().map(set -> EndpointMessages.recordSet("", set)).toList();
+  }
+
+  private static List<String> types(List<RecordType> types) {
+    return types.stream().map(TypeText::print).toList();
+  }
+
+  /// @param caller who sends the request
+  public static Command.ReportPlanner report(ReportPlannerRequest request, String caller) {
+    String key = new Reporter(plannerName(request.getPlanner(), 1), caller).key();
+    return new Command.ReportPlanner(
+        plannerName(key, 1),
+        new PlannerStatus.Summary(
+            request.getTrouble(),
+            Field.of("unlisted_count").number(request.getUnlistedCount(), 0, Integer.MAX_VALUE),
+            Field.of("missed_count").number(request.getMissedCount(), 0, Long.MAX_VALUE)),
+        request.getPart(),
+        each(
+            "zones",
+            request.getZonesList(),
+            (field, zone) ->
+                new Command.ReportedZone(
+                    Names.read(field.child("name"), zone.getName()), zone.getProblem())),
+        each("zones_gone", request.getZonesGoneList(), Names::read),
+        each(
+            "drifts",
+            request.getDriftsList(),
+            (field, drift) -> {
+              DomainName owner = Names.endpoint(field.child("name"), drift.getName());
+              Drift.Cause cause = cause(field.child("cause"), drift.getCause());
+              return new Command.ReportedDrift(owner, new Drift(cause, drift.getDetail()));
+            }),
+        each("resolved", request.getResolvedList(), Names::endpoint));
+  }
+
+  public static Command.ForgetPlanner forget(ForgetPlannerRequest request) {
+    String key = new Reporter(plannerName(request.getPlanner(), 1), request.getCaller()).key();
+    return new Command.ForgetPlanner(plannerName(key, 1));
+  }
+
+  private static <M, T> List<T> each(String name, List<M> all, BiFunction<Field, M, T> reader) {
+    Field field = Field.of(name);
+    return IntStream.range(0, all.size())
+        .mapToObj(i -> reader.apply(field.at(i), all.get(i)))
+        .toList();
+  }
+
+  private static Drift.Cause cause(Field field, DriftCause cause) {
+    return switch (cause) {
+      case DRIFT_CAUSE_CHANGED_BY_HAND -> Drift.Cause.CHANGED_BY_HAND;
+      case DRIFT_CAUSE_NEWER_FILES -> Drift.Cause.NEWER_FILES;
+      case DRIFT_CAUSE_HEALTH_UNKNOWN -> Drift.Cause.HEALTH_UNKNOWN;
+      case DRIFT_CAUSE_REMOVAL_LIMITED -> Drift.Cause.REMOVAL_LIMITED;
+      case DRIFT_CAUSE_FILE_ERROR -> Drift.Cause.FILE_ERROR;
+      case DRIFT_CAUSE_NOT_PROPOSED -> Drift.Cause.NOT_PROPOSED;
+      case DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->
+          throw field.invalid("is no cause that a planner reports");
+    };
+  }
+}
