@@ -1,5 +1,6 @@
 package dev.holdfast.endpoint;
 
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -14,13 +15,20 @@ public sealed interface Provenance {
 
   Provenance UNKNOWN = new Unknown();
 
+  /// The files of the planner that last asked for something here.
+  FilesVersion files();
+
   /// No planner is known to have written the endpoint.
-  record Unknown() implements Provenance {}
+  record Unknown() implements Provenance {
+
+    @Override
+    public FilesVersion files() {
+      return FilesVersion.UNKNOWN;
+    }
+  }
 
   /// The contents are those that a planner asked for.
-  ///
-  /// @param filesVersion of that planner's files; 0 if it is not known
-  record Planned(long filesVersion) implements Provenance {}
+  record Planned(FilesVersion files) implements Provenance {}
 
   /// Something other than a planner's plan has changed the endpoint: a put, a deletion, a
   /// roll-back, an import or a person's plan.
@@ -28,7 +36,8 @@ public sealed interface Provenance {
   /// @param planned what planners had last asked for when that happened. As long as they ask for
   ///   the same, the change by hand is the later one
   /// @param types of the record sets that were changed by hand, in ascending order
-  record ByHand(RecordSets planned, List<RecordType> types) implements Provenance {
+  record ByHand(FilesVersion files, RecordSets planned, List<RecordType> types)
+      implements Provenance {
 
     public ByHand {
       types = types.stream().distinct().sorted().toList();
@@ -48,12 +57,6 @@ public sealed interface Provenance {
       } catch (InvalidRecordException _) {
         return Optional.empty();
       }
-    }
-
-    /// Whether a plan with these contents only brings the change that was overtaken, and so leaves
-    /// the change by hand in force.
-    public boolean isCompletedBy(RecordSets contents, RecordSets live) {
-      return !contents.equals(live) && merged(live).equals(Optional.of(contents));
     }
   }
 }

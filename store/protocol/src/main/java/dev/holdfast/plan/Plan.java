@@ -20,7 +20,7 @@ public sealed interface Plan {
 
   /// Where its contents come from.
   default PlanOrigin origin() {
-    return PlanOrigin.of(stated(), opened().reason());
+    return PlanOrigin.of(stated(), opened());
   }
 
   /// The digest of its contents: final once sealed, and kept after clean-up.

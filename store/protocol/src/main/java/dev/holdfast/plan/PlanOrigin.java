@@ -1,5 +1,6 @@
 package dev.holdfast.plan;
 
+import dev.holdfast.endpoint.Change;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,12 +9,15 @@ import java.util.regex.Pattern;
 /// Where the contents of a plan come from.
 ///
 /// @param planner the name of the planner that made the plan; empty if it is not known
-/// @param filesVersion identifies the plan files from which a planner made the plan; 0 if there are
-///   none
-public record PlanOrigin(Source source, String planner, long filesVersion) {
+/// @param files from which the planner made it
+/// @param keepsHandEdits whether it only repeats changes that were overtaken by changes by hand,
+///   and leaves those in force
+public record PlanOrigin(
+    Source source, String planner, FilesVersion files, boolean keepsHandEdits) {
 
   /// The origin of a plan that no planner made.
-  public static final PlanOrigin OTHER = new PlanOrigin(Source.OTHER, "", 0);
+  public static final PlanOrigin OTHER =
+      new PlanOrigin(Source.OTHER, "", FilesVersion.UNKNOWN, false);
 
   private static final Pattern RELEASED_REASON =
       Pattern.compile("(?:(plan files)|health checks) in .*, version ([0-9a-f]{16})");
@@ -28,21 +32,22 @@ public record PlanOrigin(Source source, String planner, long filesVersion) {
     OTHER
   }
 
-  /// The origin of a plan that was opened with this reason.
+  /// The origin of a plan that was opened by this change.
   ///
   /// Planners of releases before format 6 state no origin, and no plan has one while a cluster uses
   /// an older format. For these plans only, it is read from the reason that planners give.
-  public static PlanOrigin of(Optional<PlanOrigin> stated, String reason) {
-    return stated.orElseGet(() -> ofReleasedPlanner(reason));
+  public static PlanOrigin of(Optional<PlanOrigin> stated, Change opened) {
+    return stated.orElseGet(() -> ofReleasedPlanner(opened));
   }
 
-  private static PlanOrigin ofReleasedPlanner(String reason) {
-    Matcher parts = RELEASED_REASON.matcher(reason);
+  private static PlanOrigin ofReleasedPlanner(Change opened) {
+    Matcher parts = RELEASED_REASON.matcher(opened.reason());
     if (!parts.matches()) {
       return OTHER;
     }
     Source source = parts.group(1) == null ? Source.HEALTH : Source.FILES;
-    return new PlanOrigin(source, "", HexFormat.fromHexDigitsToLong(parts.group(2)));
+    long digest = HexFormat.fromHexDigitsToLong(parts.group(2));
+    return new PlanOrigin(source, "", new FilesVersion(digest, opened.revision()), false);
   }
 
   /// The reason of a planner's plan, in the form that planners of earlier releases understand.
@@ -50,7 +55,8 @@ public record PlanOrigin(Source source, String planner, long filesVersion) {
   /// @param folder the name of the folder with the plan files
   public String reason(String folder) {
     return "%s in %s, version %016x"
-        .formatted(source == Source.HEALTH ? "health checks" : "plan files", folder, filesVersion);
+        .formatted(
+            source == Source.HEALTH ? "health checks" : "plan files", folder, files.digest());
   }
 
   public boolean isPlanner() {

@@ -21,6 +21,7 @@ import java.util.function.Function;
 /// Everything that a planner needs to know of one endpoint to decide about it.
 ///
 /// @param generation that a plan must exceed to go live here
+/// @param revision at which the live contents last changed; 0 if there never were any
 /// @param waiting the newest plan of any planner that can still go live here
 /// @param removable how many of the live addresses `max-removal`, `velocity` and `min-addresses`
 ///   allow one change to remove at this moment
@@ -29,6 +30,7 @@ import java.util.function.Function;
 public record EndpointStatus(
     DomainName owner,
     long generation,
+    long revision,
     RecordSets live,
     Provenance provenance,
     Optional<Waiting> waiting,
@@ -37,7 +39,9 @@ public record EndpointStatus(
     boolean isApex) {
 
   /// A sealed plan that is not live at the endpoint yet.
-  public record Waiting(long generation, PlanOrigin origin, RecordSets contents) {}
+  ///
+  /// @param openedAt the revision at which it was opened
+  public record Waiting(long generation, long openedAt, PlanOrigin origin, RecordSets contents) {}
 
   /// Reads the status of endpoints from one state.
   public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
@@ -47,13 +51,17 @@ public record EndpointStatus(
       return new EndpointStatus(
           owner,
           name.generation(),
+          name.endpoint().map(it -> it.live().change().revision()).orElse(0L),
           name.contents(),
           provenances.of(name),
           provenances
               .waiting(name)
               .map(plan ->
                   new Waiting(
-                      plan.generation(), plan.origin(), plan.contents().endpoints().get(owner))),
+                      plan.generation(),
+                      plan.opened().revision(),
+                      plan.origin(),
+                      plan.contents().endpoints().get(owner))),
           name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent());

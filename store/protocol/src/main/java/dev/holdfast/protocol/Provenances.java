@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.RecordSet;
@@ -21,7 +22,7 @@ final class Provenances {
   sealed interface Writer {
 
     /// A planner's plan. All its endpoints share `planned`.
-    record Planner(Provenance.Planned planned) implements Writer {}
+    record Planner(Provenance.Planned planned, boolean keepsHandEdits) implements Writer {}
 
     /// A put, a deletion, an import or a person's plan.
     record Hand() implements Writer {}
@@ -34,12 +35,10 @@ final class Provenances {
 
     static Writer of(PlanOrigin origin) {
       return origin.isPlanner()
-          ? new Planner(new Provenance.Planned(origin.filesVersion()))
+          ? new Planner(new Provenance.Planned(origin.files()), origin.keepsHandEdits())
           : new Hand();
     }
   }
-
-  private static final Provenance AS_PLANNED = new Provenance.Planned(0);
 
   private final State state;
 
@@ -81,7 +80,7 @@ final class Provenances {
     long generation = endpoint.live().generation();
     Optional<PlanOrigin> origin = state.plans().find(generation).map(Plan::origin);
     if (origin.filter(PlanOrigin::isPlanner).isPresent()) {
-      return new Provenance.Planned(origin.get().filesVersion());
+      return new Provenance.Planned(origin.get().files());
     }
     // A restored backup has given all endpoints the generation of the zone's floor.
     boolean isRestored = generation <= name.zone().orElseThrow().floor();
@@ -92,7 +91,12 @@ final class Provenances {
         .filter(earlier -> mayBeOfPlanner(earlier.generation()))
         .findFirst()
         .map(Live::contents)
-        .map(planned -> byHand(planned, differing(planned, name.contents()), name.contents()))
+        .map(planned ->
+            byHand(
+                FilesVersion.UNKNOWN,
+                planned,
+                differing(planned, name.contents()),
+                name.contents()))
         .orElse(Provenance.UNKNOWN);
   }
 
@@ -110,10 +114,8 @@ final class Provenances {
     RecordSets live = before.contents();
     return switch (writer) {
       case Writer.Nodes() -> stored;
-      case Writer.Planner(var planned) ->
-          of(before) instanceof Provenance.ByHand edit && edit.isCompletedBy(contents, live)
-              ? edit
-              : planned;
+      case Writer.Planner(var planned, boolean keepsHandEdits) ->
+          keepsHandEdits && of(before) instanceof Provenance.ByHand edit ? edit : planned;
       case Writer.Hand() ->
           contents.equals(live) ? stored : afterHandEdit(before, stored, contents, false);
       case Writer.RollBack() -> afterHandEdit(before, stored, contents, true);
@@ -122,21 +124,27 @@ final class Provenances {
 
   private Provenance afterHandEdit(
       NameState before, Provenance stored, RecordSets contents, boolean isWhole) {
-    Optional<RecordSets> overtaken =
-        waiting(before).map(plan -> plan.contents().endpoints().get(before.owner()));
+    Optional<Plan.Sealed> overtaken =
+        waiting(before).filter(plan -> !plan.origin().keepsHandEdits());
     if (overtaken.isEmpty() && stored instanceof Provenance.Unknown && !hasPlanner(before)) {
       return stored;
     }
     RecordSets live = before.contents();
-    RecordSets planned = overtaken.orElse(live);
+    Provenance earlier = of(before);
+    FilesVersion files = earlier.files();
+    RecordSets planned = live;
     Stream<RecordType> types = differing(live, contents);
-    if (of(before) instanceof Provenance.ByHand earlier
-        && overtaken.map(plan -> earlier.isCompletedBy(plan, live)).orElse(true)) {
-      planned = earlier.planned();
-      types = Stream.concat(types, earlier.types().stream());
+    if (overtaken.isPresent()) {
+      files = overtaken.get().origin().files();
+      planned = overtaken.get().contents().endpoints().get(before.owner());
+    } else if (earlier instanceof Provenance.ByHand edit) {
+      planned = edit.planned();
+      types = Stream.concat(types, edit.types().stream());
     }
-    Provenance next =
-        byHand(planned, isWhole ? Stream.concat(types, differing(planned, live)) : types, contents);
+    if (isWhole) {
+      types = Stream.concat(types, differing(planned, live));
+    }
+    Provenance next = byHand(files, planned, types, contents);
     return next.equals(stored) ? stored : next;
   }
 
@@ -146,8 +154,11 @@ final class Provenances {
     return name.endpoint().isPresent() && state.planners().cover(name.zone().orElseThrow().name());
   }
 
-  private static Provenance byHand(RecordSets planned, Stream<RecordType> types, RecordSets live) {
-    return planned.equals(live) ? AS_PLANNED : new Provenance.ByHand(planned, types.toList());
+  private static Provenance byHand(
+      FilesVersion files, RecordSets planned, Stream<RecordType> types, RecordSets live) {
+    return planned.equals(live)
+        ? new Provenance.Planned(files)
+        : new Provenance.ByHand(files, planned, types.toList());
   }
 
   private static Stream<RecordType> differing(RecordSets one, RecordSets other) {

@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
@@ -32,7 +33,9 @@ final class FormatSixStory {
   }
 
   private void planAndEdit() {
-    PlanOrigin origin = new PlanOrigin(PlanOrigin.Source.FILES, "planner-1", 0xfedcba9876543210L);
+    PlanOrigin origin =
+        new PlanOrigin(
+            PlanOrigin.Source.FILES, "planner-1", new FilesVersion(0xfedcba9876543210L, 7), false);
     Reply opened = submit.apply(new Command.OpenPlan(Optional.of(origin)));
     long plan = ((Outcome.PlanOpened) opened.outcome()).generation();
     RecordSets contents = RecordSets.of(FormatStory.addresses(60, 81, 82));

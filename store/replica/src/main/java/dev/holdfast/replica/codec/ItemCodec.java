@@ -114,13 +114,10 @@ final class ItemCodec {
   static void provenance(
       ItemEncoder form, DomainName zone, DomainName owner, Provenance provenance) {
     of(form, Item.PROVENANCE).name(zone).name(owner);
-    switch (provenance) {
-      case Provenance.Unknown() -> form.octet(0);
-      case Provenance.Planned(long filesVersion) -> form.octet(1).number(filesVersion);
-      case Provenance.ByHand(var planned, var types) -> {
-        form.octet(2).contents(planned);
-        types.forEach(type -> form.count(type.code()));
-      }
+    form.number(provenance.files().digest()).number(provenance.files().since());
+    if (provenance instanceof Provenance.ByHand(_, var planned, var types)) {
+      form.contents(planned);
+      types.forEach(type -> form.count(type.code()));
     }
   }
 

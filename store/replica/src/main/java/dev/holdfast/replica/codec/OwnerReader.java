@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.io.IOException;
@@ -35,8 +36,9 @@ final class OwnerReader {
   private static final int LIVES = tag(2);
   private static final int REMOVALS = tag(3);
 
-  private static final int FILES_VERSION = 4 << 3 | WireFormat.WIRETYPE_FIXED64;
+  private static final int FILES = tag(4);
   private static final int BY_HAND = tag(5);
+  private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
   private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
   private static final Form REMOVAL = Forms.message(Removals.Removal.class);
 
@@ -47,7 +49,7 @@ final class OwnerReader {
   private final Map<ByteString, DomainName> apexes = new HashMap<>();
 
   /// Shared as well: all endpoints of a plan have the same.
-  private final Map<Long, Provenance> versions = new HashMap<>();
+  private final Map<FilesVersion, Provenance> versions = new HashMap<>();
 
   OwnerReader(ChangeTable changes, StateBuilder building) {
     this.changes = changes;
@@ -117,12 +119,15 @@ final class OwnerReader {
       removals.add((Removals.Removal) REMOVAL.read(new WireInput(in, changes)));
     }
     Provenance provenance = Provenance.UNKNOWN;
-    if (tag == FILES_VERSION) {
-      provenance = versions.computeIfAbsent(in.readFixed64(), Provenance.Planned::new);
+    if (tag == FILES) {
+      var files = (FilesVersion) FILES_VERSION.read(new WireInput(in, changes));
+      provenance = versions.computeIfAbsent(files, Provenance.Planned::new);
       tag = in.readTag();
-    } else if (tag == BY_HAND) {
+    }
+    if (tag == BY_HAND) {
       var edit = (StateRecord.HandEdit) HAND_EDIT.read(new WireInput(in, changes));
-      provenance = new Provenance.ByHand(at(edit.planned(), contents), edit.types());
+      provenance =
+          new Provenance.ByHand(provenance.files(), at(edit.planned(), contents), edit.types());
       tag = in.readTag();
     }
     requireEnd(tag);

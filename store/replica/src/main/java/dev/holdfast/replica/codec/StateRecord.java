@@ -13,6 +13,7 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
@@ -194,13 +195,13 @@ sealed interface StateRecord {
       implements StateRecord {}
 
   /// @param lives what is live first, then the history, newest first
-  /// @param filesVersion of an endpoint that is as a planner asked
+  /// @param files absent where the provenance is unknown
   /// @param byHand of an endpoint that was changed by hand
   record InZone(
       DomainName zone,
       List<LiveAt> lives,
       List<Removals.Removal> removals,
-      Optional<Fixed64> filesVersion,
+      Optional<FilesVersion> files,
       Optional<HandEdit> byHand) {}
 
   /// @param planned the place of these contents among those of the owner

@@ -3,6 +3,7 @@ package dev.holdfast.replica.codec;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.protocol.ForgottenRequestIds;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.RecordSets;
@@ -87,12 +88,12 @@ public final class StateWriter {
       List<StateRecord.LiveAt> lives = new ArrayList<>(1 + endpoint.history().size());
       lives.add(live(endpoint.live(), contents));
       endpoint.history().forEach(past -> lives.add(live(past, contents)));
-      Optional<Fixed64> version =
-          endpoint.provenance() instanceof Provenance.Planned(long files)
-              ? Optional.of(new Fixed64(files))
-              : Optional.empty();
+      Optional<FilesVersion> version =
+          endpoint.provenance() instanceof Provenance.Unknown
+              ? Optional.empty()
+              : Optional.of(endpoint.provenance().files());
       Optional<StateRecord.HandEdit> edit =
-          endpoint.provenance() instanceof Provenance.ByHand(var planned, var types)
+          endpoint.provenance() instanceof Provenance.ByHand(_, var planned, var types)
               ? Optional.of(new StateRecord.HandEdit(place(planned, contents), types))
               : Optional.empty();
       endpoints.add(

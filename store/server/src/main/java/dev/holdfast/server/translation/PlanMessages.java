@@ -25,8 +25,10 @@ public final class PlanMessages {
             .setDigest(ByteString.copyFrom(plan.digest().toBytes()))
             .setOpenedAt(Times.message(opened.at()))
             .setSource(PlannerMessages.source(origin))
-            .setPlanner(origin.planner())
-            .setFilesVersion(origin.filesVersion());
+            .setPlanner(origin.planner());
+    if (origin.isPlanner()) {
+      message.setFilesVersion(PlannerMessages.files(origin.files()));
+    }
     switch (plan) {
       case dev.holdfast.plan.Plan.Open open ->
           counted(message, open.contents()).setNextChunkIndex(open.chunks());

@@ -5,6 +5,7 @@ import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Limits;
@@ -45,10 +46,15 @@ public final class PlannerMessages {
           case UNRECOGNIZED -> throw Field.of("source").invalid("is no source this node knows");
         };
     String planner = plannerName(request.getPlanner(), 0);
+    FilesVersion files =
+        new FilesVersion(
+            request.getFilesVersion().getDigest(),
+            Field.of("files_version.since_revision")
+                .number(request.getFilesVersion().getSinceRevision(), 0, Long.MAX_VALUE));
     return new Command.OpenPlan(
         source
             .filter(_ -> storesOrigins)
-            .map(stated -> new PlanOrigin(stated, planner, request.getFilesVersion())));
+            .map(stated -> new PlanOrigin(stated, planner, files, request.getKeepsHandEdits())));
   }
 
   private static String plannerName(String name, int least) {
@@ -58,6 +64,13 @@ public final class PlannerMessages {
       throw field.invalid("holds a control character");
     }
     return name;
+  }
+
+  static dev.holdfast.v1.FilesVersion files(FilesVersion files) {
+    return dev.holdfast.v1.FilesVersion.newBuilder()
+        .setDigest(files.digest())
+        .setSinceRevision(files.since())
+        .build();
   }
 
   static PlanSource source(PlanOrigin origin) {
@@ -72,16 +85,17 @@ public final class PlannerMessages {
     EndpointStatus.Builder message =
         EndpointStatus.newBuilder()
             .setGeneration(status.generation())
+            .setRevision(status.revision())
             .addAllRecordSets(recordSets(status.live()))
             .setRemovableAddresses(status.removable())
             .addAllTypesOwnedByNodes(types(status.ownedByNodes()))
             .setApex(status.isApex());
-    switch (status.provenance()) {
-      case Provenance.Unknown() -> message.clearProvenance();
-      case Provenance.Planned(long version) -> message.setFilesVersion(version);
-      case Provenance.ByHand(var planned, var types) ->
-          message.setByHand(
-              HandEdit.newBuilder().addAllPlanned(recordSets(planned)).addAllTypes(types(types)));
+    if (!(status.provenance() instanceof Provenance.Unknown)) {
+      message.setFilesVersion(files(status.provenance().files()));
+    }
+    if (status.provenance() instanceof Provenance.ByHand(_, var planned, var types)) {
+      message.setByHand(
+          HandEdit.newBuilder().addAllPlanned(recordSets(planned)).addAllTypes(types(types)));
     }
     status
         .waiting()
@@ -91,7 +105,9 @@ public final class PlannerMessages {
                     .setGeneration(plan.generation())
                     .setSource(source(plan.origin()))
                     .setPlanner(plan.origin().planner())
-                    .setFilesVersion(plan.origin().filesVersion())
+                    .setFilesVersion(files(plan.origin().files()))
+                    .setKeepsHandEdits(plan.origin().keepsHandEdits())
+                    .setOpenedRevision(plan.openedAt())
                     .addAllRecordSets(recordSets(plan.contents()))));
     return message.build();
   }
