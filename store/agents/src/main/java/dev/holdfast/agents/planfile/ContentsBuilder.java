@@ -35,6 +35,7 @@ final class ContentsBuilder {
   private final SortedMap<DomainName, List<PooledRecordSet>> pools = new TreeMap<>();
   private final Map<DomainName, Source> sources = new HashMap<>();
   private final Set<DomainName> tops = new HashSet<>();
+  private final Set<DomainName> shared = new HashSet<>();
 
   /// Adds the contents of an endpoint.
   ///
@@ -51,7 +52,13 @@ final class ContentsBuilder {
       add(owner.in(source.zone()), contents, source);
     } else {
       endpoints.put(owner, together(owner, contents, source, other));
+      shared.add(owner);
     }
+  }
+
+  /// The endpoints that stand in several files of one zone.
+  Set<DomainName> shared() {
+    return shared;
   }
 
   /// Health checks choose the addresses of this record set, which is also in what [#add] gets.

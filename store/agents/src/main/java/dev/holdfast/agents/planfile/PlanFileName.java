@@ -27,6 +27,10 @@ record PlanFileName(String stem, boolean isZoneFile) {
         : Optional.empty();
   }
 
+  static boolean isZoneFile(Path file) {
+    return of(file).filter(name -> name.isZoneFile).isPresent();
+  }
+
   /// @throws InvalidRecordException if it is not the name of a zone
   DomainName zone() {
     return DomainName.of(Idn.toAscii(stem));

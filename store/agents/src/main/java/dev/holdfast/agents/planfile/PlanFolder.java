@@ -8,6 +8,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
 
 /// A folder of plan files, or a single one. [PlanFileName] says which zone a file is of. Of a zone
 /// file the SOA is left out, for it belongs to the zone and not to a plan.
@@ -92,6 +95,53 @@ public final class PlanFolder {
     return PlanFileName.of(file).isPresent();
   }
 
+  /// The zone that a plan file or a split zone's folder is named after; empty for other names.
+  ///
+  /// @throws InvalidRecordException if the name has such a form, but is not that of a zone
+  public static Optional<DomainName> zoneOf(Path entry) {
+    return SplitZone.isNamedAsOne(entry)
+        ? Optional.of(SplitZone.zone(entry))
+        : PlanFileName.of(entry).map(PlanFileName::zone);
+  }
+
+  /// @param entries those of each YAML file
+  /// @param shared the endpoints that stand in several files
+  record OfZone(
+      PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
+
+  /// What these files of one zone say together.
+  ///
+  /// @param entries what YAML files had when they were read last
+  /// @param includes receives each included file before it is read
+  static OfZone readZone(
+      DomainName zone,
+      SortedSet<Path> files,
+      Map<String, YamlEntries> entries,
+      Consumer<Path> includes)
+      throws IOException {
+    PlanFolder folder = new PlanFolder(entries);
+    for (Path file : files) {
+      folder.files.add(file.toString());
+      if (PlanFileName.isZoneFile(file)) {
+        folder.readZoneFile(file, zone, named -> includes.accept(located(file, named)));
+      } else {
+        folder.readYaml(file, zone);
+      }
+    }
+    return new OfZone(folder.build(files.first()), folder.entries, folder.contents.shared());
+  }
+
+  /// A zone file that is a symbolic link includes the files beside its target.
+  private static Path located(Path zoneFile, Path named) {
+    try {
+      return Files.exists(named)
+          ? named
+          : zoneFile.toRealPath().resolveSibling(zoneFile.getParent().relativize(named));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private PlannedContents readAll(Path place) throws IOException {
     if (!Files.exists(place)) {
       throw new NoSuchFileException(place.toString());
@@ -103,6 +153,10 @@ public final class PlanFolder {
     } else {
       readFolder(place);
     }
+    return build(place);
+  }
+
+  private PlannedContents build(Path place) {
     contents.strays().forEach(problems::add);
     problems.throwIfAny();
     PlannedContents read = contents.build(files, included, ignored, remarks.all());
@@ -124,15 +178,12 @@ public final class PlanFolder {
       if (Files.isDirectory(entry)) {
         if (SplitZone.isNamedAsOne(entry)) {
           readSplitZone(entry);
-        } else if (SplitZone.holdsYaml(entry)) {
-          ignored.add(entry.toString());
-          remarks.add(
-              new PlanProblem(
-                  entry.toString(),
-                  0,
-                  "",
-                  "the folder is ignored; name a folder with the files of one zone after the zone,"
-                      + " with the final dot: 'eu.example.'"));
+        } else {
+          SplitZone.remarkIfMisnamed(entry)
+              .ifPresent(remark -> {
+                ignored.add(entry.toString());
+                remarks.add(remark);
+              });
         }
       } else if (isNamedAsPlanFile(entry)) {
         readFile(entry);
@@ -151,7 +202,7 @@ public final class PlanFolder {
     try {
       DomainName zone = name.zone();
       if (name.isZoneFile()) {
-        readZoneFile(file, zone);
+        readZoneFile(file, zone, included::add);
       } else {
         readYaml(file, zone);
       }
@@ -188,9 +239,10 @@ public final class PlanFolder {
         file.toString(), YamlPlanFile.read(source, zone, last, contents, problems, remarks));
   }
 
-  private void readZoneFile(Path file, DomainName zone) throws IOException {
+  private void readZoneFile(Path file, DomainName zone, Consumer<Path> includes)
+      throws IOException {
     try {
-      ZoneFile read = ZoneFileReader.readPlan(file, zone, included::add);
+      ZoneFile read = ZoneFileReader.readPlan(file, zone, includes);
       if (!read.apex().equals(zone)) {
         problem(
             file,

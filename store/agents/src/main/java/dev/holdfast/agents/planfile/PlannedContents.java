@@ -138,6 +138,18 @@ public record PlannedContents(
         remarks);
   }
 
+  PlannedContents withFiles(List<String> others) {
+    return new PlannedContents(endpoints, kept, pools, others, included, ignored, remarks);
+  }
+
+  /// Compares by identity, and so takes no time.
+  boolean hasTablesAndFilesOf(PlannedContents other) {
+    return endpoints == other.endpoints
+        && kept == other.kept
+        && pools == other.pools
+        && files == other.files;
+  }
+
   PlannedContents withIgnored(List<String> others) {
     return new PlannedContents(endpoints, kept, pools, files, included, others, remarks);
   }

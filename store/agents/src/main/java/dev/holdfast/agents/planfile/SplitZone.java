@@ -6,16 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A zone in octoDNS's split layout (`split_extension: .`): a folder with the zone's name and final
 /// dot, `eu.example./`, whose YAML files may have any names. A file `eu.example.yaml` beside the
 /// folder adds to the same zone.
-final class SplitZone {
+public final class SplitZone {
 
   private SplitZone() {}
 
-  static boolean isNamedAsOne(Path folder) {
+  public static boolean isNamedAsOne(Path folder) {
     String name = name(folder);
     return name.length() > 1 && name.endsWith(".") && !name.startsWith(".");
   }
@@ -38,9 +39,23 @@ final class SplitZone {
         .toList();
   }
 
-  /// Whether a folder that has another name may be meant as one.
-  static boolean holdsYaml(Path folder) throws IOException {
-    return !name(folder).startsWith(".") && !files(folder).isEmpty();
+  /// A remark on a folder that has another name, if it may be meant as a split zone.
+  public static Optional<PlanProblem> remarkIfMisnamed(Path folder) {
+    try {
+      if (name(folder).startsWith(".") || files(folder).isEmpty()) {
+        return Optional.empty();
+      }
+    } catch (IOException _) {
+      // A folder that only others may read, such as lost+found, is not meant for plans.
+      return Optional.empty();
+    }
+    return Optional.of(
+        new PlanProblem(
+            folder.toString(),
+            0,
+            "",
+            "the folder is ignored; name a folder with the files of one zone after the zone,"
+                + " with the final dot: 'eu.example.'"));
   }
 
   static List<Path> sorted(Path folder) throws IOException {
@@ -49,7 +64,7 @@ final class SplitZone {
     }
   }
 
-  static boolean isNamedAsYaml(Path file) {
+  public static boolean isNamedAsYaml(Path file) {
     String name = file.getFileName().toString().toLowerCase(java.util.Locale.ROOT);
     return name.endsWith(".yaml") || name.endsWith(".yml");
   }

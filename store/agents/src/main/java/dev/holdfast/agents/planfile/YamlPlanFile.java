@@ -63,6 +63,11 @@ final class YamlPlanFile {
         SplitZone.isNamedAsOne(folder)
             ? SplitZone.zone(folder)
             : PlanFileName.of(path).orElseThrow().zone();
+    return readAgain(path, zone, before);
+  }
+
+  static Optional<YamlEntries> readAgain(Path path, DomainName zone, YamlEntries before)
+      throws IOException {
     if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_OCTETS) {
       return Optional.empty();
     }

@@ -1,0 +1,212 @@
+package dev.holdfast.agents.folder;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.ClosedWatchServiceException;
+import java.nio.file.FileSystems;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Passes the events of the operating system to listeners, in a thread of its own. Events can be
+/// missing, above all on network file systems, so they only make things faster.
+final class FileEvents implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(FileEvents.class);
+
+  /// The event of a write can arrive a moment after that of the file's creation. So a file counts
+  /// as renamed only after this time without one.
+  static final Duration PAUSE = Duration.ofMillis(200);
+
+  enum Kind {
+    CREATED,
+    WRITTEN,
+    DELETED,
+    /// There were too many events in the folder to keep them.
+    LOST
+  }
+
+  interface Listener {
+    void changed(Path file, Kind kind);
+  }
+
+  private final Optional<WatchService> service;
+
+  /// A listener for a folder receives the events of the folder and of its entries.
+  private final Map<Path, Set<Listener>> listeners = new HashMap<>();
+
+  private final Map<Path, WatchKey> keys = new HashMap<>();
+
+  /// Symbolic links can give a folder several paths.
+  private final Map<WatchKey, Set<Path>> folders = new HashMap<>();
+
+  /// The files that have appeared and were not written to afterwards, the oldest first.
+  private final SequencedMap<Path, Instant> created = new LinkedHashMap<>();
+
+  private final Duration memory;
+  private boolean hasWarned;
+
+  /// @param memory how long the creation of a file is kept
+  FileEvents(Optional<WatchService> service, Duration memory) {
+    this.service = service;
+    this.memory = memory;
+    service.ifPresent(
+        events -> Thread.ofPlatform().daemon().name("plan file events").start(() -> run(events)));
+  }
+
+  /// Empty if the system has no events left for this user.
+  static Optional<WatchService> ofSystem() {
+    try {
+      return Optional.of(FileSystems.getDefault().newWatchService());
+    } catch (IOException | UnsupportedOperationException e) {
+      log.warn(
+          "The system reports no changes of files, so only scans find them: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  synchronized void listen(Path path, Listener listener) {
+    listeners.computeIfAbsent(path, _ -> HashSet.newHashSet(1)).add(listener);
+  }
+
+  synchronized void forget(Path path, Listener listener) {
+    Set<Listener> all = listeners.get(path);
+    if (all != null && all.remove(listener) && all.isEmpty()) {
+      listeners.remove(path);
+      release(path);
+    }
+  }
+
+  /// Asks for the events of the folder that has this path at the moment. Accesses the file system.
+  void watch(Path folder) {
+    try {
+      if (service.isPresent()) {
+        keep(
+            folder,
+            folder.register(
+                service.get(),
+                StandardWatchEventKinds.ENTRY_CREATE,
+                StandardWatchEventKinds.ENTRY_MODIFY,
+                StandardWatchEventKinds.ENTRY_DELETE));
+      }
+    } catch (NoSuchFileException
+        | NotDirectoryException
+        | AccessDeniedException
+        | ClosedWatchServiceException _) {
+      // Reading the folder fails too and is reported, or the planner is stopping.
+    } catch (IOException e) {
+      warnOnce(folder, e);
+    }
+  }
+
+  private synchronized void warnOnce(Path folder, IOException cause) {
+    if (!hasWarned) {
+      log.warn(
+          "The system reports no changes in {}, so only scans find them: {}",
+          folder,
+          cause.getMessage());
+    }
+    hasWarned = true;
+  }
+
+  private synchronized void keep(Path folder, WatchKey key) {
+    if (keys.get(folder) != key) {
+      release(folder);
+      keys.put(folder, key);
+      folders.computeIfAbsent(key, _ -> HashSet.newHashSet(1)).add(folder);
+    }
+  }
+
+  private void release(Path folder) {
+    WatchKey key = keys.remove(folder);
+    if (key != null && folders.get(key).remove(folder) && folders.get(key).isEmpty()) {
+      folders.remove(key);
+      // Cancelling waits for the system's thread, which a hanging folder can block.
+      Thread.startVirtualThread(key::cancel);
+    }
+  }
+
+  /// When the file appeared, if no write has followed.
+  synchronized Optional<Instant> createdAt(Path file) {
+    return Optional.ofNullable(created.get(file));
+  }
+
+  private void run(WatchService events) {
+    try {
+      while (true) {
+        WatchKey key = events.take();
+        key.pollEvents().forEach(event -> pass(key, event));
+        key.reset();
+      }
+    } catch (ClosedWatchServiceException | InterruptedException _) {
+      // The planner is stopping.
+    }
+  }
+
+  private synchronized void pass(WatchKey key, WatchEvent<?> event) {
+    for (Path folder : folders.getOrDefault(key, Set.of())) {
+      if (event.context() instanceof Path name) {
+        Path file = folder.resolve(name);
+        Kind kind = kind(event);
+        remember(file, kind);
+        pass(file, file, kind);
+        pass(folder, file, kind);
+      } else {
+        created.keySet().removeIf(file -> folder.equals(file.getParent()));
+        listeners.keySet().stream()
+            .filter(path -> path.equals(folder) || folder.equals(path.getParent()))
+            .forEach(path -> pass(path, path, Kind.LOST));
+      }
+    }
+  }
+
+  private void pass(Path listened, Path file, Kind kind) {
+    listeners.getOrDefault(listened, Set.of()).forEach(listener -> listener.changed(file, kind));
+  }
+
+  private static Kind kind(WatchEvent<?> event) {
+    if (event.kind() == StandardWatchEventKinds.ENTRY_CREATE) {
+      return Kind.CREATED;
+    }
+    return event.kind() == StandardWatchEventKinds.ENTRY_DELETE ? Kind.DELETED : Kind.WRITTEN;
+  }
+
+  private void remember(Path file, Kind kind) {
+    Instant now = Instant.now();
+    created.remove(file);
+    while (!created.isEmpty() && created.firstEntry().getValue().plus(memory).isBefore(now)) {
+      created.pollFirstEntry();
+    }
+    if (kind == Kind.CREATED) {
+      created.put(file, now);
+    }
+  }
+
+  @Override
+  public void close() {
+    service.ifPresent(events -> Thread.startVirtualThread(() -> close(events)));
+  }
+
+  private static void close(WatchService events) {
+    try {
+      events.close();
+    } catch (IOException e) {
+      log.warn("The watch for changes of the plan files cannot be closed: {}", e.getMessage());
+    }
+  }
+}

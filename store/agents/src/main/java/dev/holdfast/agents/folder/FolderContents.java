@@ -1,0 +1,25 @@
+package dev.holdfast.agents.folder;
+
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
+import java.util.Optional;
+
+/// What the plan files say.
+///
+/// @param contents the newest good contents of each zone. Its remarks and its lists of included and
+///   ignored files are empty, because [WatchedFolder] logs them
+/// @param zones every zone that has a plan file
+/// @param problem why the folder as a whole cannot be read; `contents` and `zones` then stay as
+///   they were
+public record FolderContents(
+    PlannedContents contents, SortedTable<DomainName, Zone> zones, Optional<String> problem) {
+
+  /// Those of a folder without files.
+  public static final FolderContents NONE =
+      new FolderContents(PlannedContents.NONE, SortedTable.empty(), Optional.empty());
+
+  /// @param isRead whether `contents` has contents of this zone
+  /// @param problem why its newest files are not in force, in one line
+  public record Zone(boolean isRead, Optional<String> problem) {}
+}

@@ -1,0 +1,154 @@
+package dev.holdfast.agents.folder;
+
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.SplitZone;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the places of the zones in the planner's folder, by their names alone. A place is a plan
+/// file or the folder of a split zone. The planner's path may itself be one place.
+final class TopFolder {
+
+  record Place(DomainName zone, Path path) {}
+
+  /// @param changed the places that may have appeared, changed or disappeared
+  /// @param replaced those paths among them that are known to have changed
+  /// @param all every place, if a scan was asked for
+  /// @param others new entries that are no places
+  /// @param misnamed a sentence for each new entry whose name is almost that of a place
+  /// @param entries how many the folder has
+  record Found(
+      Optional<String> problem,
+      List<Place> changed,
+      Set<Path> replaced,
+      List<Place> all,
+      List<Path> others,
+      List<String> misnamed,
+      int entries) {
+
+    static Found failure(Path path, String reason) {
+      return new Found(
+          Optional.of(path + ": " + reason),
+          List.of(),
+          Set.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          0);
+    }
+  }
+
+  private final Path path;
+  private final Surroundings around;
+  private final Listing listing;
+
+  /// Each entry, with its place if it is one.
+  private final Map<Path, Optional<Place>> known = new HashMap<>();
+
+  /// The stamp of `path` while it is a place itself.
+  private FileStamp single = FileStamp.MISSING;
+
+  private boolean hasFailed;
+
+  TopFolder(Path path, Surroundings around, Runnable onEvent) {
+    this.path = path;
+    this.around = around;
+    this.listing =
+        new Listing(
+            path,
+            around,
+            entry -> !SplitZone.isNamedAsOne(path) && PlanFolder.isNamedAsPlanFile(entry),
+            onEvent);
+  }
+
+  Found check(boolean isScan) {
+    Found found = find(isScan);
+    hasFailed = found.problem().isPresent();
+    return found;
+  }
+
+  private Found find(boolean isScan) {
+    FileStamp stamp = around.stamp(path);
+    try {
+      return switch (stamp.kind()) {
+        case FILE -> single(stamp, isScan);
+        case FOLDER -> SplitZone.isNamedAsOne(path) ? single(stamp, isScan) : entries(isScan);
+        case MISSING, BROKEN_LINK, UNUSABLE -> Found.failure(path, stamp.problem());
+      };
+    } catch (IOException e) {
+      return Found.failure(path, FileStamp.reason(e));
+    } catch (InvalidRecordException e) {
+      return Found.failure(path, "its name is not that of a zone: " + e.getMessage());
+    }
+  }
+
+  private Found single(FileStamp stamp, boolean isScan) {
+    if (stamp.kind() == FileStamp.Kind.FILE && !PlanFolder.isNamedAsPlanFile(path)) {
+      return Found.failure(
+          path, "a plan file is named after its zone: eu.example.yaml or eu.example.zone");
+    }
+    // The listing of a split zone belongs to its WatchedZone, and a file has none.
+    listing.close();
+    List<Place> place = List.of(new Place(PlanFolder.zoneOf(path).orElseThrow(), path));
+    boolean hasChanged = hasFailed || !stamp.equals(single);
+    if (!stamp.isSameFile(single)) {
+      around.events().watch(path.getParent());
+    }
+    single = stamp;
+    return new Found(
+        Optional.empty(),
+        hasChanged ? place : List.of(),
+        Set.of(path),
+        isScan ? place : List.of(),
+        List.of(),
+        List.of(),
+        1);
+  }
+
+  private Found entries(boolean isScan) throws IOException {
+    Set<Path> touched = listing.update(isScan);
+    if (listing.stamp().kind() != FileStamp.Kind.FOLDER) {
+      return Found.failure(path, listing.stamp().problem());
+    }
+    if (hasFailed) {
+      touched.addAll(known.keySet());
+    }
+    List<Place> changed = new ArrayList<>();
+    List<Path> others = new ArrayList<>();
+    List<String> misnamed = new ArrayList<>();
+    for (Path entry : touched) {
+      if (listing.entries().contains(entry)) {
+        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).ifPresent(changed::add);
+      } else if (known.containsKey(entry)) {
+        known.remove(entry).ifPresent(changed::add);
+      }
+    }
+    List<Place> all =
+        isScan ? known.values().stream().flatMap(Optional::stream).toList() : List.of();
+    return new Found(
+        Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
+  }
+
+  private static Optional<Place> place(Path entry, List<Path> others, List<String> misnamed) {
+    try {
+      Optional<Place> place = PlanFolder.zoneOf(entry).map(zone -> new Place(zone, entry));
+      if (place.isEmpty()) {
+        others.add(entry);
+      }
+      return place;
+    } catch (InvalidRecordException e) {
+      misnamed.add(
+          "%s is ignored, because its name is not that of a zone: %s"
+              .formatted(entry, e.getMessage()));
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,324 @@
+package dev.holdfast.agents.planfile;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Combines the contents of zones that are read one by one, with the result that [PlanFolder#read]
+/// has for the same files. A change costs what has changed.
+///
+/// Zones affect each other only if one lies within the other. A name that both have belongs to the
+/// inner zone, and the outer zone may have it only as a delegation or as glue. Contents that break
+/// this rule are refused: their zone keeps its previous contents until one of the two changes.
+public final class CombinedZones {
+
+  /// The contents in force, which never conflict. [PlannedContents#NONE] stands for a zone whose
+  /// files have not been read.
+  private final Map<DomainName, PlannedContents> accepted = new HashMap<>();
+
+  /// Changes for the next [#combine]; empty for a zone that has no files any more.
+  private final Map<DomainName, Optional<PlannedContents>> offered = new HashMap<>();
+
+  private final Map<DomainName, Refusal> refused = new HashMap<>();
+  private PlannedContents contents = PlannedContents.NONE;
+
+  private record Refusal(PlannedContents contents, String reason) {}
+
+  /// A zone whose files have a name.
+  private record Claim(DomainName zone, PlannedContents contents, RecordSets sets) {}
+
+  /// Has the endpoints, kept types, pools and files of all zones, and no remarks.
+  public PlannedContents contents() {
+    return contents;
+  }
+
+  public boolean isRead(DomainName zone) {
+    return accepted.getOrDefault(zone, PlannedContents.NONE) != PlannedContents.NONE;
+  }
+
+  /// Why the newest contents of the zone are not in force.
+  public Optional<String> conflict(DomainName zone) {
+    return Optional.ofNullable(refused.get(zone)).map(Refusal::reason);
+  }
+
+  /// Whether the files in force have this endpoint, possibly on another side of a cut.
+  public boolean has(DomainName owner) {
+    return claims(owner.plain()).stream()
+        .anyMatch(claim -> !owner.isOuterSide() || claim.zone().equals(owner.outerZone()));
+  }
+
+  /// The zone has files that have not been read. Until they are, outer zones get nothing at its
+  /// names but their delegation and its glue. Names that are in force there already stay.
+  public void expect(DomainName zone) {
+    boolean isUnused =
+        zonesAround(zone).stream().allMatch(outer -> within(accepted.get(outer), zone).isEmpty());
+    if (isUnused) {
+      accepted.putIfAbsent(zone, PlannedContents.NONE);
+    }
+  }
+
+  /// @param read by a [ZoneReader]; empty if the zone has no files any more
+  public void offer(DomainName zone, Optional<PlannedContents> read) {
+    offered.put(zone, read);
+  }
+
+  /// Puts the offered contents in force, unless they conflict.
+  ///
+  /// @return the zones for which [#isRead] or [#conflict] may have changed
+  public Set<DomainName> combine() {
+    if (offered.isEmpty()) {
+      return Set.of();
+    }
+    offerRefusedAgain();
+    Set<DomainName> zones = Set.copyOf(offered.keySet());
+    zones.forEach(refused::remove);
+    Map<DomainName, PlannedContents> before = new HashMap<>();
+    offered.forEach((zone, read) -> before.put(zone, replace(zone, read.orElse(null))));
+    offered.clear();
+    List<DomainName> names = affectedNames(before);
+    for (Map<DomainName, String> conflicts = conflicts(names, before);
+        !conflicts.isEmpty();
+        conflicts = conflicts(names, before)) {
+      conflicts.forEach((zone, reason) ->
+          refused.put(zone, new Refusal(replace(zone, before.remove(zone)), reason)));
+      names = affectedNames(before);
+    }
+    update(names, before);
+    return zones;
+  }
+
+  /// Null stands for no entry, both as the argument and as the previous contents that it returns.
+  private PlannedContents replace(DomainName zone, PlannedContents next) {
+    return next == null ? accepted.remove(zone) : accepted.put(zone, next);
+  }
+
+  private void offerRefusedAgain() {
+    List<DomainName> changed = List.copyOf(offered.keySet());
+    refused.forEach((zone, refusal) -> {
+      if (changed.stream().anyMatch(other -> other.isBelow(zone) || zone.isBelow(other))) {
+        offered.putIfAbsent(zone, Optional.of(refusal.contents()));
+      }
+    });
+  }
+
+  /// The names at which the result may differ from that for the contents `before`, in their order.
+  private List<DomainName> affectedNames(Map<DomainName, PlannedContents> before) {
+    List<DomainName> names = new ArrayList<>();
+    before.forEach((zone, previous) -> {
+      PlannedContents old = previous == null ? PlannedContents.NONE : previous;
+      PlannedContents now = accepted.getOrDefault(zone, PlannedContents.NONE);
+      List<DomainName> outer = zonesAround(zone);
+      if (old == PlannedContents.NONE || now == PlannedContents.NONE) {
+        outer.forEach(other -> names.addAll(within(accepted.get(other), zone)));
+      }
+      old.kept().differences(now.kept(), (owner, _, _) -> names.add(owner));
+      old.pools().differences(now.pools(), (owner, _, _) -> names.add(owner));
+      old.endpoints()
+          .differences(
+              now.endpoints(),
+              (owner, was, is) -> {
+                names.add(owner);
+                // A cut decides whether the names below it are glue.
+                if (!owner.equals(zone) && hasNameServers(was) != hasNameServers(is)) {
+                  names.addAll(within(now, owner));
+                }
+                for (DomainName other : outer) {
+                  if (was.isPresent() != is.isPresent()
+                      && delegatesAt(accepted.get(other), owner)) {
+                    names.addAll(within(accepted.get(other), owner));
+                  }
+                }
+              });
+    });
+    return names.stream().sorted().distinct().toList();
+  }
+
+  /// The changed zones that have to be refused, each with the reason.
+  private Map<DomainName, String> conflicts(
+      List<DomainName> names, Map<DomainName, PlannedContents> before) {
+    Map<DomainName, String> conflicts = new HashMap<>();
+    for (DomainName owner : names) {
+      List<Claim> claims = claims(owner);
+      for (int i = 0; i < claims.size() - 1; i++) {
+        Claim outer = claims.get(i);
+        Claim inner = claims.getLast();
+        if (Delegation.isOne(outer.sets()) && !cutsAbove(owner, outer).isEmpty()) {
+          continue;
+        }
+        // The zone that has added the name is at fault. If neither has, the outer zone has changed
+        // its delegation.
+        boolean isInnerNew = isNew(owner, inner, before);
+        if (isInnerNew) {
+          conflicts.putIfAbsent(inner.zone(), reason(owner, inner, outer));
+        }
+        if (isNew(owner, outer, before) || !isInnerNew && before.containsKey(outer.zone())) {
+          conflicts.putIfAbsent(outer.zone(), reason(owner, outer, inner));
+        }
+      }
+    }
+    return conflicts;
+  }
+
+  private static boolean isNew(
+      DomainName owner, Claim claim, Map<DomainName, PlannedContents> before) {
+    PlannedContents old = before.get(claim.zone());
+    return before.containsKey(claim.zone()) && (old == null || !old.endpoints().containsKey(owner));
+  }
+
+  private static String reason(DomainName owner, Claim own, Claim other) {
+    return "%s: %s is also in %s; put each endpoint in one file"
+        .formatted(place(own), owner, place(other));
+  }
+
+  private static String place(Claim claim) {
+    List<String> files = claim.contents().files();
+    return files.size() == 1 ? files.getFirst() : "the files of zone " + claim.zone();
+  }
+
+  private void update(List<DomainName> names, Map<DomainName, PlannedContents> before) {
+    var endpoints = new TableChanges<>(contents.endpoints(), Object::equals);
+    var kept = new TableChanges<>(contents.kept(), Object::equals);
+    var pools = new TableChanges<>(contents.pools(), TableChanges::isSamePools);
+    for (DomainName owner : names) {
+      List<Claim> sides = claims(owner);
+      Optional<Claim> plain = takePlain(owner, sides);
+      endpoints.set(owner, plain.map(Claim::sets));
+      kept.set(owner, plain.flatMap(claim -> keptTypes(owner, claim)));
+      pools.set(owner, plain.map(claim -> claim.contents().pools().get(owner)));
+      if (!sides.isEmpty() || Delegation.isAtCut(contents, owner)) {
+        for (int labels = 0; labels < owner.labelCount(); labels++) {
+          DomainName zone = owner.ancestor(labels);
+          endpoints.set(
+              owner.in(zone),
+              sides.stream().filter(side -> side.zone().equals(zone)).findAny().map(Claim::sets));
+        }
+      }
+    }
+    PlannedContents next =
+        new PlannedContents(
+            endpoints.result(),
+            kept.result(),
+            pools.result(),
+            files(before),
+            List.of(),
+            List.of(),
+            List.of());
+    contents = next.hasTablesAndFilesOf(contents) ? contents : next;
+  }
+
+  /// Finds the claim that gets the name itself, and leaves in `claims` those that get the side of
+  /// an outer zone.
+  private Optional<Claim> takePlain(DomainName owner, List<Claim> claims) {
+    if (claims.isEmpty()) {
+      return Optional.empty();
+    }
+    Claim inner = claims.getLast();
+    for (DomainName cut : cutsAbove(owner, inner)) {
+      if (isUnread(cut) || claims(cut).getLast().zone().isBelow(inner.zone())) {
+        boolean isGlue = !isUnread(cut) || Delegation.isOne(inner.sets());
+        if (!isGlue) {
+          claims.removeLast();
+        }
+        return Optional.empty();
+      }
+    }
+    claims.removeLast();
+    for (int labels = owner.labelCount(); labels > inner.zone().labelCount(); labels--) {
+      if (isUnread(owner.ancestor(labels))) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(inner);
+  }
+
+  /// An outer zone's record sets at the apex of a zone with YAML files leave its name servers too.
+  private Optional<SequencedSet<RecordType>> keptTypes(DomainName owner, Claim claim) {
+    SequencedSet<RecordType> types = claim.contents().kept().get(owner);
+    PlannedContents inner = accepted.get(owner);
+    if (inner == null
+        || inner == claim.contents()
+        || claim.sets().isEmpty()
+        || claim.sets().has(RecordType.NS)) {
+      return Optional.ofNullable(types);
+    }
+    SequencedSet<RecordType> more = new LinkedHashSet<>(types == null ? Set.of() : types);
+    more.add(RecordType.NS);
+    return Optional.of(more);
+  }
+
+  private List<String> files(Map<DomainName, PlannedContents> before) {
+    boolean isSame =
+        before.entrySet().stream()
+            .allMatch(old ->
+                Objects.requireNonNullElse(old.getValue(), PlannedContents.NONE).files()
+                    == accepted.getOrDefault(old.getKey(), PlannedContents.NONE).files());
+    return isSame
+        ? contents.files()
+        : accepted.values().stream().flatMap(zone -> zone.files().stream()).toList();
+  }
+
+  /// The zones that have this name, the outermost first.
+  private List<Claim> claims(DomainName owner) {
+    List<Claim> claims = new ArrayList<>(1);
+    for (int labels = 0, all = owner.labelCount(); labels <= all; labels++) {
+      DomainName zone = owner.ancestor(labels);
+      PlannedContents files = accepted.get(zone);
+      RecordSets sets = files == null ? null : files.endpoints().get(owner);
+      if (sets != null) {
+        claims.add(new Claim(zone, files, sets));
+      }
+    }
+    return claims;
+  }
+
+  /// The names at or above `owner` at which the zone of the claim delegates.
+  private static List<DomainName> cutsAbove(DomainName owner, Claim claim) {
+    List<DomainName> cuts = new ArrayList<>(0);
+    for (int labels = owner.labelCount(); labels > claim.zone().labelCount(); labels--) {
+      if (delegatesAt(claim.contents(), owner.ancestor(labels))) {
+        cuts.add(owner.ancestor(labels));
+      }
+    }
+    return cuts;
+  }
+
+  private List<DomainName> zonesAround(DomainName zone) {
+    return IntStream.range(0, zone.labelCount())
+        .mapToObj(zone::ancestor)
+        .filter(accepted::containsKey)
+        .toList();
+  }
+
+  private boolean isUnread(DomainName zone) {
+    return accepted.get(zone) == PlannedContents.NONE;
+  }
+
+  private static boolean delegatesAt(PlannedContents zone, DomainName owner) {
+    return hasNameServers(Optional.ofNullable(zone.endpoints().get(owner)));
+  }
+
+  private static boolean hasNameServers(Optional<RecordSets> sets) {
+    return sets.isPresent() && sets.get().has(RecordType.NS);
+  }
+
+  private static List<DomainName> within(PlannedContents zone, DomainName top) {
+    List<DomainName> names = new ArrayList<>();
+    for (DomainName owner : zone.endpoints().tailMap(top, true).keySet()) {
+      if (!owner.isWithin(top)) {
+        break;
+      }
+      names.add(owner);
+    }
+    return names;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.holdfast.agents.planfile;
+
+import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/// Changes of a table, given in the order of their names. A value that is equal to the present one
+/// is no change, so the result shares all it can with the table before.
+final class TableChanges<V> {
+
+  private final BiPredicate<V, V> isSame;
+  private final List<DomainName> owners = new ArrayList<>();
+  private final List<V> values = new ArrayList<>();
+  private SortedTable<DomainName, V> table;
+
+  TableChanges(SortedTable<DomainName, V> table, BiPredicate<V, V> isSame) {
+    this.table = table;
+    this.isSame = isSame;
+  }
+
+  /// A table with the values of `after` that shares structure with `before`.
+  static <V> SortedTable<DomainName, V> sharing(
+      SortedTable<DomainName, V> before,
+      SortedTable<DomainName, V> after,
+      BiPredicate<V, V> isSame) {
+    TableChanges<V> changes = new TableChanges<>(before, isSame);
+    before.differences(after, (owner, _, value) -> changes.set(owner, value));
+    return changes.result();
+  }
+
+  void set(DomainName owner, Optional<V> value) {
+    V before = table.get(owner);
+    if (value.isEmpty()) {
+      table = before == null ? table : table.minus(owner);
+    } else if (before == null || !isSame.test(before, value.get())) {
+      owners.add(owner);
+      values.add(value.get());
+    }
+  }
+
+  SortedTable<DomainName, V> result() {
+    return table.plusAll(owners, values);
+  }
+
+  /// Whether the pools differ in nothing but the place at which the files have them.
+  static boolean isSamePools(List<PooledRecordSet> before, List<PooledRecordSet> after) {
+    return before.size() == after.size()
+        && IntStream.range(0, before.size())
+            .allMatch(i ->
+                before.get(i).lastResort().equals(after.get(i).lastResort())
+                    && before.get(i).pools().equals(after.get(i).pools())
+                    && before.get(i).policy().equals(after.get(i).policy()));
+  }
+}

@@ -1,0 +1,173 @@
+package dev.holdfast.agents.planfile;
+
+import dev.holdfast.dns.zonefile.OutOfHeapException;
+import dev.holdfast.record.DomainName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/// Reads the plan files of one zone again and again. Where plain entries of YAML files have
+/// changed, only these are parsed. Any other change puts the zone together anew. Either way the
+/// result shares structure with the previous one, and is the same object if it is equal.
+public final class ZoneReader {
+
+  private final DomainName zone;
+
+  /// The entries of the YAML files from which `last` was made.
+  private Map<String, YamlEntries> entries = new HashMap<>();
+
+  /// The files that have changed since `last` was made.
+  private final Set<Path> outdated = new HashSet<>();
+
+  private Set<DomainName> shared = Set.of();
+  private PlannedContents last = PlannedContents.NONE;
+  private long entriesRead;
+
+  /// Receives the files on which a result depends.
+  public interface Inputs {
+    void planFile(Path file);
+
+    /// Called before the file is read.
+    void included(Path file);
+  }
+
+  public ZoneReader(DomainName zone) {
+    this.zone = zone;
+  }
+
+  /// How many entries of YAML files have been parsed, for tests of the cost of a change.
+  public long entriesRead() {
+    return entriesRead;
+  }
+
+  /// @param files all plan files of the zone, at least one
+  /// @param changed the plan files and included files that may have changed, appeared or
+  ///   disappeared since the last call
+  /// @throws InvalidPlanException if something in the files is not understood
+  public PlannedContents read(SortedSet<Path> files, Set<Path> changed, Inputs inputs)
+      throws IOException {
+    outdated.addAll(changed);
+    try {
+      Map<String, YamlEntries> fresh = new HashMap<>();
+      Optional<PlannedContents> patched =
+          last == PlannedContents.NONE ? Optional.empty() : patch(files, fresh, inputs);
+      fresh.values().forEach(file -> entriesRead += file.added().size());
+      last = sharing(patched.isPresent() ? patched.get() : readAll(files, fresh, inputs));
+      outdated.clear();
+      return last;
+    } catch (OutOfHeapException | OutOfMemoryError _) {
+      // The entries may be newer than `last`, so the next call must not build on them.
+      entries = new HashMap<>();
+      last = PlannedContents.NONE;
+      throw new InvalidPlanException(
+          List.of(new PlanProblem(files.first().toString(), 0, "", OutOfHeapException.reason())),
+          1);
+    }
+  }
+
+  private PlannedContents readAll(
+      SortedSet<Path> files, Map<String, YamlEntries> fresh, Inputs inputs) throws IOException {
+    files.forEach(inputs::planFile);
+    Map<String, YamlEntries> known = new HashMap<>(entries);
+    known.putAll(fresh);
+    PlanFolder.OfZone read = PlanFolder.readZone(zone, files, known, inputs::included);
+    entries = read.entries();
+    shared = read.shared();
+    entries.values().forEach(file -> entriesRead += file.added().size());
+    return read.contents();
+  }
+
+  /// The last contents with the changes of the outdated files; empty if more than plain entries
+  /// have changed.
+  ///
+  /// @param fresh receives the entries of the files that were read
+  private Optional<PlannedContents> patch(
+      SortedSet<Path> files, Map<String, YamlEntries> fresh, Inputs inputs) throws IOException {
+    List<PlannedEntry> removed = new ArrayList<>();
+    List<PlannedEntry> added = new ArrayList<>();
+    List<String> gone = new ArrayList<>();
+    for (Path file : outdated) {
+      YamlEntries before = entries.get(file.toString());
+      boolean isPresent = files.contains(file);
+      if (before == YamlEntries.NONE
+          || PlanFileName.isZoneFile(file)
+          || before == null && !isPresent) {
+        return Optional.empty();
+      }
+      if (!isPresent) {
+        removed.addAll(before.all());
+        gone.add(file.toString());
+        continue;
+      }
+      inputs.planFile(file);
+      Optional<YamlEntries> now =
+          YamlPlanFile.readAgain(file, zone, before == null ? YamlEntries.NONE : before);
+      if (now.isEmpty()) {
+        return Optional.empty();
+      }
+      fresh.put(file.toString(), now.get());
+      removed.addAll(now.get().removed());
+      added.addAll(now.get().added());
+    }
+    Optional<PlannedContents> patched = patch(removed, added);
+    if (patched.isEmpty()) {
+      return patched;
+    }
+    boolean hasSameFiles = gone.isEmpty() && entries.keySet().containsAll(fresh.keySet());
+    gone.forEach(entries::remove);
+    entries.putAll(fresh);
+    return hasSameFiles
+        ? patched
+        : Optional.of(patched.get().withFiles(files.stream().map(Path::toString).toList()));
+  }
+
+  private Optional<PlannedContents> patch(List<PlannedEntry> removed, List<PlannedEntry> added) {
+    Set<DomainName> left = new HashSet<>();
+    for (PlannedEntry entry : removed) {
+      if (!isPlain(entry) || shared.contains(entry.owner())) {
+        return Optional.empty();
+      }
+      left.add(entry.owner());
+    }
+    SortedMap<DomainName, PlannedEntry> entered = new TreeMap<>();
+    for (PlannedEntry entry : added) {
+      boolean isElsewhere =
+          last.endpoints().containsKey(entry.owner()) && !left.contains(entry.owner());
+      if (!isPlain(entry) || isElsewhere || entered.put(entry.owner(), entry) != null) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(last.replaced(left, entered));
+  }
+
+  private boolean isPlain(PlannedEntry entry) {
+    return entry.isPlain()
+        && !entry.owner().equals(zone)
+        && !last.kept().containsKey(entry.owner());
+  }
+
+  private PlannedContents sharing(PlannedContents read) {
+    if (last == PlannedContents.NONE) {
+      return read;
+    }
+    PlannedContents next =
+        new PlannedContents(
+            TableChanges.sharing(last.endpoints(), read.endpoints(), Object::equals),
+            TableChanges.sharing(last.kept(), read.kept(), Object::equals),
+            TableChanges.sharing(last.pools(), read.pools(), TableChanges::isSamePools),
+            read.files().equals(last.files()) ? last.files() : read.files(),
+            List.of(),
+            List.of(),
+            read.remarks());
+    return next.hasTablesAndFilesOf(last) && next.remarks().equals(last.remarks()) ? last : next;
+  }
+}

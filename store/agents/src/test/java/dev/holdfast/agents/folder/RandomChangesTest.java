@@ -1,0 +1,104 @@
+package dev.holdfast.agents.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.agents.planfile.InvalidPlanException;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlannedContents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// After each change, a watched folder says the same as a folder that is read as a whole.
+class RandomChangesTest extends FolderFixture {
+
+  private static final int CHANGES = 500;
+  private static final List<String> FILES =
+      List.of(
+          "example./1.yaml",
+          "example./2.yaml",
+          "example.yaml",
+          "a.example.yaml",
+          "b.a.example.yaml");
+  private static final List<String> NAMES =
+      List.of("", "www.", "a.", "ns.a.", "www.a.", "b.a.", "ns.b.a.", "c.a.", "ns.c.a.");
+  private static final List<String> ENTRIES =
+      List.of(
+          "{type: A, value: 192.0.2.%d}",
+          "{type: NS, value: ns%d.example.}",
+          "{type: NS, value: ns%d.example.}",
+          "{type: TXT, value: '%d'}",
+          "[]");
+
+  private final Random random = new Random(7);
+
+  @Test
+  void agreesWithReadingAllFiles() throws Exception {
+    start();
+    int refused = 0;
+    int withOuterSides = 0;
+    for (int change = 0; change < CHANGES; change++) {
+      String name = FILES.get(random.nextInt(FILES.size()));
+      Path file = folder.resolve(name);
+      String before = Files.exists(file) ? Files.readString(file) : "";
+      if (random.nextInt(20) == 0) {
+        Files.deleteIfExists(file);
+      } else {
+        write(name, changed(before, name));
+      }
+      FolderContents read = look();
+      Optional<PlannedContents> whole = readAll();
+      assertThat(read.zones().values().stream().allMatch(zone -> zone.problem().isEmpty()))
+          .as("change %d, in %s: %s", change, name, read.zones())
+          .isEqualTo(whole.isPresent());
+      if (whole.isEmpty()) {
+        refused++;
+        write(name, before);
+        read = look();
+        whole = readAll();
+      }
+      assertThat(read.contents().endpoints())
+          .as("change %d, in %s", change, name)
+          .isEqualTo(whole.orElseThrow().endpoints());
+      assertThat(read.contents().kept()).isEqualTo(whole.get().kept());
+      assertThat(read.contents().files()).hasSameElementsAs(whole.get().files());
+      withOuterSides += names(read).toString().contains("@") ? 1 : 0;
+    }
+    assertThat(refused).isBetween(CHANGES / 20, CHANGES / 2);
+    assertThat(withOuterSides).isGreaterThan(CHANGES / 10);
+  }
+
+  /// Adds, changes or removes the entry of one name. The files of the split zone share only names
+  /// that no other zone has, because the result of a whole read would depend on their order.
+  private String changed(String text, String file) {
+    String zone = file.replaceFirst("example.*", "");
+    List<String> names =
+        file.contains("/")
+            ? List.of("", "www.", "api.")
+            : NAMES.stream().filter(name -> name.endsWith(zone)).toList();
+    String name = names.get(random.nextInt(names.size()));
+    String key =
+        "'%s':".formatted(name.substring(0, Math.max(0, name.length() - zone.length() - 1)));
+    StringBuilder changed = new StringBuilder();
+    text.lines()
+        .filter(line -> !line.startsWith(key))
+        .forEach(line -> changed.append(line).append('\n'));
+    if (random.nextInt(3) > 0) {
+      String entry = ENTRIES.get(random.nextInt(ENTRIES.size()));
+      changed.append(key).append(' ').append(entry.formatted(random.nextInt(3))).append('\n');
+    }
+    return changed.toString();
+  }
+
+  private Optional<PlannedContents> readAll() throws IOException {
+    try {
+      return Optional.of(PlanFolder.read(folder));
+    } catch (InvalidPlanException _) {
+      return Optional.empty();
+    }
+  }
+}
