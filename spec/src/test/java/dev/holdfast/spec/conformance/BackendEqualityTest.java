@@ -79,6 +79,9 @@ class BackendEqualityTest {
       State machine = report(machine(reports(before)), planner, health, NOW);
       assertThat(reported(machine, reports(before).keySet())).isEqualTo(reports(after));
       assertThat(isDown(machine)).as("%s", after).isEqualTo(isDown(after));
+      State byPart = report(machine(reports(before)), planner, health, NOW, true);
+      assertThat(reported(byPart, reports(before).keySet())).isEqualTo(reports(after));
+      assertThat(isDown(byPart)).as("%s", after).isEqualTo(isDown(after));
       steps++;
     }
   }
@@ -120,11 +123,20 @@ class BackendEqualityTest {
   }
 
   private static State report(State state, String planner, String health, Instant at) {
+    return report(state, planner, health, at, false);
+  }
+
+  /// For one backend, a part and a whole report are the same step of the specification.
+  private static State report(
+      State state, String planner, String health, Instant at, boolean isPart) {
     String problem = health.equals("down") ? "timeout" : "";
     Command report =
         new Command.ReportBackends(
             new Reporter(planner, caller(planner)).key(),
-            List.of(new Backend(CHECK, problem, List.of("www.zone. A main"))));
+            List.of(new Backend(CHECK, problem, List.of("www.zone. A main"))),
+            false,
+            isPart,
+            List.of());
     return Protocol.apply(state, Request.of(caller(planner), report), at).state();
   }
 

@@ -33,6 +33,7 @@ final class RulesInReach {
           Rule.TOO_MANY_TOKENS,
           // Reports of backends are in spec/tla/Backends.tla, which BackendEqualityTest compares.
           Rule.TOO_MANY_PLANNERS,
+          Rule.TOO_MANY_CHECKS,
           Rule.NO_BACKEND_REPORT,
           // Reports of planners are in spec/tla/Planners.tla.
           Rule.TOO_MANY_PLANNER_REPORTS,

@@ -1,13 +1,17 @@
 package dev.holdfast.backend;
 
+import dev.holdfast.collection.SortedTable;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The newest reports of all planners, by [Reporter#key].
@@ -47,14 +51,38 @@ public record BackendReports(TreePMap<String, PlannerReport> byPlanner) {
     return results;
   }
 
-  public Set<String> checksOf(String planner) {
-    return find(planner).<Set<String>>map(report -> report.results().keySet()).orElse(Set.of());
+  /// The results of one planner by check; none if it has no report.
+  public SortedTable<String, CheckResult> resultsOf(String planner) {
+    return find(planner).map(PlannerReport::results).orElseGet(SortedTable::empty);
   }
 
-  /// All checks of these reports, expired ones included.
-  public NavigableSet<String> checks() {
-    NavigableSet<String> checks = new TreeSet<>();
-    byPlanner.values().forEach(report -> checks.addAll(report.results().keySet()));
-    return checks;
+  /// Whether some report has this check.
+  public boolean has(String check) {
+    return byPlanner.values().stream().anyMatch(report -> report.results().containsKey(check));
+  }
+
+  /// The checks of all reports that follow `check`, in their order.
+  public Stream<String> checksAfter(String check) {
+    return Stream.iterate(next(check), Optional::isPresent, last -> next(last.orElseThrow()))
+        .map(Optional::orElseThrow);
+  }
+
+  private Optional<String> next(String check) {
+    return byPlanner.values().stream()
+        .map(report -> report.results().tailMap(check, false).keySet().iterator())
+        .filter(Iterator::hasNext)
+        .map(Iterator::next)
+        .min(Comparator.naturalOrder());
+  }
+
+  /// Passes planner and check of each result that `after` has added, replaced or removed to
+  /// `visitor`. Costs as much as the two differ.
+  public void differences(BackendReports after, BiConsumer<String, String> visitor) {
+    Set<String> planners = new TreeSet<>(byPlanner.keySet());
+    planners.addAll(after.byPlanner.keySet());
+    for (String planner : planners) {
+      resultsOf(planner)
+          .differences(after.resultsOf(planner), (check, _, _) -> visitor.accept(planner, check));
+    }
   }
 }

@@ -1,13 +1,16 @@
 package dev.holdfast.backend;
 
+import dev.holdfast.collection.SortedTable;
 import java.time.Duration;
 import java.time.Instant;
-import org.pcollections.TreePMap;
 
 /// The newest report of one planner.
 ///
 /// @param results by check
-public record PlannerReport(Instant at, TreePMap<String, CheckResult> results) {
+/// @param isInParts whether the planner has sent a part since its last whole report. Each result is
+///   then stored and summed on its own, which format versions before 6 do not do.
+public record PlannerReport(
+    Instant at, SortedTable<String, CheckResult> results, boolean isInParts) {
 
   /// How long a report counts. A planner that restarts within this time keeps its vote.
   public static final Duration VALID_FOR = Duration.ofMinutes(1);

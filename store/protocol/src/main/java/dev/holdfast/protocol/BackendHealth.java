@@ -30,6 +30,16 @@ public final class BackendHealth {
   /// Whether callers plan in the whole store, which spares a look at each name.
   private final Map<String, Boolean> planEverywhere = new HashMap<>();
 
+  /// What decides, beside the reports, whose votes count: the roles, and the zones that they are
+  /// over. One command never both creates and deletes a zone.
+  public record Voters(Map<?, ?> grants, int zones) {
+    public static Voters of(State state) {
+      return state.access().enabled()
+          ? new Voters(state.access().grants(), state.zones().byName().size())
+          : new Voters(Map.of(), -1);
+    }
+  }
+
   public BackendHealth(State state, Instant now) {
     this.state = state;
     this.now = now;
@@ -73,6 +83,21 @@ public final class BackendHealth {
         .findFirst()
         .or(() -> views.stream().findFirst())
         .orElseGet(() -> new Votes(new TreeMap<>()));
+  }
+
+  /// As [#votes(String)] decides. Most backends are up for all planners, which needs no roles.
+  public boolean isDown(String check) {
+    return isReportedDown(check) && votes(check).isDown();
+  }
+
+  /// Whether some of the planners that count report the backend down and others up.
+  public boolean isDisputed(String check) {
+    return isReportedDown(check) && votes(check).isDisputed();
+  }
+
+  /// Whether any planner reports the backend down, even one whose vote does not count.
+  public boolean isReportedDown(String check) {
+    return reports.results(check, now).values().stream().anyMatch(CheckResult::isDown);
   }
 
   /// Whether `caller` plans at all names of a backend's pools. Reports without a caller are from

@@ -195,7 +195,9 @@ public sealed interface Command {
 
     public ReportBackends {
       Limits.checkReport(planner, backends);
+      Limits.checkRemoved(backends, removed);
       backends = unchanged ? List.of() : List.copyOf(backends);
+      removed = List.copyOf(removed);
     }
   }
 

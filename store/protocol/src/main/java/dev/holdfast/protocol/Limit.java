@@ -64,6 +64,9 @@ public enum Limit {
   /// Planners whose reports of backends have not expired.
   PLANNERS(Rule.TOO_MANY_PLANNERS, 64, "planners that report backends", WayOn.STOP_PLANNER),
 
+  /// Backends in the report of one planner, which it sends in parts.
+  CHECKS(Rule.TOO_MANY_CHECKS, 250_000, "health checks of one planner", WayOn.DIVIDE_ZONES),
+
   /// Planners that report their zones and drift. A silent one makes room for a new one.
   REPORTING_PLANNERS(
       Rule.TOO_MANY_PLANNER_REPORTS, 256, "planners that report drift", WayOn.FORGET_PLANNER),
@@ -146,6 +149,7 @@ public enum Limit {
         "Wait until a claim expires, or delete targets that no longer exist with 'holdfast target"
             + " forget TARGET'";
 
+    static final String DIVIDE_ZONES = "Divide the zones among more planners";
     static final String STOP_PLANNER =
         "Stop a planner, and wait a minute until its last report expires";
 

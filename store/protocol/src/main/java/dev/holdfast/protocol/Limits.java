@@ -4,6 +4,7 @@ import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Bounds on time and memory of requests. Like those of what the store holds, see [Limit], they are
 /// part of the protocol and change only with the format version.
@@ -27,7 +28,7 @@ public final class Limits {
   /// can hold, or one command could stop every node that applies it.
   public static final Duration LONGEST = Duration.ofDays(366);
 
-  /// The backends in one report of a planner.
+  /// The backends in a whole report of a planner, or in one part of a report.
   public static final int REPORTED_BACKENDS = 10_000;
 
   /// The pools that a report names for one backend.
@@ -78,6 +79,18 @@ public final class Limits {
       throw new IllegalArgumentException(
           "a report has %d backends; it must name at most %d, each once"
               .formatted(backends.size(), REPORTED_BACKENDS));
+    }
+  }
+
+  static void checkRemoved(List<Backend> backends, List<String> removed) {
+    removed.forEach(check -> checkText("a check", check, 1, CHECK));
+    int count = backends.size() + removed.size();
+    if (count > REPORTED_BACKENDS
+        || Stream.concat(backends.stream().map(Backend::check), removed.stream()).distinct().count()
+            < count) {
+      throw new IllegalArgumentException(
+          "a part of a report changes or removes %d backends; it must name at most %d, each once"
+              .formatted(count, REPORTED_BACKENDS));
     }
   }
 

@@ -50,6 +50,7 @@ public final class Rule {
   public static final String NO_BACKEND_REPORT = "no-backend-report";
 
   public static final String TOO_MANY_PLANNERS = "too-many-planners";
+  public static final String TOO_MANY_CHECKS = "too-many-checks";
   public static final String TOO_MANY_PLANNER_REPORTS = "too-many-planner-reports";
   public static final String NO_SUCH_PLANNER = "no-such-planner";
   public static final String DIGEST_MISMATCH = "digest-mismatch";
@@ -115,6 +116,7 @@ public final class Rule {
           TOO_MANY_CLAIMS,
           TOO_MANY_REPORTS,
           TOO_MANY_PLANNERS,
+          TOO_MANY_CHECKS,
           TOO_MANY_PLANNER_REPORTS,
           TOO_MANY_OVERRIDES,
           TOO_MANY_GRANTS,

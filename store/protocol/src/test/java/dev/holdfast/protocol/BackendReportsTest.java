@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BackendReportsTest {
@@ -103,6 +104,60 @@ class BackendReportsTest {
   }
 
   @Test
+  void partChangesOnlyItsBackendsAndRenewsTheOthers() {
+    report("planner-1", "web=timeout", "api=", "old=");
+    store.pass(PlannerReport.VALID_FOR.minusSeconds(1));
+
+    store.apply(part(List.of("old", "unknown"), "api=refused", "new="));
+    store.pass(PlannerReport.VALID_FOR.minusSeconds(1));
+    report("planner-2", "other=");
+
+    assertThat(checks()).containsExactly("api", "new", "web");
+    assertThat(List.of(isDown("api"), isDown("new"), isDown("web")))
+        .containsExactly(true, false, true);
+  }
+
+  @Test
+  void partDoesNotBringBackAnExpiredReport() {
+    report("planner-1", "web=timeout");
+    store.pass(PlannerReport.VALID_FOR);
+
+    store.apply(part(List.of(), "api="));
+
+    assertThat(checks()).containsExactly("api");
+  }
+
+  @Test
+  void refusesAPartThatMakesTheReportTooLarge() {
+    store.limit(Limit.CHECKS, 1);
+    store.apply(part(List.of(), "web="));
+
+    assertThat(store.refusals(part(List.of(), "api=")))
+        .containsExactly("too-many-checks planner planner-1");
+    assertThat(store.refusals(part(List.of("web"), "api="))).isEmpty();
+  }
+
+  @Test
+  void rejectsAPartThatChangesAndRemovesOneBackend() {
+    assertThatThrownBy(() -> part(List.of("web"), "web=")).hasMessageEndingWith("each once");
+  }
+
+  private Set<String> checks() {
+    return store.state().backends().resultsOf("planner-1").keySet();
+  }
+
+  private static Command part(List<String> removed, String... backends) {
+    return new Command.ReportBackends("planner-1", backends(backends), false, true, removed);
+  }
+
+  private static List<Backend> backends(String... backends) {
+    return Arrays.stream(backends)
+        .map(backend -> backend.split("=", -1))
+        .map(parts -> new Backend(parts[0], parts[1], List.of("www main")))
+        .toList();
+  }
+
+  @Test
   void plannerWithoutBackendsHasNoReport() {
     report("planner-1", "web=timeout");
     report("planner-1");
@@ -135,13 +190,7 @@ class BackendReportsTest {
 
   /// @param backends check and problem of each
   private void report(String planner, String... backends) {
-    Command report =
-        new Command.ReportBackends(
-            planner,
-            Arrays.stream(backends)
-                .map(backend -> backend.split("=", -1))
-                .map(parts -> new Backend(parts[0], parts[1], List.of("www main")))
-                .toList());
+    Command report = new Command.ReportBackends(planner, backends(backends));
     assertThat(store.apply(report)).isInstanceOf(Outcome.BackendsReported.class);
   }
 }

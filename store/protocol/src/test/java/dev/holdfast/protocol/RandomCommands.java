@@ -111,8 +111,13 @@ final class RandomCommands {
 
   private static Command reportBackends(long revision) {
     String problem = revision % 4 == 0 ? "" : "timeout";
+    boolean isPart = revision % 5 > 1;
     return new Command.ReportBackends(
-        "planner-" + revision % 3, List.of(new Backend("web", problem, List.of("main"))));
+        "planner-" + revision % 3,
+        List.of(new Backend("web-" + revision % 7, problem, List.of("main"))),
+        false,
+        isPart,
+        isPart ? List.of("web-" + (revision + 1) % 7) : List.of());
   }
 
   private Command.Held held() {

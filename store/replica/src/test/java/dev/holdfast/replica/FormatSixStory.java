@@ -4,6 +4,7 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Backend;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Reply;
@@ -30,6 +31,7 @@ final class FormatSixStory {
   void run() {
     planAndEdit();
     reports();
+    backends();
   }
 
   private void planAndEdit() {
@@ -50,6 +52,16 @@ final class FormatSixStory {
         new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
     Command.Put edit = new Command.Put(EDITED, FormatStory.addresses(60, 81, 82, 83));
     submit.apply(new Command.PutRecordSets(List.of(edit), List.of(), List.of()));
+  }
+
+  private void backends() {
+    Backend web = new Backend("web", "timeout", 7, List.of("www.eu.example. A main"));
+    Backend api = new Backend("api", "", List.of());
+    Backend mail = new Backend("mail", "", List.of());
+    submit.apply(
+        new Command.ReportBackends("planner-6", List.of(web, api), false, true, List.of()));
+    submit.apply(
+        new Command.ReportBackends("planner-6", List.of(mail), false, true, List.of("api")));
   }
 
   private void reports() {

@@ -197,6 +197,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             "names: 'api.eu.example.'"),
         of("PlannerService/ReportPlanner", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
         of("PlannerService/ForgetPlanner", Role.OPERATOR, Where.STORE, "planner: 'planner-1'"),
+        of("BackendService/UpdateBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
+        of("BackendService/GetAgreedHealth", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
         of("BackendService/ListBackends", Role.READER, Where.STORE, ""),
         // Last, since it disables the checks for all later calls.
         of("AccessService/DisableAccess", Role.ADMIN, Where.STORE, ""));

@@ -83,6 +83,12 @@ class LimitRecoveryTest {
             Limit.REPORTING_PLANNERS, 1, List.of(planner("one")), planner("two"), FORGET_PLANNER),
         new Case(Limit.PLANNER_ENTRIES, 1, List.of(planner("one")), planner("two"), FORGET_PLANNER),
         new Case(
+            Limit.CHECKS,
+            1,
+            List.of("BackendService/UpdateBackends planner: 'one' backends { check: 'web' }"),
+            "BackendService/UpdateBackends planner: 'one' backends { check: 'api' }",
+            "BackendService/UpdateBackends planner: 'one' removed: 'web'"),
+        new Case(
             Limit.OVERRIDES,
             1,
             List.of(OVERRIDE),

@@ -10,12 +10,16 @@ record CheckTimes(long originNanos, Duration interval) {
   /// Backends are checked in this many groups. Waking up costs more than one check.
   private static final int GROUPS = 20;
 
+  /// More backends get more groups, so that no burst of connections overruns a network or a host.
+  private static final int LARGEST_GROUP = 50;
+
   /// Spreads `count` backends over the interval.
   ///
   /// @param place of this one among them, from 0
   static CheckTimes spread(long nowNanos, Duration interval, int place, int count) {
-    long group = (long) GROUPS * place / count;
-    return new CheckTimes(nowNanos + interval.toNanos() / GROUPS * group, interval);
+    long groups = Math.max(GROUPS, Math.ceilDiv(count, LARGEST_GROUP));
+    long group = groups * place / count;
+    return new CheckTimes(nowNanos + interval.toNanos() / groups * group, interval);
   }
 
   /// The time until the next check. One that has begun late or taken long does not move later ones,

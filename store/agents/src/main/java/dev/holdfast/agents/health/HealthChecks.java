@@ -1,28 +1,40 @@
 package dev.holdfast.agents.health;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import dev.holdfast.agents.health.BackendState.Health;
 import dev.holdfast.contract.RepeatedWork;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks backends at intervals, each in a virtual thread of its own.
+/// Checks backends at intervals. A check has a virtual thread and a socket only while it runs.
+///
+/// The number of checks that run at a time is bounded. Backends that are up wait in one queue and
+/// all others in a second one, each with half of the sockets: thousands of dead backends that take
+/// their whole timeout must not delay the check that finds the next failure.
 public final class HealthChecks implements AutoCloseable {
 
   public static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -31,20 +43,113 @@ public final class HealthChecks implements AutoCloseable {
   /// The least time between the first checks of two new backends.
   private static final Duration FIRST_GAP = Duration.ofMillis(10);
 
+  /// The most checks of one queue that run at a time, if the process may open enough files.
+  private static final int MOST_AT_A_TIME = 4096;
+
+  /// A check that begins this much after its time shows that the planner is overloaded.
+  private static final Duration LATE = Duration.ofSeconds(10);
+
+  /// How long [#trouble] shows a fault after its last occurrence.
+  private static final Duration TROUBLE_LASTS = Duration.ofSeconds(30);
+
   private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
 
   private final Duration interval;
   private final Duration timeout;
   private final Probe probe;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Queue healthy;
+  private final Queue others;
+  private final LogBudget newlyUp = new LogBudget(log, "are up at their first check");
+  private final LogBudget newlyDown = new LogBudget(log, "are down from their first check on");
+  private final LogBudget cameUp = new LogBudget(log, "came up");
+  private final LogBudget wentDown = new LogBudget(log, "went down");
+  private final LogBudget keptWeight = new LogBudget(log, "keep their weights");
+  private volatile Consumer<HealthCheck> listener = _ -> {};
+
   private final Map<HealthCheck, Backend> backends = new HashMap<>();
-  private final Map<HealthCheck, String> sources = new HashMap<>();
-  private final Map<HealthCheck, String> problems = new HashMap<>();
+  private long added;
+  private String trouble = "";
+  private long troubleEndNanos = System.nanoTime();
 
   /// Whether a backend has gone down or come up since [#awaitChange] returned last.
   private boolean hasChanged;
 
-  private record Backend(BackendState state, BackendWeight weight, Future<?> work) {}
+  /// This planner's own result for a backend.
+  ///
+  /// @param problem why the backend went down; empty while it is up
+  /// @param weight 0 if the backend has reported none
+  record Result(String problem, int weight) {
+    boolean isDown() {
+      return !problem.isEmpty();
+    }
+  }
+
+  private static final class Backend {
+    final HealthCheck check;
+    final long number;
+    final CheckTimes times;
+    final BackendState state;
+    final BackendWeight weight = new BackendWeight();
+    String source = "Backend";
+    String problem = "";
+
+    /// Changes only while the backend is in no queue.
+    volatile long dueNanos;
+
+    Backend(HealthCheck check, long number, CheckTimes times) {
+      HealthCheck.Schedule schedule = check.options().schedule();
+      this.check = check;
+      this.number = number;
+      this.times = times;
+      this.state = new BackendState(schedule.rise(), schedule.fall());
+    }
+
+    Optional<Result> result() {
+      return state.health() == Health.UNKNOWN
+          ? Optional.empty()
+          : Optional.of(new Result(problem, weight.weight().orElse(0)));
+    }
+  }
+
+  /// Backends in the order of their next checks.
+  private static final class Queue {
+    private static final Comparator<Backend> BY_TIME =
+        (one, other) ->
+            one.dueNanos == other.dueNanos
+                ? Long.compare(one.number, other.number)
+                : Long.signum(one.dueNanos - other.dueNanos);
+
+    final Semaphore sockets;
+    private final TreeSet<Backend> waiting = new TreeSet<>(BY_TIME);
+
+    Queue(int sockets) {
+      this.sockets = new Semaphore(sockets);
+    }
+
+    synchronized void add(Backend backend) {
+      waiting.add(backend);
+      if (waiting.first() == backend) {
+        notifyAll();
+      }
+    }
+
+    synchronized void remove(Backend backend) {
+      waiting.remove(backend);
+    }
+
+    /// Waits until a check is due.
+    synchronized Backend take() throws InterruptedException {
+      while (true) {
+        long left =
+            waiting.isEmpty() ? Long.MAX_VALUE : waiting.first().dueNanos - System.nanoTime();
+        if (left <= 0) {
+          return waiting.removeFirst();
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    }
+  }
 
   public HealthChecks(Duration interval, Duration timeout) {
     this(interval, timeout, new Probe());
@@ -58,37 +163,73 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   HealthChecks(Duration interval, Duration timeout, Probe probe) {
+    this(interval, timeout, probe, socketsOfQueue());
+  }
+
+  /// @param sockets the most checks of one queue that run at a time
+  HealthChecks(Duration interval, Duration timeout, Probe probe, int sockets) {
     this.interval = interval;
     this.timeout = timeout;
     this.probe = probe;
+    this.healthy = new Queue(sockets);
+    this.others = new Queue(sockets);
+    repeat("Starting the checks of healthy backends", () -> startNext(healthy));
+    repeat("Starting the checks of other backends", () -> startNext(others));
+    repeat("Logging the health of backends", this::summarise);
   }
 
-  /// Runs these checks from here on, and no others. New backends are checked as soon as possible,
-  /// and from then on at times that are spread over the interval.
+  /// Both queues together take at most half of the files that the process may open.
+  private static int socketsOfQueue() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            && unix.getMaxFileDescriptorCount() > 0
+        ? Math.clamp(unix.getMaxFileDescriptorCount() / 4, 1, MOST_AT_A_TIME)
+        : MOST_AT_A_TIME;
+  }
+
+  private void repeat(String name, RepeatedWork.Turn turn) {
+    var _ =
+        threads.submit(() -> {
+          new RepeatedWork(name, turn).runUntilInterrupted();
+          return null;
+        });
+  }
+
+  private void summarise() throws InterruptedException {
+    Thread.sleep(Duration.ofSeconds(1));
+    List.of(newlyUp, newlyDown, cameUp, wentDown, keptWeight).forEach(LogBudget::summarise);
+  }
+
+  /// Passes each check whose [#result] has changed to `listener`, without holding a lock.
+  void listen(Consumer<HealthCheck> listener) {
+    this.listener = listener;
+  }
+
+  /// Runs these checks from here on, and no others.
   public synchronized void watch(Set<HealthCheck> checks) {
-    Set<HealthCheck> gone = new HashSet<>(backends.keySet());
-    gone.removeAll(checks);
-    gone.forEach(check -> backends.remove(check).work().cancel(true));
-    problems.keySet().retainAll(checks);
-    List<HealthCheck> added =
-        checks.stream().filter(check -> !backends.containsKey(check)).toList();
+    backends.keySet().stream().filter(it -> !checks.contains(it)).toList().forEach(this::stop);
+    start(checks.stream().filter(check -> !backends.containsKey(check)).toList());
+  }
+
+  /// Starts checks that are not running. They run as soon as possible, and from then on at times
+  /// that are spread over the interval.
+  synchronized void start(List<HealthCheck> checks) {
     long now = System.nanoTime();
-    for (int i = 0; i < added.size(); i++) {
-      HealthCheck check = added.get(i);
-      HealthCheck.Schedule schedule = check.options().schedule();
-      CheckTimes times = CheckTimes.spread(now, interval(check), i, added.size());
-      Duration delay = interval(check).multipliedBy(i).dividedBy(added.size());
-      Duration first = Collections.min(List.of(delay, FIRST_GAP.multipliedBy(i)));
-      BackendState state = new BackendState(schedule.rise(), schedule.fall());
-      BackendWeight weight = new BackendWeight();
-      RepeatedWork repeated =
-          new RepeatedWork("The check " + check, () -> repeat(check, state, weight, first, times));
-      Future<?> work =
-          threads.submit(() -> {
-            repeated.runUntilInterrupted();
-            return null;
-          });
-      backends.put(check, new Backend(state, weight, work));
+    for (int i = 0; i < checks.size(); i++) {
+      HealthCheck check = checks.get(i);
+      Duration every = check.options().schedule().interval().orElse(interval);
+      Backend backend =
+          new Backend(check, added++, CheckTimes.spread(now, every, i, checks.size()));
+      backend.dueNanos = now + i * Math.min(every.toNanos() / checks.size(), FIRST_GAP.toNanos());
+      backends.put(check, backend);
+      others.add(backend);
+    }
+  }
+
+  synchronized void stop(HealthCheck check) {
+    Backend backend = backends.remove(check);
+    if (backend != null) {
+      healthy.remove(backend);
+      others.remove(backend);
     }
   }
 
@@ -98,23 +239,31 @@ public final class HealthChecks implements AutoCloseable {
     sets.forEach(set -> set.checks().forEach(check -> sources.putIfAbsent(check, set.source())));
   }
 
-  private synchronized String named(HealthCheck check) {
-    return sources.getOrDefault(check, "Backend") + ": " + check;
+  private final Map<HealthCheck, String> sources = new HashMap<>();
+
+  /// Lets messages on a backend begin with the place in the plan files that needs it.
+  synchronized void name(HealthCheck check, String source) {
+    backends.get(check).source = source;
   }
 
-  private Duration interval(HealthCheck check) {
-    return check.options().schedule().interval().orElse(interval);
+  private synchronized String named(Backend backend) {
+    return sources.getOrDefault(backend.check, backend.source) + ": " + backend.check;
+  }
+
+  /// Empty until the health of the backend is known.
+  synchronized Optional<Result> result(HealthCheck check) {
+    return Optional.ofNullable(backends.get(check)).flatMap(Backend::result);
   }
 
   /// Those of `checks` whose backends are down; empty until the health of each is known.
   public synchronized Optional<Set<HealthCheck>> down(Collection<HealthCheck> checks) {
     Set<HealthCheck> down = new HashSet<>();
     for (HealthCheck check : checks) {
-      Backend backend = backends.get(check);
-      if (backend == null || backend.state().health() == BackendState.Health.UNKNOWN) {
+      Optional<Result> result = result(check);
+      if (result.isEmpty()) {
         return Optional.empty();
       }
-      if (backend.state().health() == BackendState.Health.DOWN) {
+      if (result.get().isDown()) {
         down.add(check);
       }
     }
@@ -138,70 +287,135 @@ public final class HealthChecks implements AutoCloseable {
   public synchronized Map<HealthCheck, Integer> weights() {
     Map<HealthCheck, Integer> weights = new HashMap<>();
     backends.forEach((check, backend) ->
-        backend.weight().weight().ifPresent(weight -> weights.put(check, weight)));
+        backend.weight.weight().ifPresent(weight -> weights.put(check, weight)));
     return weights;
   }
 
   /// Why the backends that are down went down.
   public synchronized Map<HealthCheck, String> problems() {
-    return Map.copyOf(problems);
+    Map<HealthCheck, String> problems = new HashMap<>();
+    backends.forEach((check, backend) ->
+        backend.result().filter(Result::isDown).ifPresent(it -> problems.put(check, it.problem())));
+    return problems;
   }
 
-  private void repeat(
-      HealthCheck check, BackendState state, BackendWeight weight, Duration first, CheckTimes times)
-      throws InterruptedException {
-    Thread.sleep(first);
-    while (true) {
-      long start = System.nanoTime();
-      run(check, state, weight);
-      Thread.sleep(times.untilNext(start, System.nanoTime()));
+  /// Why checks do not run as often as they should.
+  synchronized Optional<String> trouble() {
+    return System.nanoTime() - troubleEndNanos < 0 ? Optional.of(trouble) : Optional.empty();
+  }
+
+  private synchronized void noteTrouble(String text) {
+    if (trouble().isEmpty()) {
+      log.warn(text);
+    }
+    trouble = text;
+    troubleEndNanos = System.nanoTime() + TROUBLE_LASTS.toNanos();
+  }
+
+  private void startNext(Queue queue) throws InterruptedException {
+    queue.sockets.acquire();
+    Backend backend = queue.take();
+    if (System.nanoTime() - backend.dueNanos > LATE.toNanos()) {
+      noteTrouble(
+          ("Health checks begin more than %d s late, because too many are due at a time. Use a"
+                  + " longer interval or a shorter timeout, or divide the zones among more planners")
+              .formatted(LATE.toSeconds()));
+    }
+    try {
+      threads.execute(() -> runAndQueue(backend, queue));
+    } catch (RejectedExecutionException _) {
+      throw new InterruptedException("the checks are closed");
+    }
+    // Running checks go first: on a busy processor, more of them would only reach their timeouts.
+    Thread.yield();
+  }
+
+  private void runAndQueue(Backend backend, Queue from) {
+    long start = System.nanoTime();
+    try {
+      run(backend);
+    } catch (InterruptedException | RejectedExecutionException _) {
+      // The checks are closed.
+    } finally {
+      from.sockets.release();
+      queue(backend, start);
     }
   }
 
-  private synchronized void add(HealthCheck check, BackendState state, Optional<String> failure) {
-    if (state.add(failure.isEmpty())) {
-      hasChanged = true;
-      notifyAll();
-      if (failure.isPresent()) {
-        problems.put(check, failure.get());
-        log.warn("{} is down: {}", named(check), failure.get());
-      } else {
-        problems.remove(check);
-        log.info("{} is up", named(check));
-      }
+  private synchronized void queue(Backend backend, long lastNanos) {
+    if (backends.get(backend.check) == backend) {
+      long now = System.nanoTime();
+      backend.dueNanos = now + backend.times.untilNext(lastNanos, now).toNanos();
+      (backend.state.health() == Health.UP ? healthy : others).add(backend);
     }
   }
 
   /// A new backend has its weight before it is up.
-  private void run(HealthCheck check, BackendState state, BackendWeight weight)
-      throws InterruptedException {
+  private void run(Backend backend) throws InterruptedException {
+    HealthCheck check = backend.check;
     Optional<String> failure = Optional.empty();
+    OptionalInt weight = OptionalInt.empty();
     try {
       await(() -> {
         probe.run(check);
         return true;
       });
       if (check.options().capacity().isPresent()) {
-        readWeight(check, check.options().capacity().get(), weight);
+        weight = readWeight(backend, check.options().capacity().get());
       }
+    } catch (Probe.NoSocketException lacking) {
+      noteTrouble(
+          ("Health checks are left out, because the planner cannot open a socket: %s. Raise its"
+                  + " limit of open files")
+              .formatted(lacking.getMessage()));
+      return;
     } catch (IOException failed) {
       failure = Optional.of(failed.getMessage());
     }
-    add(check, state, failure);
+    if (add(backend, failure, weight)) {
+      listener.accept(check);
+    }
   }
 
-  /// Without a usable weight the last one stays.
-  private void readWeight(HealthCheck check, Capacity capacity, BackendWeight weight)
-      throws InterruptedException {
+  /// @return whether the result of the backend has changed
+  private synchronized boolean add(Backend backend, Optional<String> failure, OptionalInt weight) {
+    if (backends.get(backend.check) != backend) {
+      return false;
+    }
+    Optional<Result> before = backend.result();
     try {
-      int reported = await(() -> probe.weight(check, capacity));
-      synchronized (this) {
-        weight.add(reported);
+      weight.ifPresent(backend.weight::add);
+    } catch (IllegalArgumentException sudden) {
+      keepWeight(backend, sudden.getMessage());
+    }
+    if (backend.state.add(failure.isEmpty())) {
+      hasChanged = true;
+      notifyAll();
+      backend.problem = failure.map(it -> it.isEmpty() ? "the check failed" : it).orElse("");
+      if (failure.isPresent()) {
+        if ((before.isEmpty() ? newlyDown : wentDown).allows()) {
+          log.warn("{} is down: {}", named(backend), backend.problem);
+        }
+      } else if ((before.isEmpty() ? newlyUp : cameUp).allows()) {
+        log.info("{} is up", named(backend));
       }
-    } catch (IOException | IllegalArgumentException unusable) {
-      if (weight.isNews(unusable.getMessage())) {
-        log.warn("{} keeps its weight: {}", named(check), unusable.getMessage());
-      }
+    }
+    return !backend.result().equals(before);
+  }
+
+  /// Empty without a usable weight; the last one stays then.
+  private OptionalInt readWeight(Backend backend, Capacity capacity) throws InterruptedException {
+    try {
+      return OptionalInt.of(await(() -> probe.weight(backend.check, capacity)));
+    } catch (IOException unusable) {
+      keepWeight(backend, unusable.getMessage());
+      return OptionalInt.empty();
+    }
+  }
+
+  private synchronized void keepWeight(Backend backend, String reason) {
+    if (backend.weight.isNews(reason) && keptWeight.allows()) {
+      log.warn("{} keeps its weight: {}", named(backend), reason);
     }
   }
 
@@ -212,7 +426,9 @@ public final class HealthChecks implements AutoCloseable {
     } catch (TimeoutException late) {
       throw new IOException("no answer within %d ms".formatted(timeout.toMillis()), late);
     } catch (ExecutionException failed) {
-      throw new IOException(String.valueOf(failed.getCause().getMessage()), failed);
+      throw failed.getCause() instanceof Probe.NoSocketException lacking
+          ? lacking
+          : new IOException(String.valueOf(failed.getCause().getMessage()), failed);
     } finally {
       answer.cancel(true);
     }

@@ -24,6 +24,15 @@ import javax.net.ssl.StandardConstants;
 /// @param grpcTls the same for gRPC
 record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) {
 
+  /// This process could not open a socket, which is no fault of the backend.
+  static final class NoSocketException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NoSocketException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   /// What is done with a connection.
   private interface Use<T> {
     T apply(Socket socket) throws IOException;
@@ -61,8 +70,27 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
               return true;
             });
       }
-      case GRPC -> GrpcProbe.run(check, InsecureChannelCredentials.create());
-      case GRPCS -> GrpcProbe.run(check, grpcTls.get());
+      case GRPC -> callGrpc(check, InsecureChannelCredentials.create());
+      case GRPCS -> callGrpc(check, grpcTls.get());
+    }
+  }
+
+  /// gRPC reports a lack of sockets as it does a dead backend, so a socket is tried first.
+  private static void callGrpc(HealthCheck check, ChannelCredentials credentials)
+      throws IOException {
+    open().close();
+    GrpcProbe.run(check, credentials);
+  }
+
+  private static Socket open() throws IOException {
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    try {
+      // Java takes the file descriptor when the first option is set.
+      socket.setTcpNoDelay(true);
+      return socket;
+    } catch (IOException failed) {
+      socket.close();
+      throw new NoSocketException(failed);
     }
   }
 
@@ -91,7 +119,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
   /// @param secureHost for which the backend must have a certificate; empty without TLS
   private <T> T connect(HealthCheck check, int port, Optional<String> secureHost, Use<T> use)
       throws IOException {
-    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+    try (Socket socket = open()) {
       socket.connect(new InetSocketAddress(check.address(), port));
       if (secureHost.isEmpty()) {
         return use.apply(socket);

@@ -4,6 +4,8 @@ import dev.holdfast.access.Access;
 import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
+import dev.holdfast.backend.CheckResult;
+import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
@@ -63,6 +65,9 @@ final class StateBuilder {
     }
   }
 
+  private record ReportInProgress(
+      StateRecord.Backends head, SortedMap<String, CheckResult> results) {}
+
   private record PlannerInProgress(
       StateRecord.Planner head,
       ByOwner<PlannerStatus.ZoneFiles> zones,
@@ -76,7 +81,7 @@ final class StateBuilder {
   private final SortedMap<Long, PlanInProgress> plans = new TreeMap<>();
   private final SortedMap<String, PlannerInProgress> planners = new TreeMap<>();
   private Targets targets = Targets.NONE;
-  private BackendReports backends = BackendReports.NONE;
+  private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private Freezes freezes = Freezes.NONE;
   private TreePMap<Long, GuardOverride> overrides = TreePMap.empty();
   private Access access = Access.NONE;
@@ -105,7 +110,11 @@ final class StateBuilder {
       case StateRecord.Freeze it -> freezes = with(it);
       case StateRecord.Target it -> targets = targets.with(it.target());
       case StateRecord.Report it -> targets = targets.with(with(it));
-      case StateRecord.Backends it -> backends = backends.with(it.planner(), it.report());
+      case StateRecord.Backends it -> {
+        reports.put(it.planner(), new ReportInProgress(it, new TreeMap<>()));
+        it.results().forEach(result -> result(it.planner(), result));
+      }
+      case StateRecord.BackendResult it -> result(it.planner(), it.result());
       case StateRecord.Planner it ->
           planners.put(it.planner(), new PlannerInProgress(it, new ByOwner<>(), new ByOwner<>()));
       case StateRecord.PlannerZone it -> planner(it.planner()).zones().add(it.zone(), it.files());
@@ -120,6 +129,29 @@ final class StateBuilder {
       case StateRecord.Owner _, StateRecord.End _ ->
           throw new CodecException("a state holds a record where none of its kind can be");
     }
+  }
+
+  private void result(String planner, StateRecord.Result result) {
+    ReportInProgress in = reports.get(planner);
+    if (in == null) {
+      throw new CodecException("a backend is of planner %s, which is not there".formatted(planner));
+    }
+    CheckResult value = result.value();
+    heap.result(result.check(), value);
+    in.results().put(result.check(), value);
+  }
+
+  private BackendReports backends() {
+    BackendReports built = BackendReports.NONE;
+    for (ReportInProgress in : reports.values()) {
+      StateRecord.Backends head = in.head();
+      built =
+          built.with(
+              head.planner(),
+              new PlannerReport(
+                  head.at(), SortedTable.copyOf(in.results()), head.results().isEmpty()));
+    }
+    return built;
   }
 
   private PlannerInProgress planner(String key) {
@@ -196,7 +228,7 @@ final class StateBuilder {
         zones(),
         plans(),
         targets,
-        backends,
+        backends(),
         freezes,
         overrides,
         access.enabled(stored.accessEnabled()),

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
@@ -69,11 +70,7 @@ final class StateParts {
                 held(was),
                 held(is),
                 (owner, it) -> new StateRecord.Report(name, owner, it.generation(), it.by())));
-    parts.map(
-        Item.PLANNER_REPORT,
-        before.backends().byPlanner(),
-        after.backends().byPlanner(),
-        StateRecord.Backends::of);
+    MapDiff.differences(before.backends().byPlanner(), after.backends().byPlanner(), parts::report);
     parts.map(
         Item.GRANTED, before.access().grants(), after.access().grants(), StateRecord.Granted::new);
     parts.map(
@@ -84,31 +81,45 @@ final class StateParts {
     MapDiff.differences(before.planners().byKey(), after.planners().byKey(), parts::planner);
   }
 
+  /// A whole report is one entry, as format versions before 6 have it.
+  private void report(String planner, Optional<PlannerReport> was, Optional<PlannerReport> is) {
+    Function<PlannerReport, StateRecord> head = it -> StateRecord.Backends.of(planner, it);
+    sink.entry(Item.PLANNER_REPORT, was.map(head), is.map(head));
+    table(
+        Item.PLANNER_REPORT,
+        was.filter(PlannerReport::isInParts).map(PlannerReport::results),
+        is.filter(PlannerReport::isInParts).map(PlannerReport::results),
+        (check, it) -> new StateRecord.BackendResult(planner, StateRecord.Result.of(check, it)));
+  }
+
   private void planner(String key, Optional<PlannerStatus> was, Optional<PlannerStatus> is) {
     Function<PlannerStatus, StateRecord> head =
         it -> new StateRecord.Planner(key, it.reportedAt(), it.summary());
     sink.entry(Item.PLANNER_STATUS, was.map(head), is.map(head));
     table(
+        Item.PLANNER_STATUS,
         was.map(PlannerStatus::zones),
         is.map(PlannerStatus::zones),
         (zone, it) -> new StateRecord.PlannerZone(key, zone, it));
     table(
+        Item.PLANNER_STATUS,
         was.map(PlannerStatus::names),
         is.map(PlannerStatus::names),
         (owner, it) -> new StateRecord.PlannerDrift(key, owner, it));
   }
 
-  private <V> void table(
-      Optional<SortedTable<DomainName, V>> before,
-      Optional<SortedTable<DomainName, V>> after,
-      BiFunction<DomainName, V, StateRecord> record) {
+  private <K extends Comparable<? super K>, V> void table(
+      Item item,
+      Optional<SortedTable<K, V>> before,
+      Optional<SortedTable<K, V>> after,
+      BiFunction<K, V, StateRecord> record) {
     before
         .orElseGet(SortedTable::empty)
         .differences(
             after.orElseGet(SortedTable::empty),
             (key, was, is) ->
                 sink.entry(
-                    Item.PLANNER_STATUS,
+                    item,
                     was.map(it -> record.apply(key, it)),
                     is.map(it -> record.apply(key, it))));
   }

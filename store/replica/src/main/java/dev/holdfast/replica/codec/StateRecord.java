@@ -38,7 +38,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.pcollections.TreePMap;
 
 /// A state is stored as a stream of these, in the form that [Forms] gives them. Equal states give
 /// equal streams, octet for octet: maps are written in the order of their keys, and what is shared
@@ -283,7 +282,7 @@ sealed interface StateRecord {
 
   /// What a planner reported about the backends that it checks.
   ///
-  /// @param results by check
+  /// @param results by check; none for a report in parts, whose results follow as [BackendResult]s
   @Stored(value = 17, since = 3)
   record Backends(String planner, Instant at, List<Result> results) implements StateRecord {
 
@@ -291,17 +290,11 @@ sealed interface StateRecord {
       return new Backends(
           planner,
           report.at(),
-          report.results().entrySet().stream()
-              .map(it -> Result.of(it.getKey(), it.getValue()))
-              .toList());
-    }
-
-    PlannerReport report() {
-      SortedMap<String, CheckResult> byCheck = new TreeMap<>();
-      results.forEach(it ->
-          byCheck.put(
-              it.check(), new CheckResult(it.problem(), it.weight(), it.pools(), it.since())));
-      return new PlannerReport(at, TreePMap.fromSortedMap(byCheck));
+          report.isInParts()
+              ? List.of()
+              : report.results().entrySet().stream()
+                  .map(it -> Result.of(it.getKey(), it.getValue()))
+                  .toList());
     }
   }
 
@@ -318,11 +311,18 @@ sealed interface StateRecord {
   record PlannerDrift(String planner, DomainName owner, PlannerStatus.Drifting drifting)
       implements StateRecord {}
 
+  @Stored(value = 21, since = 6)
+  record BackendResult(String planner, Result result) implements StateRecord {}
+
   /// @param problem empty while the backend is up
   record Result(String check, String problem, List<String> pools, Instant since, int weight) {
 
     static Result of(String check, CheckResult result) {
       return new Result(check, result.problem(), result.pools(), result.since(), result.weight());
+    }
+
+    CheckResult value() {
+      return new CheckResult(problem, weight, pools, since);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -25,6 +26,8 @@ final class HeapSizes {
   static final int ITEM = 320;
 
   private static final int SMALL_OBJECT = 16;
+  private static final int STRING = 24;
+  private static final int CHECK_RESULT = 96;
   private static final int RECORD_SET = 24;
   private static final int ARRAY_HEADER = 12;
   private static final int REFERENCE = 4;
@@ -50,6 +53,21 @@ final class HeapSizes {
       }
     }
     return octets;
+  }
+
+  /// A backend in the report of a planner, with what a node keeps beside the state to list it.
+  static long of(String check, CheckResult result) {
+    long octets = SLOT + CHECK_RESULT + of(check) + of(result.problem());
+    for (String pool : result.pools()) {
+      octets += of(pool);
+    }
+    return octets + list(result.pools().size());
+  }
+
+  /// A character takes one octet if all of the text is Latin-1, and otherwise two.
+  private static long of(String text) {
+    int width = text.chars().allMatch(it -> it <= 0xff) ? 1 : 2;
+    return text.isEmpty() ? 0 : STRING + array((long) width * text.length());
   }
 
   /// An endpoint with its slot, without the record sets.

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -29,6 +30,11 @@ public final class LoadingHeap {
   /// A name in a plan.
   public void planned() {
     octets += HeapSizes.SLOT + COLLECTED;
+  }
+
+  /// A backend in the report of a planner.
+  public void result(String check, CheckResult result) {
+    octets += HeapSizes.of(check, result) + COLLECTED;
   }
 
   public long octets() {

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.heap;
 
-import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.backend.CheckResult;
 import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
@@ -68,6 +68,12 @@ public final class StateHeap {
               gone.ifPresent(it -> count.octets -= refusals(it.reply().outcome()));
               added.ifPresent(it -> count.octets += refusals(it.reply().outcome()));
             });
+    before
+        .backends()
+        .differences(
+            after.backends(),
+            (planner, check) ->
+                count.octets += result(after, planner, check) - result(before, planner, check));
     Set<Long> generations = new TreeSet<>(before.plans().byGeneration().keySet());
     generations.addAll(after.plans().byGeneration().keySet());
     for (long generation : generations) {
@@ -88,6 +94,11 @@ public final class StateHeap {
     if (!then.isEmpty() && now.isEmpty()) {
       count.octets += leftToEndpoints(generation, then, before, after);
     }
+  }
+
+  private static long result(State state, String planner, String check) {
+    CheckResult result = state.backends().resultsOf(planner).get(check);
+    return result == null ? 0 : HeapSizes.of(check, result);
   }
 
   private static long refusals(Outcome outcome) {
@@ -160,9 +171,6 @@ public final class StateHeap {
     items += state.freezes().zones().size() + state.freezes().endpoints().size();
     for (OutsideTarget target : state.targets().byName().values()) {
       items += target.holds().size();
-    }
-    for (PlannerReport report : state.backends().byPlanner().values()) {
-      items += report.results().size();
     }
     for (Zone zone : state.zones().all()) {
       items += 1 + zone.settings().guardsAt().size();

@@ -2,64 +2,87 @@ package dev.holdfast.server.metrics;
 
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.protocol.BackendHealth;
+import dev.holdfast.protocol.BackendHealth.Voters;
 import dev.holdfast.protocol.State;
 import dev.holdfast.replica.Replica;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
-import java.util.function.ToDoubleBiFunction;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.IntSupplier;
 
-/// Counts the backends that planners report, as of the time of the scrape.
+/// Counts the backends that planners report, as of the time of the scrape. A scrape looks only at
+/// the backends whose reports have changed since the last one.
 public final class BackendMeter {
 
-  private BackendMeter() {}
+  private final Replica replica;
+  private final Set<String> reportedDown = new HashSet<>();
+  private final Set<String> down = new HashSet<>();
+  private final Set<String> disputed = new HashSet<>();
+  private BackendReports reports = BackendReports.NONE;
+  private Voters voters = Voters.of(State.EMPTY);
+  private int backends;
+
+  private BackendMeter(Replica replica) {
+    this.replica = replica;
+  }
 
   public static void bind(Replica replica, MeterRegistry registry) {
-    gauge(
+    BackendMeter meter = new BackendMeter(replica);
+    meter.gauge(
         "holdfast.reporting.planners",
         "Planners whose last report of backends has not expired",
-        replica,
-        (reports, _) -> reports.byPlanner().size(),
+        () -> meter.reports.byPlanner().size(),
         registry);
-    gauge(
-        "holdfast.backends",
-        "Backends that planners check",
-        replica,
-        (reports, _) -> reports.checks().size(),
-        registry);
-    gauge(
+    meter.gauge(
+        "holdfast.backends", "Backends that planners check", () -> meter.backends, registry);
+    meter.gauge(
         "holdfast.backends.down",
         "Backends that most planners report down",
-        replica,
-        (reports, health) ->
-            reports.checks().stream().filter(check -> health.votes(check).isDown()).count(),
+        meter.down::size,
         registry);
-    gauge(
+    meter.gauge(
         "holdfast.backends.disputed",
         "Backends that some planners report down and others up",
-        replica,
-        (reports, health) ->
-            reports.checks().stream().filter(check -> health.votes(check).isDisputed()).count(),
+        meter.disputed::size,
         registry);
   }
 
-  private static void gauge(
-      String name,
-      String description,
-      Replica replica,
-      ToDoubleBiFunction<BackendReports, BackendHealth> count,
-      MeterRegistry registry) {
-    Gauge.builder(
-            name,
-            replica,
-            it -> {
-              State state = it.applied().state();
-              Instant clock = Instant.now();
-              Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
-              return count.applyAsDouble(
-                  state.backends().withoutExpired(now), new BackendHealth(state, now));
-            })
-        .description(description)
-        .register(registry);
+  private void gauge(String name, String description, IntSupplier count, MeterRegistry registry) {
+    Gauge.builder(name, () -> current(count)).description(description).register(registry);
+  }
+
+  private synchronized int current(IntSupplier count) {
+    State state = replica.applied().state();
+    Instant clock = Instant.now();
+    Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
+    BackendReports next = state.backends().withoutExpired(now);
+    BackendHealth health = new BackendHealth(state, now);
+    Set<String> changed = new HashSet<>();
+    reports.differences(next, (_, check) -> changed.add(check));
+    for (String check : changed) {
+      backends += (next.has(check) ? 1 : 0) - (reports.has(check) ? 1 : 0);
+      keep(reportedDown, check, health.isReportedDown(check));
+    }
+    Voters nextVoters = Voters.of(state);
+    if (!nextVoters.equals(voters)) {
+      changed.addAll(reportedDown);
+    }
+    for (String check : changed) {
+      keep(down, check, health.isDown(check));
+      keep(disputed, check, health.isDisputed(check));
+    }
+    reports = next;
+    voters = nextVoters;
+    return count.getAsInt();
+  }
+
+  private static void keep(Set<String> checks, String check, boolean belongs) {
+    if (belongs) {
+      checks.add(check);
+    } else {
+      checks.remove(check);
+    }
   }
 }

@@ -8,15 +8,20 @@ import dev.holdfast.protocol.BackendHealth;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.State;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.BackendMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendServiceGrpc;
+import dev.holdfast.v1.GetAgreedHealthRequest;
+import dev.holdfast.v1.GetAgreedHealthResponse;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListBackendsResponse;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportBackendsResponse;
+import dev.holdfast.v1.UpdateBackendsRequest;
+import dev.holdfast.v1.UpdateBackendsResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -27,7 +32,9 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
 
   /// The methods that the leader carries out.
   static final List<MethodDescriptor<?, ?>> CHANGING =
-      List.of(BackendServiceGrpc.getReportBackendsMethod());
+      List.of(
+          BackendServiceGrpc.getReportBackendsMethod(),
+          BackendServiceGrpc.getUpdateBackendsMethod());
 
   private static final int PLANNERS_OF_CALLER = (int) Limit.PLANNERS.usual() / 2;
 
@@ -47,7 +54,7 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
   public void reportBackends(
       ReportBackendsRequest request, StreamObserver<ReportBackendsResponse> observer) {
     Command.ReportBackends command = BackendMessages.command(request, CallerInterceptor.name());
-    requireShare(command.planner());
+    requireShare(command);
     var reported = changes.make(request, command, Outcome.BackendsReported.class);
     observer.onNext(
         BackendMessages.response(reported.after(), command.planner())
@@ -56,15 +63,48 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
     observer.onCompleted();
   }
 
+  @Override
+  public void updateBackends(
+      UpdateBackendsRequest request, StreamObserver<UpdateBackendsResponse> observer) {
+    Command.ReportBackends command = BackendMessages.command(request, CallerInterceptor.name());
+    var position = ChangedChecks.Position.parse(request.getPosition());
+    requireShare(command);
+    var reported = changes.make(request, command, Outcome.BackendsReported.class);
+    State after = reported.after();
+    observer.onNext(
+        UpdateBackendsResponse.newBuilder()
+            .setHeader(reported.header())
+            .setAgreed(
+                history.changedChecks().read(after, after.clock(), command.planner(), position))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void getAgreedHealth(
+      GetAgreedHealthRequest request, StreamObserver<GetAgreedHealthResponse> observer) {
+    String reporter = BackendMessages.reporter(request.getPlanner(), CallerInterceptor.name());
+    var position = ChangedChecks.Position.parse(request.getPosition());
+    ReadState moment = reads.at(request.getRead());
+    observer.onNext(
+        GetAgreedHealthResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .setAgreed(
+                history.changedChecks().read(moment.state(), moment.now(), reporter, position))
+            .build());
+    observer.onCompleted();
+  }
+
   /// One caller must leave room for the planners of others.
-  private void requireShare(String reporter) {
+  private void requireShare(Command.ReportBackends command) {
+    String reporter = command.planner();
     var reports = changes.reports();
     String caller = Reporter.of(reporter).caller();
     long others =
         reports.byPlanner().keySet().stream()
             .filter(key -> !key.equals(reporter) && Reporter.of(key).caller().equals(caller))
             .count();
-    if (!caller.isEmpty() && others >= PLANNERS_OF_CALLER) {
+    if (!caller.isEmpty() && !command.backends().isEmpty() && others >= PLANNERS_OF_CALLER) {
       throw new Failure.OverLimit(
               "planners of " + caller,
               PLANNERS_OF_CALLER + " at a time",
@@ -81,11 +121,9 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
     ReadState moment = reads.at(request.getRead());
     BackendReports reports = moment.state().backends().withoutExpired(moment.now());
     BackendHealth health = new BackendHealth(moment.state(), moment.now());
-    var all = reports.checks();
-    var rest = page.after().isPresent() ? all.tailSet(page.after().get(), false) : all;
     var filled =
         page.fill(
-            rest.iterator(),
+            reports.checksAfter(page.after().orElse("")).iterator(),
             check -> check,
             check ->
                 Optional.of(

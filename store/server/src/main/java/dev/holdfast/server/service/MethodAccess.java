@@ -180,6 +180,10 @@ final class MethodAccess {
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);
     put(BackendServiceGrpc.getListBackendsMethod(), EVERYTHING);
+    // The response has only checks that the caller has reported.
+    put(
+        BackendServiceGrpc.getGetAgreedHealthMethod(),
+        new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
     put(AuditServiceGrpc.getStreamAuditMethod(), EVERYTHING);
     put(AccessServiceGrpc.getListRolesMethod(), EVERYTHING);
     put(AccessServiceGrpc.getListTokensMethod(), EVERYTHING);

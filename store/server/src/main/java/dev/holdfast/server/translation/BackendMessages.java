@@ -8,9 +8,11 @@ import dev.holdfast.protocol.BackendHealth;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.State;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.PlannerResult;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportBackendsResponse;
+import dev.holdfast.v1.UpdateBackendsRequest;
 import java.util.List;
 
 /// Requests and responses of the backend service.
@@ -20,26 +22,40 @@ public final class BackendMessages {
 
   /// @param caller who sends the request
   public static Command.ReportBackends command(ReportBackendsRequest request, String caller) {
-    List<dev.holdfast.protocol.Backend> backends;
+    String reporter = reporter(request.getPlanner(), caller);
     try {
-      backends =
-          request.getBackendsList().stream()
-              .map(it ->
-                  new dev.holdfast.protocol.Backend(
-                      it.getCheck(),
-                      it.getProblem(),
-                      it.getWeight(),
-                      List.copyOf(it.getPoolsList())))
-              .toList();
-      new Command.ReportBackends("any", backends, request.getUnchanged());
+      return new Command.ReportBackends(
+          reporter, backends(request.getBackendsList()), request.getUnchanged());
     } catch (IllegalArgumentException wrong) {
       throw Field.of("backends").invalid(wrong.getMessage());
     }
+  }
+
+  /// @param caller who sends the request
+  public static Command.ReportBackends command(UpdateBackendsRequest request, String caller) {
+    String reporter = reporter(request.getPlanner(), caller);
+    try {
+      return new Command.ReportBackends(
+          reporter, backends(request.getBackendsList()), false, true, request.getRemovedList());
+    } catch (IllegalArgumentException wrong) {
+      throw Field.of("backends").invalid(wrong.getMessage());
+    }
+  }
+
+  private static List<dev.holdfast.protocol.Backend> backends(List<BackendReport> reports) {
+    return reports.stream()
+        .map(it ->
+            new dev.holdfast.protocol.Backend(
+                it.getCheck(), it.getProblem(), it.getWeight(), List.copyOf(it.getPoolsList())))
+        .toList();
+  }
+
+  /// The key of a caller's planner.
+  public static String reporter(String planner, String caller) {
     try {
       // The planner's own name has to be valid too.
-      new Command.ReportBackends(request.getPlanner(), List.of());
-      return new Command.ReportBackends(
-          new Reporter(request.getPlanner(), caller).key(), backends, request.getUnchanged());
+      new Command.ReportBackends(planner, List.of());
+      return new Command.ReportBackends(new Reporter(planner, caller).key(), List.of()).planner();
     } catch (IllegalArgumentException wrong) {
       throw Field.of("planner").invalid(wrong.getMessage());
     }
@@ -51,7 +67,7 @@ public final class BackendMessages {
   public static ReportBackendsResponse.Builder response(State state, String reporter) {
     BackendHealth health = new BackendHealth(state, state.clock());
     ReportBackendsResponse.Builder response = ReportBackendsResponse.newBuilder();
-    for (String check : state.backends().checksOf(reporter)) {
+    for (String check : state.backends().resultsOf(reporter).keySet()) {
       Votes votes = health.votes(check, reporter);
       if (votes.isDown()) {
         response.addDown(check);
