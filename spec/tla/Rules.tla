@@ -26,6 +26,14 @@ ASSUME Without \subseteq
     \cup
     { "late plans count", "open plans count", "sealed plans count" }
     \cup
+    { "store is compared", "waiting plans count", "refusals retried",
+      "plans withdrawn", "only older withdrawn", "hand edits stay",
+      "hand edits end", "waiting wish counts", "equal plan ends mark",
+      "overtaken plan counts", "mark starts again", "types apart",
+      "types add up", "completions declared", "newer files win",
+      "same files share", "files ordered by intake", "mark keeps origin",
+      "return ends mark", "silent reports stay" }
+    \cup
     { "permitted in write", "scope heeded", "deny by default",
       "last admin stays", "enabler is admin",
       "own sides", "serials outlive", "leases only" }
@@ -136,6 +144,72 @@ SealedPlansCount == "sealed plans count" \notin Without
 \* An endpoint is compared again when a plan that no planner made goes live
 \* there after a newer comparison.
 LatePlansCount == "late plans count" \notin Without
+
+-----------------------------------------------------------------------------
+(* The planner *)
+
+\* A planner compares with the store. What it has proposed does not count as
+\* live.
+StoreIsCompared == "store is compared" \notin Without
+
+\* What a waiting plan brings counts, and not only what is live.
+WaitingPlansCount == "waiting plans count" \notin Without
+
+\* A proposal that the store has refused is made again.
+RefusalsRetried == "refusals retried" \notin Without
+
+\* A plan that waits at a name which has left the files is withdrawn.
+PlansWithdrawn == "plans withdrawn" \notin Without
+
+\* A planner withdraws only plans from before it took in its files.
+OnlyOlderWithdrawn == "only older withdrawn" \notin Without
+
+\* A hand edit stays while the wish is what planners last asked for.
+HandEditsStay == "hand edits stay" \notin Without
+
+\* A hand edit ends when the wish changes.
+HandEditsEnd == "hand edits end" \notin Without
+
+\* It also ends if the wish changes back while the plan for the change waits.
+WaitingWishCounts == "waiting wish counts" \notin Without
+
+\* A new wish is planned even if a hand edit has already made it live.
+EqualPlanEndsMark == "equal plan ends mark" \notin Without
+
+\* A plan that a hand edit overtakes is what planners last asked for.
+OvertakenPlanCounts == "overtaken plan counts" \notin Without
+
+\* A hand edit that overtakes a new wish does not keep earlier hand edits.
+MarkStartsAgain == "mark starts again" \notin Without
+
+\* A put of one record type does not cancel a planned change of another.
+TypesApart == "types apart" \notin Without
+
+\* A second hand edit keeps the record types of the first.
+TypesAddUp == "types add up" \notin Without
+
+\* A plan states that it completes an overtaken one. The store does not guess
+\* that from the contents.
+CompletionsDeclared == "completions declared" \notin Without
+
+\* A planner leaves a name to a planner with newer files.
+NewerFilesWin == "newer files win" \notin Without
+
+\* Files of the same version are not newer.
+SameFilesShare == "same files share" \notin Without
+
+\* Files are newer if their planner took them in later, and not if it made a
+\* plan later.
+FilesOrderedByIntake == "files ordered by intake" \notin Without
+
+\* A name that is changed by hand keeps the origin of what was planned.
+MarkKeepsOrigin == "mark keeps origin" \notin Without
+
+\* A name that enters the files is planned, whatever was done to it by hand.
+ReturnEndsMark == "return ends mark" \notin Without
+
+\* The report of a silent planner stays until another has all its zones.
+SilentReportsStay == "silent reports stay" \notin Without
 
 -----------------------------------------------------------------------------
 (* Outside targets *)

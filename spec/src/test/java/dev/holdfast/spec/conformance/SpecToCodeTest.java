@@ -37,7 +37,7 @@ class SpecToCodeTest {
   @Test
   void everyActionIsOneCommandOrTimePassing() throws IOException {
     List<String> actions = new ArrayList<>(SpecToCode.commands());
-    assertThat(map.modules()).containsOnlyKeys("Access", "Backends", "SigningSteps");
+    assertThat(map.modules()).containsOnlyKeys("Access", "Backends", "Planners", "SigningSteps");
     for (String module : map.modules().keySet()) {
       String spec = read(Path.of("tla", module + ".tla"));
       assertThat(map.modules().get(module))

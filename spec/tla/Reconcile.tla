@@ -1,0 +1,498 @@
+------------------------------ MODULE Reconcile -------------------------------
+(***************************************************************************)
+(* The planner that reconciles.  It compares what its files and the health *)
+(* checks ask for with what the store has, and proposes the differences.   *)
+(* It does not remember what it has proposed.                              *)
+(*                                                                         *)
+(* The store is reduced to what matters here: the fence, sealed plans that *)
+(* wait, and the origin of what is live.  A freeze also stands for a guard *)
+(* that refuses a plan for some time.  A plan that waits at no name is     *)
+(* deleted at once.                                                        *)
+(*                                                                         *)
+(* Generations have no bound.  The model is finite because disturbances    *)
+(* are counted, and because planners come to rest, which is checked.       *)
+(***************************************************************************)
+EXTENDS Integers, FiniteSets, TLC, Rules
+
+CONSTANTS
+    Names,
+    Planners,
+    Disturbances,    \* the kinds of disturbance in this model
+    MaxDisturbances  \* how many of them happen in one run
+
+ASSUME Disturbances \subseteq
+    { "edit", "remove", "health", "put", "roll back", "abandon", "freeze",
+      "alarm", "restart" }
+
+VARIABLES
+    files,        \* name -> its entry in the files, as their author has them
+    down,         \* the names at which a backend is down
+    generation,   \* the last generation that was drawn
+    plans,        \* generation -> a sealed plan that waits at some name
+    live,         \* name -> [generation, contents, origin, planned, types]
+    frozen,       \* the frozen names
+    alarm,        \* whether the store refuses proposals
+    planners,     \* planner -> its files, and the plan that it is writing
+    disturbed,    \* the number of disturbances so far
+    edits         \* name -> what people can expect of their edits: a witness
+
+worldVars == <<files, down, frozen, alarm, disturbed>>
+storeVars == <<generation, plans, live>>
+vars      == <<worldVars, storeVars, planners, edits>>
+
+-----------------------------------------------------------------------------
+(* Contents are a value for each of two record types.  The files give A    *)
+(* the value 1 or 2, and it is 3 while a backend is down.  People write 1  *)
+(* or 2 at either type.                                                    *)
+
+Types  == {"A", "TXT"}
+First  == [type \in Types |-> 1]
+Absent == 0    \* the entry of a name that is not in the files
+
+Named(version)   == {n \in Names : version[n] # Absent}
+Wish(version, n) == [First EXCEPT !["A"] = IF n \in down THEN 3 ELSE version[n]]
+
+Overlay(contents, types, other) ==
+    [type \in Types |-> IF type \in types THEN other[type] ELSE contents[type]]
+
+Max(numbers) == CHOOSE x \in numbers : \A y \in numbers : y <= x
+Restrict(f, keys) == [key \in keys |-> f[key]]
+
+-----------------------------------------------------------------------------
+(* The store.  A version of the files is a digest, so files that return to *)
+(* earlier contents have the earlier version.  An origin is a version and  *)
+(* the moment `since` at which a planner took these files in.              *)
+(*                                                                         *)
+(* A name is marked as changed by hand if its `types` are not empty.       *)
+(* `planned` is what planners last asked for there, and `origin` is the    *)
+(* origin of that.                                                         *)
+
+NoOrigin == [version |-> <<>>, since |-> 0]
+
+IsMarked(n) == live[n].types # {}
+Merged(n)   == Overlay(live[n].planned, live[n].types, live[n].contents)
+
+WaitsAt(all, state, g, n) == n \in DOMAIN all[g].contents /\ g > state[n].generation
+Waiting(n) == {g \in DOMAIN plans : WaitsAt(plans, live, g, n)}
+Waits(n)   == Waiting(n) # {}
+Newest(n)  == plans[Max(Waiting(n))]
+
+CleanedUp(all, state) ==
+    Restrict(all, {g \in DOMAIN all : \E n \in Names : WaitsAt(all, state, g, n)})
+
+(* A completion brings the rest of a plan that a hand edit has overtaken,  *)
+(* and keeps the mark.  Every other plan brings a new wish.                *)
+Completes(plan, n) ==
+    /\ IsMarked(n)
+    /\ IF CompletionsDeclared THEN plan.completion
+       ELSE plan.contents[n] = Merged(n) /\ Merged(n) # live[n].contents
+
+NewWishWaits(n) == Waits(n) /\ ~Completes(Newest(n), n)
+
+AfterPlan(g, n) ==
+    IF Completes(plans[g], n)
+    THEN [live[n] EXCEPT !.generation = g, !.contents = plans[g].contents[n]]
+    ELSE [generation |-> g, contents |-> plans[g].contents[n], origin |-> plans[g].origin,
+          planned |-> plans[g].contents[n], types |-> {}]
+
+(* A hand edit draws a generation, so it overtakes the plans that wait.    *)
+AfterHandEdit(n, types, contents) ==
+    LET overtakes == OvertakenPlanCounts /\ NewWishWaits(n)
+        planned   == IF overtakes THEN Newest(n).contents[n] ELSE live[n].planned
+        origin    == IF overtakes THEN Newest(n).origin ELSE live[n].origin
+        earlier   == IF overtakes /\ MarkStartsAgain THEN {} ELSE live[n].types
+        touched   == IF ~TypesApart THEN Types
+                     ELSE IF TypesAddUp THEN earlier \cup types ELSE types
+    IN  [generation |-> generation + 1, contents |-> contents, planned |-> planned,
+         origin |-> IF MarkKeepsOrigin THEN origin ELSE NoOrigin,
+         types |-> IF contents = planned THEN {} ELSE touched]
+
+-----------------------------------------------------------------------------
+(* The decision of planner p at name n.                                    *)
+
+Version(p)   == planners[p].origin.version
+Since(p)     == planners[p].origin.since
+Wanted(p, n) == Wish(Version(p), n)
+
+KeepsHandEdit(p, n) ==
+    /\ HandEditsStay /\ IsMarked(n)
+    /\ HandEditsEnd => Wanted(p, n) = live[n].planned
+    /\ WaitingWishCounts => ~NewWishWaits(n)
+    /\ ReturnEndsMark => live[n].generation >= planners[p].entered[n]
+
+Target(p, n) == IF KeepsHandEdit(p, n) THEN Merged(n) ELSE Wanted(p, n)
+
+(* What the name will have if the planner does nothing.                    *)
+Expected(p, n) ==
+    IF ~StoreIsCompared /\ n \in DOMAIN planners[p].proposed THEN planners[p].proposed[n]
+    ELSE IF WaitingPlansCount /\ Waits(n) THEN Newest(n).contents[n]
+    ELSE live[n].contents
+
+(* The wish has become what a person wrote.  If the mark stayed, a later   *)
+(* return of the wish to `planned` would be taken for no change.           *)
+MustEndMark(p, n) ==
+    EqualPlanEndsMark /\ IsMarked(n) /\ ~KeepsHandEdit(p, n) /\ ~NewWishWaits(n)
+
+Differs(p, n) == Expected(p, n) # Target(p, n) \/ MustEndMark(p, n)
+
+IsNewer(p, origin, g) ==
+    /\ origin # NoOrigin
+    /\ SameFilesShare => origin.version # Version(p)
+    /\ (IF FilesOrderedByIntake THEN origin.since ELSE g) > Since(p)
+
+HasNewerFiles(p, n) ==
+    /\ NewerFilesWin
+    /\ \/ IsNewer(p, live[n].origin, live[n].generation)
+       \/ Waits(n) /\ IsNewer(p, Newest(n).origin, Max(Waiting(n)))
+
+ToPropose(p) == {n \in Named(Version(p)) : Differs(p, n) /\ ~HasNewerFiles(p, n)}
+
+(* A plan from after the planner took in its files is of a planner that    *)
+(* still wants the name, and would only be proposed again.                 *)
+ToWithdraw(p) ==
+    {g \in {Max(Waiting(n)) : n \in {n \in Names \ Named(Version(p)) : Waits(n)}} :
+        /\ PlansWithdrawn
+        /\ plans[g].planner = p \/ plans[g].origin.version \in planners[p].had
+        /\ OnlyOlderWithdrawn => g < Since(p)}
+
+(* The reason with which the planner lists the name as drift.              *)
+Drift(p, n) ==
+    IF Differs(p, n) THEN
+        IF HasNewerFiles(p, n) THEN "newer files"
+        ELSE IF planners[p].refused THEN "refused"
+        ELSE "none"
+    ELSE IF live[n].contents = Wanted(p, n) THEN "none"
+    ELSE IF Waits(n) THEN (IF n \in frozen THEN "frozen" ELSE "waiting")
+    ELSE IF KeepsHandEdit(p, n) THEN "changed by hand"
+    ELSE "none"
+
+HasWork(p) == ToPropose(p) # {} /\ (RefusalsRetried \/ ~planners[p].refused)
+
+IsAtRest(p) == planners[p].open = 0 /\ ~HasWork(p) /\ ToWithdraw(p) = {}
+AllAtRest   == \A p \in Planners : IsAtRest(p)
+
+-----------------------------------------------------------------------------
+(* The witness.  No planner can notice a wish that changes and changes     *)
+(* back between two comparisons, or tell whether a hand edit came before   *)
+(* or after a change that it has not planned yet.  So the promises about   *)
+(* hand edits refer to moments at which the planners are at rest.          *)
+(*                                                                         *)
+(*   must    the edited types that have to stay: they were edited while    *)
+(*           the planners were at rest, and the wish is the same since     *)
+(*   may     the edited types that may stay                                *)
+(*   values  what people last wrote                                        *)
+(*   wish    the wish when the planners were last at rest                  *)
+(*   recent  the types that were edited since then                         *)
+(*   ended   the types that left `may` for a plan that still waits         *)
+
+(* The planner that took in its files last.                                *)
+Latest == CHOOSE p \in Planners : \A q \in Planners : Since(q) <= Since(p)
+
+Unedited(wish) ==
+    [must |-> {}, may |-> {}, values |-> First, wish |-> wish, recent |-> {}, ended |-> {}]
+
+(* The witness with what the present state adds to it.                     *)
+Noted ==
+    IF ~AllAtRest THEN edits
+    ELSE [n \in Names |->
+        LET e == edits[n]
+            gone == IF Wanted(Latest, n) = e.wish THEN {} ELSE e.may \ e.recent
+        IN  IF n \notin Named(Version(Latest)) THEN e
+            ELSE [e EXCEPT !.wish = Wanted(Latest, n), !.may = @ \ gone, !.recent = {},
+                           !.ended = IF Waits(n) THEN @ \cup gone ELSE {}]]
+
+WishChanges(names) ==
+    edits' = [n \in Names |-> [Noted[n] EXCEPT !.must = IF n \in names THEN {} ELSE @]]
+
+(* The store forgets the wish of a plan that is given up.                  *)
+WishIsLost(g) ==
+    edits' = [n \in Names |->
+        LET e == Noted[n]
+            types == e.may \cup e.ended
+        IN  IF g \in Waiting(n) THEN [e EXCEPT !.may = types, !.recent = types] ELSE e]
+
+Edited(n, types, contents) ==
+    LET e == Noted[n]
+        isKnown == n \in Named(Version(Latest)) /\ (AllAtRest \/ e.must # {})
+    IN  edits' = [Noted EXCEPT ![n] =
+            [e EXCEPT !.must = IF isKnown THEN @ \cup types ELSE {},
+                      !.may = @ \cup types, !.recent = @ \cup types,
+                      !.values = Overlay(@, types, contents)]]
+
+-----------------------------------------------------------------------------
+(* The planner's steps.  It draws a generation only if something differs,  *)
+(* and compares again afterwards.  It can stall between any two steps.     *)
+
+(* `had` are the earlier versions that it has seen, and `entered` is the   *)
+(* `since` of the files with which it saw a name enter them, or 0.         *)
+Started(version, since, had, entered) ==
+    [origin |-> [version |-> version, since |-> since], had |-> had,
+     entered |-> entered, open |-> 0,
+     contents |-> <<>>, completion |-> FALSE, refused |-> FALSE, proposed |-> <<>>]
+
+NoneEntered == [n \in Names |-> 0]
+
+Closed(p) == [planners[p] EXCEPT !.open = 0, !.contents = <<>>, !.completion = FALSE]
+
+(* In the code, `since` is a revision of the store.  Here one counter      *)
+(* stands for both revisions and generations.                              *)
+TakeIn(p, version, had, entered) ==
+    /\ generation' = generation + 1
+    /\ planners' = [planners EXCEPT ![p] = Started(version, generation', had, entered)]
+    /\ WishChanges({n \in Names : version[n] # Version(Latest)[n] \/ entered[n] = generation'})
+    /\ UNCHANGED <<plans, live>>
+
+ReadFiles(p) ==
+    /\ planners[p].open = 0 /\ Version(p) # files
+    /\ TakeIn(p, files, planners[p].had \cup {Version(p)},
+              [n \in Names |-> IF n \in Named(files) \ Named(Version(p))
+                               THEN generation + 1 ELSE planners[p].entered[n]])
+    /\ UNCHANGED worldVars
+
+OpenPlan(p) ==
+    /\ planners[p].open = 0 /\ HasWork(p) /\ ToWithdraw(p) = {} /\ ~alarm
+    /\ generation' = generation + 1
+    /\ planners' = [planners EXCEPT ![p].open = generation', ![p].refused = FALSE]
+    /\ UNCHANGED <<worldVars, plans, live, edits>>
+
+(* Completions get a plan of their own.                                    *)
+Compare(p) ==
+    LET completions == {n \in ToPropose(p) : KeepsHandEdit(p, n)}
+        wishes      == ToPropose(p) \ completions
+        names       == IF wishes = {} THEN completions ELSE wishes
+    IN  /\ planners[p].open # 0 /\ planners[p].contents = <<>>
+        /\ planners' = [planners EXCEPT ![p] =
+              IF names = {} THEN Closed(p)
+              ELSE [@ EXCEPT !.contents = [n \in names |-> Target(p, n)],
+                             !.completion = (wishes = {})]]
+        /\ UNCHANGED <<worldVars, storeVars, edits>>
+
+SealPlan(p) ==
+    LET own  == planners[p]
+        plan == [planner |-> p, origin |-> own.origin, contents |-> own.contents,
+                 completion |-> own.completion]
+    IN  /\ own.contents # <<>> /\ ~alarm
+        /\ plans' = CleanedUp((own.open :> plan) @@ plans, live)
+        /\ planners' = [planners EXCEPT ![p] = [Closed(p) EXCEPT
+              !.proposed = IF StoreIsCompared THEN <<>> ELSE own.contents @@ @]]
+        /\ UNCHANGED <<worldVars, generation, live, edits>>
+
+BeRefused(p) ==
+    /\ alarm
+    /\ planners[p].contents # <<>> \/ (planners[p].open = 0 /\ HasWork(p))
+    /\ planners' = [planners EXCEPT ![p] = [Closed(p) EXCEPT !.refused = TRUE]]
+    /\ UNCHANGED <<worldVars, storeVars, edits>>
+
+Delete(g) ==
+    /\ plans' = Restrict(plans, DOMAIN plans \ {g})
+    /\ WishIsLost(g)
+    /\ UNCHANGED <<generation, live, planners>>
+
+Withdraw(p) ==
+    /\ planners[p].open = 0
+    /\ \E g \in ToWithdraw(p) : Delete(g)
+    /\ UNCHANGED worldVars
+
+-----------------------------------------------------------------------------
+(* Enactors make the newest waiting plan live.  A slow one may come with   *)
+(* an older plan, which only the fence can stop.                           *)
+
+Enact(g, n) ==
+    /\ n \notin frozen
+    /\ live' = [live EXCEPT ![n] = AfterPlan(g, n)]
+    /\ plans' = CleanedUp(plans, live')
+    /\ edits' = Noted
+    /\ UNCHANGED <<worldVars, generation, planners>>
+
+EnactNewest(n) == Waits(n) /\ Enact(Max(Waiting(n)), n)
+EnactOlder(n)  == \E g \in Waiting(n) : g # Max(Waiting(n)) /\ Enact(g, n)
+
+-----------------------------------------------------------------------------
+(* Disturbances.  Freezes and alarms may end, but need not.                *)
+
+Disturb(kind) ==
+    /\ kind \in Disturbances /\ disturbed < MaxDisturbances
+    /\ disturbed' = disturbed + 1
+
+EditFiles(n, entry) ==
+    /\ Disturb(IF entry = Absent THEN "remove" ELSE "edit")
+    /\ files[n] # entry
+    /\ files' = [files EXCEPT ![n] = entry]
+    /\ UNCHANGED <<down, frozen, alarm, storeVars, planners, edits>>
+
+ChangeHealth(n) ==
+    /\ Disturb("health")
+    /\ down' = IF n \in down THEN down \ {n} ELSE down \cup {n}
+    /\ WishChanges({n})
+    /\ UNCHANGED <<files, frozen, alarm, storeVars, planners>>
+
+ByHand(n, types, contents) ==
+    /\ n \notin frozen /\ contents # live[n].contents
+    /\ generation' = generation + 1
+    /\ live' = [live EXCEPT ![n] = AfterHandEdit(n, types, contents)]
+    /\ plans' = CleanedUp(plans, live')
+    /\ Edited(n, types, contents)
+    /\ UNCHANGED <<files, down, frozen, alarm, planners>>
+
+Put(n, type, value) ==
+    /\ Disturb("put")
+    /\ ByHand(n, {type}, [live[n].contents EXCEPT ![type] = value])
+
+RollBack(n) == Disturb("roll back") /\ ByHand(n, Types, First)
+
+Abandon ==
+    /\ Disturb("abandon")
+    /\ \E g \in DOMAIN plans : Delete(g)
+    /\ UNCHANGED <<files, down, frozen, alarm>>
+
+Freeze(n) ==
+    /\ Disturb("freeze") /\ n \notin frozen
+    /\ frozen' = frozen \cup {n}
+    /\ UNCHANGED <<files, down, alarm, storeVars, planners, edits>>
+
+Unfreeze(n) ==
+    /\ n \in frozen
+    /\ frozen' = frozen \ {n}
+    /\ UNCHANGED <<files, down, alarm, disturbed, storeVars, planners, edits>>
+
+RaiseAlarm ==
+    /\ Disturb("alarm") /\ ~alarm
+    /\ alarm' = TRUE
+    /\ UNCHANGED <<files, down, frozen, storeVars, planners, edits>>
+
+EndAlarm ==
+    /\ alarm
+    /\ alarm' = FALSE
+    /\ UNCHANGED <<files, down, frozen, disturbed, storeVars, planners, edits>>
+
+(* The planner keeps only its name.  Its folder may still have old files.  *)
+Restart(p) ==
+    /\ Disturb("restart")
+    /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
+    /\ UNCHANGED <<files, down, frozen, alarm>>
+
+-----------------------------------------------------------------------------
+(* All planners begin with the same files, and these are live.             *)
+Init ==
+    /\ files = [n \in Names |-> 1]
+    /\ down = {} /\ frozen = {} /\ alarm = FALSE /\ disturbed = 0
+    /\ generation = 1
+    /\ plans = <<>>
+    /\ planners = [p \in Planners |-> Started(files, 1, {}, NoneEntered)]
+    /\ live = [n \in Names |->
+          [generation |-> 1, contents |-> First, planned |-> First, types |-> {},
+           origin |-> [version |-> files, since |-> 1]]]
+    /\ edits = [n \in Names |-> Unedited(First)]
+
+Next ==
+    \/ \E p \in Planners : ReadFiles(p)
+    \/ \E p \in Planners : OpenPlan(p)
+    \/ \E p \in Planners : Compare(p)
+    \/ \E p \in Planners : SealPlan(p)
+    \/ \E p \in Planners : BeRefused(p)
+    \/ \E p \in Planners : Withdraw(p)
+    \/ \E n \in Names : EnactNewest(n)
+    \/ \E n \in Names : EnactOlder(n)
+    \/ \E n \in Names, entry \in {Absent, 1, 2} : EditFiles(n, entry)
+    \/ \E n \in Names : ChangeHealth(n)
+    \/ \E n \in Names, type \in Types, value \in {1, 2} : Put(n, type, value)
+    \/ \E n \in Names : RollBack(n)
+    \/ Abandon
+    \/ \E n \in Names : Freeze(n)
+    \/ \E n \in Names : Unfreeze(n)
+    \/ RaiseAlarm
+    \/ EndAlarm
+    \/ \E p \in Planners : Restart(p)
+
+Spec == Init /\ [][Next]_vars
+
+(* Planners and enactors go on.  One condition is enough for all of them,  *)
+(* because none has steps without end.  A planner may never get new files. *)
+Work ==
+    \/ \E p \in Planners : OpenPlan(p) \/ Compare(p) \/ SealPlan(p) \/ BeRefused(p) \/ Withdraw(p)
+    \/ \E n \in Names : EnactNewest(n)
+
+FairSpec == Spec /\ WF_vars(Work)
+
+-----------------------------------------------------------------------------
+(* The live contents are the wish, but for what people wrote and may stay. *)
+OnlyHandEditsDiffer(p, n) ==
+    \A type \in Types :
+        \/ live[n].contents[type] = Wanted(p, n)[type]
+        \/ type \in Noted[n].may /\ live[n].contents[type] = edits[n].values[type]
+
+(* Whether a reason is true.  This does not use the marks and origins.     *)
+IsTrue(reason, p, n) ==
+    CASE reason = "frozen"          -> n \in frozen /\ Waits(n)
+      [] reason = "refused"         -> alarm
+      [] reason = "changed by hand" -> p = Latest => OnlyHandEditsDiffer(p, n)
+      [] reason = "newer files"     -> \E q \in Planners : Since(q) > Since(p)
+      [] OTHER                      -> FALSE
+
+(* In the end every name is as wanted, or is listed with a true reason.    *)
+(* "waiting" is not among these, because enactors go on.  So without a     *)
+(* freeze or an alarm, only hand edits from after the last change of the   *)
+(* wish remain at the names of the planner with the newest files.          *)
+AsWantedOrListed ==
+    <>[](\A p \in Planners : \A n \in Named(Version(p)) :
+            live[n].contents = Wanted(p, n) \/ IsTrue(Drift(p, n), p, n))
+
+(* A hand edit is not undone before the wish changes.                      *)
+HandEditsAreKept ==
+    \A n \in Names : \A type \in edits[n].must :
+        live[n].contents[type] = edits[n].values[type]
+
+(* When all planners have the same files and are at rest, no plan waits    *)
+(* that would bring other contents: not at a name that has left the files, *)
+(* and not from a wish that was taken back.                                *)
+NothingUnwantedWaits ==
+    AllAtRest /\ (\A p \in Planners : Version(p) = files) =>
+        \A n \in {n \in Names : Waits(n)} :
+            /\ n \in Named(files)
+            /\ \A type \in Types \ Noted[n].may :
+                  Newest(n).contents[n][type] = Wish(files, n)[type]
+
+(* Planners with the same files stand in for each other, so one of them    *)
+(* may stop.  Only a planner that has had other files can be in the way.   *)
+SameFilesAreNotNewer ==
+    \A p \in Planners : \A n \in Named(Version(p)) :
+        Drift(p, n) = "newer files" =>
+            \/ live[n].origin.version # Version(p)
+            \/ Waits(n) /\ Newest(n).origin.version # Version(p)
+
+(* The planner with the newest files leaves no name to another planner,    *)
+(* which may have stopped.                                                 *)
+NewestFilesCount == \A n \in Named(Version(Latest)) : Drift(Latest, n) # "newer files"
+
+(* A name that returns to the files is planned again, even with its old    *)
+(* entry.  This is not true if the planner restarts at that moment: the    *)
+(* store has no trace of the time in which the files did not name it.      *)
+ReturnEndsHandEdit ==
+    [][\A p \in Planners, n \in Names :
+          n \notin Named(Version(p)) => (n \in Named(Version(p)) => ~KeepsHandEdit(p, n))']_vars
+
+(* Planners come to rest, also while they have different files: each       *)
+(* disturbance leads to only a few generations.                            *)
+ComesToRest == generation <= 1 + 5 * Cardinality(Planners) * disturbed
+
+-----------------------------------------------------------------------------
+(* Not promises: each is false, and its model must find the state that     *)
+(* shows it.                                                               *)
+
+IsListed(reason) == \E p \in Planners : \E n \in Named(Version(p)) : Drift(p, n) = reason
+
+NoneIsFrozen   == ~IsListed("frozen")
+NoneIsRefused  == ~IsListed("refused")
+NoneIsLeft     == ~IsListed("newer files")
+
+(* A plan completes a change of the files that a put has overtaken.        *)
+NoneCompletes == \A g \in DOMAIN plans : ~plans[g].completion
+
+(* One planner finds a name as wanted while another writes a plan with     *)
+(* other contents, which will go live late.                                *)
+NoneIsLate ==
+    ~\E p, q \in Planners, n \in Names :
+        /\ IsAtRest(p) /\ Version(p) = Version(q) /\ ~Waits(n)
+        /\ n \in DOMAIN planners[q].contents /\ planners[q].open > live[n].generation
+        /\ planners[q].contents[n] # live[n].contents
+=============================================================================
