@@ -1,11 +1,8 @@
 package dev.holdfast.chaos.cluster;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A planner or an enactor of a [Cluster], as a process of its own.
 public final class AgentProcess {
@@ -41,12 +38,6 @@ public final class AgentProcess {
           "%s ended by itself with code %d%n%s"
               .formatted(name, process.exitValue(), LogTail.of(name, log)));
     }
-  }
-
-  /// Whether its log has one of these texts.
-  public boolean hasLogged(String... texts) throws IOException {
-    String all = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-    return Stream.of(texts).anyMatch(all::contains);
   }
 
   /// The most resident memory that its process has had.

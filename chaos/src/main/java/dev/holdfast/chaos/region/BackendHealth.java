@@ -42,6 +42,11 @@ final class BackendHealth implements AutoCloseable {
             .allMatch(backend -> !backend.getDown() && backend.getResultsCount() == planners);
   }
 
+  /// Whether this many planners have reported this many checks, with those that never fail.
+  boolean areAllReported(int checks, int planners) {
+    return listAll().takeWhile(backend -> backend.getResultsCount() == planners).count() == checks;
+  }
+
   /// When most planners had reported that a backend failed or returned, as the store recorded it.
   ///
   /// @param began when it did
@@ -113,7 +118,12 @@ final class BackendHealth implements AutoCloseable {
     return pools.stream().map(PoolOrder::phase).toList();
   }
 
+  /// The backends that fail and return. The pages of the others are not fetched.
   private Stream<Backend> list() {
+    return listAll().takeWhile(backend -> !address(backend).startsWith(RegionBackends.STEADY));
+  }
+
+  private Stream<Backend> listAll() {
     return client.backends().list(ListBackendsRequest.getDefaultInstance());
   }
 

@@ -24,6 +24,12 @@ final class RegionBackends implements AutoCloseable {
   /// How long a slow backend takes.
   static final Duration SLOWNESS = Duration.ofMillis(400);
 
+  /// The addresses of backends that never fail begin so. Their checks are listed after all others.
+  static final String STEADY = "127.99.";
+
+  /// Pools that never fail share this many sets of addresses, and differ in the path of the check.
+  private static final int STEADY_SETS = 20;
+
   private static final int SLOW = 3;
   private static final int BACKLOG = 16;
   private static final String HEALTHY =
@@ -40,12 +46,17 @@ final class RegionBackends implements AutoCloseable {
   }
 
   /// Starts the backends of this many pools, all at the same port.
-  static RegionBackends start(int pools, int port) throws IOException {
+  static RegionBackends start(int pools, int steadyPools, int port) throws IOException {
     RegionBackends backends = new RegionBackends(port);
     try {
       for (int pool = 0; pool < pools; pool++) {
         for (int backend = 0; backend < PoolStates.BACKENDS; backend++) {
           backends.listen(address(pool, backend), backend == SLOW);
+        }
+      }
+      for (int pool = 0; pool < Math.min(steadyPools, STEADY_SETS); pool++) {
+        for (String address : steadyAddresses(pool)) {
+          backends.listen(address, false);
         }
       }
       return backends;
@@ -65,6 +76,12 @@ final class RegionBackends implements AutoCloseable {
   static List<String> addresses(int pool) {
     return IntStream.range(0, PoolStates.BACKENDS)
         .mapToObj(backend -> address(pool, backend))
+        .toList();
+  }
+
+  static List<String> steadyAddresses(int pool) {
+    return IntStream.rangeClosed(1, PoolStates.BACKENDS)
+        .mapToObj(backend -> STEADY + pool % STEADY_SETS + "." + backend)
         .toList();
   }
 

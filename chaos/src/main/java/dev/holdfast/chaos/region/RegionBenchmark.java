@@ -56,7 +56,6 @@ public final class RegionBenchmark {
         List<AgentProcess> enactors = startEnactors(cluster);
         Runnable alive =
             () -> Stream.of(planners, enactors).flatMap(List::stream).forEach(AgentProcess::check);
-        awaitFirstComparison(planners, alive);
         load.awaitPlanners(AGENTS, alive);
         progress.accept("warming up");
         load.run(WARM_UP);
@@ -64,23 +63,6 @@ public final class RegionBenchmark {
         RegionTimes times = load.run(options.duration());
         alive.run();
         return load.report(times, memory(cluster.nodes(), planners, enactors));
-      }
-    }
-  }
-
-  /// A planner that starts reads its whole zone, and follows no health check until then.
-  private static void awaitFirstComparison(List<AgentProcess> planners, Runnable alive)
-      throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + RegionLoad.START.toNanos();
-    for (AgentProcess planner : planners) {
-      while (!planner.hasLogged("match the last plan", " is sealed;")) {
-        alive.run();
-        if (System.nanoTime() > deadline) {
-          throw new ClusterException(
-              "a planner has not compared its files with the store after %d min"
-                  .formatted(RegionLoad.START.toMinutes()));
-        }
-        Thread.sleep(RegionLoad.LOOK_EVERY);
       }
     }
   }

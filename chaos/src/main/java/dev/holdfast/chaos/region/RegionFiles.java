@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ final class RegionFiles {
 
   /// The lines of a file. Larger ones would exceed what a planner reads.
   private static final int LINES = 10_000;
+
+  /// The same for pools, whose lines are five times as long.
+  private static final int STEADY_LINES = LINES / 5;
 
   private final Path folder;
   private final RegionNames names;
@@ -32,8 +36,23 @@ final class RegionFiles {
     this.port = port;
   }
 
-  void writeAll() throws IOException {
+  /// @param steadyInterval of the checks of backends that never fail
+  void writeAll(Duration steadyInterval) throws IOException {
     Files.createDirectories(folder);
+    for (int first = 0; first < names.steady(); first += STEADY_LINES) {
+      try (BufferedWriter out =
+          Files.newBufferedWriter(
+              folder.resolve("steady-%04d.yaml".formatted(first / STEADY_LINES)))) {
+        for (int i = first; i < Math.min(names.steady(), first + STEADY_LINES); i++) {
+          out.write(
+              pool(
+                  RegionNames.steady(i),
+                  RegionBackends.steadyAddresses(i),
+                  "/" + i,
+                  steadyInterval));
+        }
+      }
+    }
     for (int first = 0; first < names.pools() + names.fixed(); first += LINES) {
       write(first / LINES);
     }
@@ -66,20 +85,26 @@ final class RegionFiles {
         .formatted(RegionNames.fixed(index), RegionNames.TTL_SECONDS, String.join(", ", addresses));
   }
 
-  /// Only a pool without any healthy backend is published whole, so that answers keep their order.
   private String pool(int index) {
-    List<String> addresses = RegionBackends.addresses(index);
+    return pool(
+        RegionNames.pool(index), RegionBackends.addresses(index), "/", Duration.ofSeconds(2));
+  }
+
+  /// Only a pool without any healthy backend is published whole, so that answers keep their order.
+  private String pool(String owner, List<String> addresses, String path, Duration interval) {
     return """
     %s: {type: A, ttl: %d, values: [%s], \
     dynamic: {pools: {main: {values: [%s]}}, rules: [{pool: main}]}, \
-    octodns: {healthcheck: {protocol: HTTP, port: %d, path: /, host: backend}}, \
-    holdfast: {interval: 2s, min_healthy: 20%%}}
+    octodns: {healthcheck: {protocol: HTTP, port: %d, path: %s, host: backend}}, \
+    holdfast: {interval: %ds, min_healthy: 20%%}}
     """
         .formatted(
-            RegionNames.pool(index),
+            owner,
             RegionNames.TTL_SECONDS,
             String.join(", ", addresses),
             addresses.stream().map("{value: %s}"::formatted).collect(Collectors.joining(", ")),
-            port);
+            port,
+            path,
+            interval.toSeconds());
   }
 }

@@ -67,9 +67,9 @@ public final class RegionLoad implements AutoCloseable {
     this.cluster = cluster;
     this.client = client;
     this.names = RegionNames.of(options);
-    this.backends = RegionBackends.start(names.pools(), FreePorts.next());
+    this.backends = RegionBackends.start(names.pools(), names.steady(), FreePorts.next());
     RegionFiles files = new RegionFiles(planFolder, names, backends.port());
-    files.writeAll();
+    files.writeAll(options.steadyInterval());
     this.pools = IntStream.range(0, names.pools()).mapToObj(PoolOrder::new).toList();
     this.health = new BackendHealth(client, pools);
     this.parts =
@@ -150,14 +150,16 @@ public final class RegionLoad implements AutoCloseable {
   /// @throws ClusterException if that takes too long
   public void awaitPlanners(int planners, Runnable alive) throws InterruptedException {
     long deadline = System.nanoTime() + START.toNanos();
-    while (!health.areAllUp(planners)) {
+    // A first check of each steady backend takes one interval, and listing them all is costly.
+    Duration pause = names.steady() == 0 ? LOOK_EVERY : options.steadyInterval().dividedBy(10);
+    while (!health.areAllUp(planners) || !health.areAllReported(options.checks(), planners)) {
       alive.run();
       if (System.nanoTime() > deadline) {
         throw new ClusterException(
             "%d planners have not found all backends healthy after %d min"
                 .formatted(planners, START.toMinutes()));
       }
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(pause);
     }
     health.watch();
     cluster.nodes().forEach(this::welcome);

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// @param pools endpoints with a pool of backends, in plan files
 /// @param fixed endpoints with fixed addresses, in plan files
 /// @param deployed endpoints that deployments change
-record RegionNames(int pools, int fixed, int deployed) {
+/// @param steady further endpoints in plan files, with pools whose backends never fail
+record RegionNames(int pools, int fixed, int deployed, int steady) {
 
   static final String ZONE = "region.example.";
   static final int TTL_SECONDS = 5;
@@ -32,7 +33,10 @@ record RegionNames(int pools, int fixed, int deployed) {
   static RegionNames of(RegionOptions options) {
     int pools = options.backends() / PoolStates.BACKENDS;
     return new RegionNames(
-        pools, options.endpoints() - options.changed() - pools, options.changed());
+        pools,
+        options.endpoints() - options.changed() - pools,
+        options.changed(),
+        (options.checks() - options.backends()) / PoolStates.BACKENDS);
   }
 
   /// Relative to the zone.
@@ -43,6 +47,11 @@ record RegionNames(int pools, int fixed, int deployed) {
   /// Relative to the zone.
   static String fixed(int index) {
     return "fixed-%06d".formatted(index);
+  }
+
+  /// Relative to the zone.
+  static String steady(int index) {
+    return "steady-%06d".formatted(index);
   }
 
   private static String deployed(int index) {
@@ -101,17 +110,23 @@ record RegionNames(int pools, int fixed, int deployed) {
     return () ->
         Stream.of(
                 IntStream.range(0, pools)
-                    .mapToObj(index ->
-                        PlannedEndpoint.newBuilder()
-                            .setName(question(pool(index)).name())
-                            .addRecordSets(addresses(RegionBackends.addresses(index)))
-                            .build()),
+                    .mapToObj(index -> pooled(pool(index), RegionBackends.addresses(index))),
+                IntStream.range(0, steady)
+                    .mapToObj(
+                        index -> pooled(steady(index), RegionBackends.steadyAddresses(index))),
                 IntStream.range(0, fixed).mapToObj(index -> endpoint(question(fixed(index)), 1)),
                 IntStream.range(0, deployed)
                     .mapToObj(index -> endpoint(question(deployed(index)), 1)),
                 IntStream.range(0, WRITTEN).mapToObj(index -> endpoint(written(index), 1)))
             .flatMap(endpoints -> endpoints)
             .iterator();
+  }
+
+  private static PlannedEndpoint pooled(String owner, List<String> addresses) {
+    return PlannedEndpoint.newBuilder()
+        .setName(question(owner).name())
+        .addRecordSets(addresses(addresses))
+        .build();
   }
 
   private static PlannedEndpoint endpoint(Question question, long version) {

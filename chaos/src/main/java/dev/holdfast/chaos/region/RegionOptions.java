@@ -1,23 +1,29 @@
 package dev.holdfast.chaos.region;
 
 import dev.holdfast.chaos.answer.PlanAddresses;
+import dev.holdfast.protocol.Limit;
 import java.time.Duration;
 
 /// @param endpoints with addresses
 /// @param backends whose health decides over endpoints, in pools of [PoolStates#BACKENDS]
+/// @param checks of each planner: those of `backends`, and those of backends that never fail
 /// @param changed endpoints that a deployment changes
 /// @param failures of backends a minute; as many return
 /// @param duration of the measured load
 public record RegionOptions(
-    int endpoints, int backends, int changed, int failures, Duration duration) {
+    int endpoints, int backends, int checks, int changed, int failures, Duration duration) {
 
   public static final int ENDPOINTS = 10_000;
   public static final int BACKENDS = 300;
   public static final int FAILURES = 30;
   public static final Duration DURATION = Duration.ofMinutes(2);
 
-  /// A planner reports no more.
+  /// Each has a listening socket, and a check every 2 s.
   private static final int MOST_BACKENDS = 10_000;
+
+  /// Checks a second of each planner at the backends that never fail. Three planners and the
+  /// backends then leave most of two cores to the cluster.
+  private static final int STEADY_RATE = 500;
 
   private static final int MOST_ENDPOINTS = 1_000_000;
   private static final int MOST_FAILURES = 600;
@@ -40,6 +46,12 @@ public record RegionOptions(
           "--backends is %d. It must be a multiple of %d, the size of a pool."
               .formatted(backends, PoolStates.BACKENDS));
     }
+    within("checks", checks, backends, (int) Limit.CHECKS.usual());
+    if (checks % PoolStates.BACKENDS != 0) {
+      throw new IllegalArgumentException(
+          "--checks is %d. It must be a multiple of %d, the size of a pool."
+              .formatted(checks, PoolStates.BACKENDS));
+    }
     if (backends / PoolStates.BACKENDS + changed >= endpoints) {
       throw new IllegalArgumentException(
           "%d endpoints are too few for %d with a pool and %d that deployments change. Set --endpoints higher, or --backends or --changed lower."
@@ -50,6 +62,16 @@ public record RegionOptions(
           "--duration is %d s. It must be greater than 0, and %d s at most."
               .formatted(duration.toSeconds(), LONGEST.toSeconds()));
     }
+  }
+
+  /// Without backends that never fail.
+  public RegionOptions(int endpoints, int backends, int changed, int failures, Duration duration) {
+    this(endpoints, backends, backends, changed, failures, duration);
+  }
+
+  /// The interval of the checks of backends that never fail.
+  Duration steadyInterval() {
+    return Duration.ofSeconds(Math.max(10, Math.ceilDiv(checks, STEADY_RATE)));
   }
 
   private static void within(String option, int value, int least, int most) {

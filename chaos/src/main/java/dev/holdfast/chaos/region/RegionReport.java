@@ -73,6 +73,12 @@ public record RegionReport(
         "%n%,d DNS answers: %,d empty, %,d older than an earlier one, %,d of no version.%n"
             .formatted(
                 answers.answers(), answers.empty(), answers.backward(), answers.unexpected()));
+    if (options.checks() > options.backends()) {
+      text.append(
+          "Each planner ran %,d health checks: %,d every 2 s, and the others every %d s.%n"
+              .formatted(
+                  options.checks(), options.backends(), options.steadyInterval().toSeconds()));
+    }
     if (mistaken > 0) {
       text.append(
           "Health checks found working backends of %,d pools down: the machine is busy.%n"
@@ -95,6 +101,7 @@ public record RegionReport(
     JsonObject json = new JsonObject();
     json.addProperty("endpoints", options.endpoints());
     json.addProperty("backends", options.backends());
+    json.addProperty("checks", options.checks());
     json.addProperty("changed", options.changed());
     json.addProperty("failures_per_minute", options.failures());
     json.addProperty("seconds", options.duration().toSeconds());

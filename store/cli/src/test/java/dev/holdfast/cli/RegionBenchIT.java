@@ -24,6 +24,8 @@ class RegionBenchIT {
             "500",
             "--backends",
             "50",
+            "--checks",
+            "100",
             "--duration",
             "20s",
             "--json");
@@ -43,6 +45,8 @@ class RegionBenchIT {
   void reportsAnInvalidOptionBeforeStartingAnything() {
     assertInvalid("--endpoints is 9. It must be 10 to 1000000.", "--endpoints", "9");
     assertInvalid("--backends is 7. It must be a multiple of 5", "--backends", "7");
+    assertInvalid("--checks is 295. It must be 300 to 250000.", "--checks", "295");
+    assertInvalid("--checks is 301. It must be a multiple of 5", "--checks", "301");
     assertInvalid("--changed is 0. It must be 1 to 10000.", "--changed", "0");
     assertInvalid("--failures is 601. It must be 1 to 600.", "--failures", "601");
     assertInvalid("--duration is 0 s. It must be greater than 0", "--duration", "0s");

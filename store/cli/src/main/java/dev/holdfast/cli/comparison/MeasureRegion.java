@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  holdfast bench region",
       "  holdfast bench region --endpoints 100000 --duration 5m",
+      "  holdfast bench region --checks 100000",
       "  holdfast bench region --backends 1000 --failures 60 --json"
     })
 public final class MeasureRegion implements Callable<Integer> {
@@ -49,6 +50,16 @@ public final class MeasureRegion implements Callable<Integer> {
         "Default: 300."
       })
   private int backends = RegionOptions.BACKENDS;
+
+  @Option(
+      names = "--checks",
+      paramLabel = "N",
+      description = {
+        "Health checks of each planner, a multiple of 5. Those beyond --backends are of further"
+            + " pools that never fail; a planner runs at most 500 of them a second.",
+        "Default: as many as --backends."
+      })
+  private Optional<Integer> checks = Optional.empty();
 
   @Option(
       names = "--changed",
@@ -101,6 +112,7 @@ public final class MeasureRegion implements Callable<Integer> {
       return new RegionOptions(
           endpoints,
           backends,
+          checks.orElse(backends),
           changed.orElseGet(() -> RegionOptions.tenth(endpoints)),
           failures,
           duration);
