@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Duration;
+import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.ReportEnactmentRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,6 +105,31 @@ class MetricsTest {
 
     planner.enactAll(plan);
     assertThat(scrape()).contains("holdfast_plan_waiting_seconds 0.0");
+  }
+
+  @Test
+  void countsBackendsAsTheirReportsChange() {
+    var backends = BackendServiceGrpc.newBlockingStub(one.node().channel());
+    var first = UpdateBackendsRequest.newBuilder().setPlanner("first").build();
+    var web = BackendReport.newBuilder().setCheck("web");
+    var api = BackendReport.newBuilder().setCheck("api");
+    backends.updateBackends(
+        first.toBuilder().addBackends(web.clone().setProblem("refused")).addBackends(api).build());
+    assertThat(scrape()).contains("holdfast_backends 2.0", "holdfast_backends_down 1.0");
+
+    backends.updateBackends(first.toBuilder().setPlanner("second").addBackends(web).build());
+    assertThat(scrape())
+        .contains(
+            "holdfast_backends 2.0",
+            "holdfast_backends_down 0.0",
+            "holdfast_backends_disputed 1.0");
+
+    backends.updateBackends(first.toBuilder().addRemoved("web").addRemoved("api").build());
+    assertThat(scrape())
+        .contains(
+            "holdfast_backends 1.0",
+            "holdfast_backends_disputed 0.0",
+            "holdfast_reporting_planners 1.0");
   }
 
   @Test

@@ -154,10 +154,9 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   private synchronized void update(HealthCheck check) {
-    long before = untilCallNanos();
     backends.update(check);
-    if (untilCallNanos() < before - TimeUnit.MILLISECONDS.toNanos(1)
-        || backends.hasChangedOwners()) {
+    // Other results join a batch whose time is already awaited.
+    if (backends.unsent() == 1 || untilCallNanos() == 0 || backends.hasChangedOwners()) {
       notifyAll();
     }
   }
@@ -192,8 +191,7 @@ public final class ReportedHealth implements PoolHealth {
       goAlone(
           "it has %d checks, and a report holds %d. Divide the zones among more planners"
               .formatted(size, mostChecks));
-    } else if (!locked(() -> sendsWhole && (confirm || !tryParts.isOver()))
-        && exchangeParts(confirm)) {
+    } else if (locked(() -> !sendsWhole || tryParts.isOver()) && exchangeParts(confirm)) {
       succeeded();
     } else if (size > Limits.REPORTED_BACKENDS) {
       goAlone(
@@ -237,18 +235,18 @@ public final class ReportedHealth implements PoolHealth {
       sendsWhole = true;
       position = "";
       hasMore = false;
-      tryParts.set(RENEWAL);
+      tryParts.set(AFTER_REFUSAL);
     }
     return false;
   }
 
   /// Empty if a read is enough.
   private synchronized Optional<Part> nextPart(boolean confirm) {
-    boolean isDue = untilWriteNanos() == 0;
-    if (confirm ? backends.hasUrgent() || renewal.isOver() : isDue || sendsWhole) {
-      return Optional.of(backends.nextPart(confirm));
+    if (backends.isAlone() || sendsWhole) {
+      return Optional.of(backends.nextPart(false));
     }
-    return Optional.empty();
+    boolean isDue = confirm ? backends.hasUrgent() || renewal.isOver() : untilWriteNanos() == 0;
+    return isDue ? Optional.of(backends.nextPart(confirm)) : Optional.empty();
   }
 
   private void send(Part part) {
@@ -316,12 +314,12 @@ public final class ReportedHealth implements PoolHealth {
       ReportBackendsResponse response = sendWhole(whole, stored.isPresent());
       synchronized (this) {
         storedWhole = Optional.of(whole);
-        backends.setAlone(false);
         backends.sent(whole);
         backends.take(whole, response);
       }
     }
     synchronized (this) {
+      backends.setAlone(false);
       renewal.set(RENEWAL);
       batch.set(BATCH);
       reading.set(READ_WHILE_OUTVOTED);

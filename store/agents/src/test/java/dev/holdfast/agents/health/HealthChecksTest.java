@@ -1,19 +1,26 @@
 package dev.holdfast.agents.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.health.HealthCheck.Options;
 import dev.holdfast.agents.health.HealthCheck.Protocol;
 import dev.holdfast.agents.health.HealthCheck.Schedule;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +100,56 @@ class HealthChecksTest {
           .atMost(Duration.ofSeconds(30))
           .untilAsserted(() -> assertThat(checks.weights()).containsExactly(Map.entry(check, 80)));
     }
+  }
+
+  /// The silent backends hold all sockets of their queue for longer than the test takes.
+  @Test
+  void findsAFailureWhileOtherChecksWaitForTheirTimeouts() throws IOException {
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0);
+        ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+        HealthChecks few = new HealthChecks(TestPools.OFTEN, Duration.ofHours(1), new Probe(), 2)) {
+      HealthCheck web = check(backend.port());
+      few.start(List.of(web));
+      await().atMost(Duration.ofSeconds(30)).until(() -> few.result(web).isPresent());
+      few.start(many(silent.getLocalPort(), 10));
+      try (Socket _ = silent.accept();
+          Socket _ = silent.accept()) {
+        backend.answerWith(503);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> few.result(web).orElseThrow().isDown());
+        silent.setSoTimeout(1);
+        assertThatThrownBy(silent::accept).isInstanceOf(SocketTimeoutException.class);
+      }
+    }
+  }
+
+  @Test
+  void logsAFailureButNotEachOfManyBackendsThatAreDownFromTheStart() throws IOException {
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0);
+        LogLines log = LogLines.of(HealthChecks.class);
+        HealthChecks patient = new HealthChecks(TestPools.OFTEN, Duration.ofMinutes(1))) {
+      HealthCheck web = check(backend.port());
+      List<HealthCheck> all = new ArrayList<>(many(FreePorts.next(), 5 * LogBudget.LINES));
+      all.add(web);
+      patient.start(all);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> all.stream().allMatch(it -> patient.result(it).isPresent()));
+
+      backend.answerWith(503);
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(
+              () -> log.lines().stream().anyMatch(it -> it.contains(web + " is down: status 503")));
+      assertThat(log.lines()).hasSizeLessThan(all.size());
+    }
+  }
+
+  private static List<HealthCheck> many(int port, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> TestPools.check(port, "/" + i, Duration.ofSeconds(1)))
+        .toList();
   }
 
   /// Two checks, each with a request for the weight: the first may have begun before.

@@ -9,9 +9,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.health.HealthCheck.Schedule;
 import dev.holdfast.agents.live.LiveCluster;
+import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.GetAgreedHealthRequest;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import java.io.IOException;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Test;
 /// Real checks, reported to three real nodes.
 class ReportedHealthTest {
 
+  private static final Duration LONG = Duration.ofMinutes(2);
   private static final Duration SELDOM = Duration.ofHours(1);
 
   private final HoldfastClient client = LiveCluster.shared().client("reported-health");
@@ -39,6 +44,7 @@ class ReportedHealthTest {
   /// How far the planner's clock is ahead.
   private final AtomicLong skippedNanos = new AtomicLong();
 
+  private HealthChecks checks;
   private ReportedHealth health = start(250_000);
   private TestBackend backend;
   private HealthCheck web;
@@ -180,18 +186,107 @@ class ReportedHealthTest {
     assertThat(health.trouble()).isEmpty();
   }
 
+  /// Together these checks take twice the limit of a request.
+  @Test
+  void sendsLongChecksInPartsAndABackendThatWentDownBeforeThem() throws IOException {
+    List<HealthCheck> all = new ArrayList<>(List.of(web));
+    health.check(pools(all));
+    exchangeUntil(() -> health.results().isKnown(web));
+    int closed = FreePorts.next();
+    for (int i = 0; i < 2_200; i++) {
+      all.add(check(closed, "/" + i + "x".repeat(930), Duration.ofSeconds(3)));
+    }
+    health.check(pools(all));
+    awaitOwnResults(all);
+    backend.answerWith(503);
+    await().atMost(LONG).until(() -> checks.result(web).orElseThrow().isDown());
+    await()
+        .atMost(LONG)
+        .until(() -> {
+          health.exchange(true);
+          return health.results().isDown(web);
+        });
+    assertThat(all).filteredOn(health.results()::isKnown).containsExactly(web);
+
+    long before = revision();
+    exchangeUntil(() -> all.stream().allMatch(health.results()::isDown));
+
+    assertThat(health.trouble()).isEmpty();
+    assertThat(revision() - before).as("writes").isLessThan(100);
+    assertThat(client.backends().list(ListBackendsRequest.getDefaultInstance()))
+        .filteredOn(found -> found.getResults(0).getPlanner().equals(planner))
+        .hasSize(all.size());
+  }
+
+  @Test
+  void keepsItsVotesOverARestartAndThenRemovesChecksThatAreGone() {
+    HealthCheck slow = check(backend.port(), "/slow", new Schedule(Optional.of(SELDOM), 1, 3));
+    HealthCheck gone = check(backend.port(), "/gone", OFTEN);
+    report(planner, result(slow, ""), result(gone, ""));
+    report(other, result(slow, "refused"));
+    backend.answerWith(503);
+
+    health.check(pools(List.of(slow, web)));
+    exchangeUntil(() -> health.results().isDown(web));
+    assertThat(listed(slow).orElseThrow().getDown()).isFalse();
+
+    skippedNanos.addAndGet(PlannerReport.VALID_FOR.toNanos());
+    exchangeUntil(() -> listed(gone).isEmpty());
+    assertThat(listed(slow).orElseThrow().getResultsCount()).isEqualTo(2);
+  }
+
+  @Test
+  void confirmsWithoutAWrite() {
+    health.check(pools(List.of(web)));
+    exchangeUntil(() -> health.results().isKnown(web));
+    var before = listed(web).orElseThrow().getResults(0).getReportedAt();
+    // However slow this machine is, no renewal is due.
+    skippedNanos.addAndGet(-SELDOM.toNanos());
+
+    health.exchange(true);
+
+    assertThat(listed(web).orElseThrow().getResults(0).getReportedAt()).isEqualTo(before);
+  }
+
+  @Test
+  void doesNotFollowItsOwnResultsWhileTheStoreDoesNotAnswer() throws IOException {
+    Duration brief = Duration.ofMillis(200);
+    try (HoldfastClient nowhere =
+        HoldfastClient.connect(
+            List.of("127.0.0.1:" + FreePorts.next()), new ClientOptions("planner", brief, brief))) {
+      health.close();
+      health = new ReportedHealth(new HealthChecks(OFTEN, LONG), nowhere, planner);
+      health.check(pools(List.of(web)));
+      await().atMost(LONG).until(() -> backend.requests().size() > 1);
+
+      health.exchange(true);
+
+      assertThat(health.trouble().orElseThrow()).contains("could not be reported");
+      assertThat(health.results().isKnown(web)).isFalse();
+    }
+  }
+
+  private void awaitOwnResults(List<HealthCheck> all) {
+    await().atMost(LONG).until(() -> all.stream().allMatch(it -> checks.result(it).isPresent()));
+  }
+
+  private long revision() {
+    return client
+        .backends()
+        .agreed(GetAgreedHealthRequest.newBuilder().setPlanner("nobody").build())
+        .getHeader()
+        .getRevision();
+  }
+
   private ReportedHealth start(long mostChecks) {
+    checks = new HealthChecks(OFTEN, LONG);
     return new ReportedHealth(
-        new HealthChecks(OFTEN, Duration.ofSeconds(30)),
-        client,
-        planner,
-        () -> System.nanoTime() + skippedNanos.get(),
-        mostChecks);
+        checks, client, planner, () -> System.nanoTime() + skippedNanos.get(), mostChecks);
   }
 
   private void exchangeUntil(BooleanSupplier condition) {
     await()
-        .atMost(Duration.ofMinutes(2))
+        .atMost(LONG)
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
           health.awaitChange(OFTEN);

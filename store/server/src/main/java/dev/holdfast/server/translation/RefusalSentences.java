@@ -155,7 +155,7 @@ final class RefusalSentences {
           limit(Rule.TOO_MANY_TARGETS, tooMany("there would be {3} targets")),
           limit(Rule.TOO_MANY_CLAIMS, tooMany("there would be {3} claims on plans")),
           limit(Rule.TOO_MANY_REPORTS, tooMany("targets would report {3} endpoints")),
-          limit(Rule.TOO_MANY_CHECKS, tooMany("{0} would report {3} health checks")),
+          limit(Rule.TOO_MANY_CHECKS, tooMany("{1} would report {3} health checks")),
           limit(Rule.TOO_MANY_PLANNERS, tooMany("{3} planners would report backends")),
           limit(Rule.TOO_MANY_PLANNER_REPORTS, tooMany("the reports of planners would have {3}")),
           limit(Rule.TOO_MANY_OVERRIDES, tooMany("{3} overrides are in force")),
