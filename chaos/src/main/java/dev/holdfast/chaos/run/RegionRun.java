@@ -1,9 +1,7 @@
 package dev.holdfast.chaos.run;
 
 import dev.holdfast.agents.health.HealthChecks;
-import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.PlannerLoop;
-import dev.holdfast.agents.planner.StoredProposals;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.region.RegionLoad;
@@ -70,13 +68,14 @@ final class RegionRun implements AutoCloseable {
     HealthChecks checks =
         new HealthChecks(
             HealthChecks.INTERVAL, isHasty ? RegionLoad.HASTY_TIMEOUT : HealthChecks.TIMEOUT);
-    StoredProposals proposals = new StoredProposals(client(name), name);
+    HoldfastClient client = client(name);
     planners.add(
         Thread.ofVirtual()
             .name(name)
             .start(() -> {
-              try (Planner planner = new Planner(plans, proposals, Duration.ZERO, checks)) {
-                new PlannerLoop(planner, EVERY).run();
+              try (PlannerLoop planner =
+                  new PlannerLoop(client, name, plans, EVERY, Duration.ZERO, checks)) {
+                planner.run();
               } catch (InterruptedException _) {
                 // The run ends.
               }

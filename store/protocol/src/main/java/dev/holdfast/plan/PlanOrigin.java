@@ -53,10 +53,9 @@ public record PlanOrigin(
   /// The reason of a planner's plan, in the form that planners of earlier releases understand.
   ///
   /// @param folder the name of the folder with the plan files
-  public String reason(String folder) {
+  public static String reason(Source source, String folder, long digest) {
     return "%s in %s, version %016x"
-        .formatted(
-            source == Source.HEALTH ? "health checks" : "plan files", folder, files.digest());
+        .formatted(source == Source.HEALTH ? "health checks" : "plan files", folder, digest);
   }
 
   public boolean isPlanner() {

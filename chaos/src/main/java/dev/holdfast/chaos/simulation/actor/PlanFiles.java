@@ -1,5 +1,8 @@
 package dev.holdfast.chaos.simulation.actor;
 
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -11,15 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A folder of real plan files, because planners read files directly. A change shows in the file's
-/// name and not in its time, so that every run is the same.
+/// A folder of real plan files, which are read whenever they have been written. No time of a file
+/// counts, so that every run is the same.
 final class PlanFiles implements AutoCloseable {
 
   private final Path folder;
-  private int versions;
+  private FolderContents contents = FolderContents.NONE;
 
   private PlanFiles(Path folder) {
     this.folder = folder;
@@ -33,26 +37,22 @@ final class PlanFiles implements AutoCloseable {
     }
   }
 
-  Path folder() {
-    return folder;
+  FolderContents contents() {
+    return contents;
   }
 
   /// Replaces the files.
   void write(List<Command.Desired> desired) {
     try {
+      SortedTable<DomainName, FolderContents.Zone> zones = SortedTable.empty();
       for (DomainName zone : List.of(SimulatedNames.PLANNED, SimulatedNames.SPARE)) {
         Files.writeString(folder.resolve(zone + "yaml"), yaml(zone, desired));
+        zones = zones.plus(zone, new FolderContents.Zone(true, Optional.empty()));
       }
-      Files.deleteIfExists(version());
-      versions++;
-      Files.createFile(version());
+      contents = new FolderContents(PlanFolder.read(folder), zones, Optional.empty());
     } catch (IOException e) {
       throw new UncheckedIOException("the plan files in %s cannot be written".formatted(folder), e);
     }
-  }
-
-  private Path version() {
-    return folder.resolve("version-" + versions);
   }
 
   private static String yaml(DomainName zone, List<Command.Desired> desired) {

@@ -1,92 +1,63 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import com.google.protobuf.ByteString;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planner.NothingNewException;
-import dev.holdfast.agents.planner.ProposalRefusedException;
-import dev.holdfast.agents.planner.Proposals;
-import dev.holdfast.agents.planner.StoredContents;
+import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.Reply;
 import dev.holdfast.protocol.State;
-import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
-import java.io.IOException;
+import dev.holdfast.record.RecordSets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/// The store of a planner, on top of the simulated cluster. It may be slow between drawing its
-/// generation and reading its files, and sometimes fails there, which leaves its plan open.
-///
-/// @param files which may be rewritten meanwhile
-record SimulatedProposals(Process me, Client client, PlanFiles files) implements Proposals {
+/// The store of a planner, on top of the simulated cluster. It may be slow after drawing its
+/// generation, and sometimes fails there, which leaves its plan open.
+final class SimulatedProposals implements PlannerStore {
 
   private static final int CHUNK_MOST = 4;
   private static final double FILES_CHANGE = 0.3;
 
-  @Override
-  public Optional<Digest> lastSealed() {
-    return client.read().plans().sealedNewestFirst().stream()
-        .filter(plan -> plan.sealed().author().equals(me.name()))
-        .map(Plan.Sealed::digest)
-        .findFirst();
+  private final Process me;
+  private final Client client;
+  private final PlanFiles files;
+  private State watched = State.EMPTY;
+
+  /// @param files which may be rewritten meanwhile
+  SimulatedProposals(Process me, Client client, PlanFiles files) {
+    this.me = me;
+    this.client = client;
+    this.files = files;
   }
 
   @Override
-  public List<StoredContents> changes(PlannedContents files, boolean all) {
-    return live(files.endpoints().keySet());
+  public long revision() {
+    return client.read().revision();
   }
 
   @Override
-  public List<StoredContents> live(Collection<DomainName> owners) {
+  public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
     State state = client.read();
-    return owners.stream()
-        .map(owner -> state.zones().at(owner))
-        .map(name -> new StoredContents(name.owner(), name.generation(), name.contents(), true))
-        .toList();
+    Function<DomainName, EndpointStatus> status = EndpointStatus.reader(state, state.clock());
+    return owners.stream().collect(Collectors.toMap(owner -> owner, status));
   }
 
   @Override
-  public OtherPlans otherPlans(
-      PlannedContents files, Supplier<PlannedContents> expected, long generation) {
-    State state = client.read();
-    List<StoredContents> contents = new ArrayList<>();
-    for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
-      plan.contents()
-          .endpoints()
-          .forEach((owner, sets) -> {
-            if (files.endpoints().containsKey(owner)
-                && plan.generation() > state.zones().at(owner).generation()) {
-              contents.add(new StoredContents(owner, plan.generation(), sets, false));
-            }
-          });
-    }
-    long open =
-        state.plans().open().stream()
-            .mapToLong(Plan.Open::generation)
-            .filter(older -> older < generation)
-            .max()
-            .orElse(0);
-    return new OtherPlans(contents, open);
-  }
-
-  @Override
-  public boolean isSealed(long generation) {
-    return client.read().plans().find(generation).orElse(null) instanceof Plan.Sealed;
-  }
-
-  /// @param reason is not sent, because it names the folder, which differs between runs
-  @Override
-  public dev.holdfast.v1.Plan propose(String reason, Source source) throws IOException {
-    long generation = open();
+  public Opened open(PlanOrigin origin, String reason) {
+    Reply reply = accepted(new Command.OpenPlan(Optional.of(origin)), reason);
+    long generation = ((Outcome.PlanOpened) reply.outcome()).generation();
     ProcessBehaviour habits = me.environment().habits();
     me.sleep(me.chance().skewed(0, 4 * habits.thinkMicros()));
     if (me.chance().happens(habits.abandoning())) {
@@ -96,41 +67,74 @@ record SimulatedProposals(Process me, Client client, PlanFiles files) implements
     if (me.chance().happens(FILES_CHANGE)) {
       files.write(PlannerProgram.desired(me));
     }
-    PlannedContents contents = read(source, generation);
-    if (!submit(client, generation, desired(contents), me.chance())) {
-      throw new ProposalRefusedException("plan %d was refused".formatted(generation));
-    }
-    return dev.holdfast.v1.Plan.newBuilder()
-        .setGeneration(generation)
-        .setDigest(ByteString.copyFrom(contents.digest().toBytes()))
-        .build();
+    return new Opened(generation, reply.revision());
   }
 
-  /// Leaves no open plan behind if none is needed.
-  private PlannedContents read(Source source, long generation) throws IOException {
-    try {
-      return source.read(generation);
-    } catch (NothingNewException none) {
-      client.call(new Command.AbandonPlan(generation), "nothing to plan");
-      throw none;
+  @Override
+  public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
+    List<Command.Desired> desired = new ArrayList<>();
+    contents.forEach((owner, sets) -> desired.add(new Command.Desired(owner, sets)));
+    if (!submit(client, generation, desired, me.chance())) {
+      throw new NotAcceptedException("plan %d was refused".formatted(generation), false);
     }
   }
 
-  private long open() {
-    return switch (client.call(new Command.OpenPlan(), "plan files").outcome()) {
-      case Outcome.PlanOpened opened -> opened.generation();
-      case Outcome.Refused refused
-          when Rule.OF_PLENTY.contains(refused.refusals().getFirst().rule()) ->
-          throw new UnreachableException(refused.refusals().getFirst().message());
-      case Outcome other -> throw new ProposalRefusedException(other.toString());
-    };
+  @Override
+  public void abandon(long generation, String reason) {
+    accepted(new Command.AbandonPlan(generation), reason);
   }
 
-  private static List<Command.Desired> desired(PlannedContents contents) {
-    return contents.endpoints().entrySet().stream()
-        .map(endpoint -> new Command.Desired(endpoint.getKey(), endpoint.getValue()))
-        .toList();
+  private Reply accepted(Command command, String reason) {
+    Reply reply = client.call(command, reason);
+    if (reply.outcome() instanceof Outcome.Refused refused) {
+      throw new NotAcceptedException(refused.refusals().getFirst().message(), false);
+    }
+    return reply;
   }
+
+  @Override
+  public Set<DomainName> waitingFor(String planner) {
+    Set<DomainName> names = new TreeSet<>();
+    client.read().plans().sealedNewestFirst().stream()
+        .filter(plan -> plan.origin().planner().equals(planner))
+        .forEach(plan -> names.addAll(plan.contents().endpoints().keySet()));
+    return names;
+  }
+
+  /// No simulated plan is large enough to be left to another planner.
+  @Override
+  public boolean isWriting(long digest, long before) {
+    return false;
+  }
+
+  /// Like a watch, it shows changes of the contents, and not those of the generation alone.
+  @Override
+  public Changes changes(PlannedContents planned, Set<DomainName> zones) {
+    State before = watched;
+    State after = client.read();
+    watched = after;
+    Set<DomainName> names = new TreeSet<>(planned.endpoints().keySet());
+    names.removeIf(owner -> changedAt(before, owner) == changedAt(after, owner));
+    return new Changes(names, true, true);
+  }
+
+  private static long changedAt(State state, DomainName owner) {
+    return state.zones().at(owner).endpoint().map(it -> it.live().change().revision()).orElse(0L);
+  }
+
+  /// The simulated files keep no live record sets.
+  @Override
+  public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
+    return Optional.of(Map.of());
+  }
+
+  @Override
+  public boolean report(Command.ReportPlanner report) {
+    return client.call(report, "").outcome() instanceof Outcome.PlannerReported;
+  }
+
+  @Override
+  public void close() {}
 
   /// Stages and seals a plan; returns whether it is sealed.
   static boolean submit(

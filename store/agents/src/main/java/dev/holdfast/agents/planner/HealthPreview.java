@@ -3,6 +3,7 @@ package dev.holdfast.agents.planner;
 import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.health.PooledRecordSet.Change;
+import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
@@ -25,7 +26,7 @@ public final class HealthPreview {
 
   /// @param backends all that are reported to the store
   public HealthPreview(PlannedContents plans, Collection<Backend> backends) {
-    plans.checks().forEach(check -> checks.put(ReportedBackends.name(check), check));
+    plans.checks().forEach(check -> checks.put(ReportedHealth.name(check), check));
     Map<HealthCheck, Integer> weights = new HashMap<>();
     for (Backend backend : backends) {
       HealthCheck check = checks.get(backend.getCheck());

@@ -8,14 +8,10 @@ import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.v1.DiffPlanRequest;
-import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PageRequest;
-import dev.holdfast.v1.Plan;
-import dev.holdfast.v1.ReadOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -42,7 +38,7 @@ public final class KeptRecordSets {
   /// A delegation to a zone of the store must not replace what that zone has at its top.
   ///
   /// @param delegations in the contents, to zones without a file
-  static PlannedContents besideZones(
+  private static PlannedContents besideZones(
       HoldfastClient client, PlannedContents contents, Set<DomainName> delegations) {
     return delegations.isEmpty()
         ? contents
@@ -65,18 +61,18 @@ public final class KeptRecordSets {
     }
   }
 
-  /// The contents to restore, by endpoint, where `plan` reverted a change of record sets that its
+  /// The contents to restore, by endpoint, where the plan reverted a change of record sets that its
   /// files do not mention. Empty as long as the plan is not live at all of its endpoints.
   ///
   /// @param contents from which the plan was completed
   public static Optional<Map<DomainName, RecordSets>> undone(
-      HoldfastClient client, Plan plan, PlannedContents contents) {
+      HoldfastClient client, long generation, PlannedContents contents) {
     Map<DomainName, RecordSets> undone = new HashMap<>();
     for (LiveEndpoint endpoint : endpoints(client, contents.kept().keySet())) {
-      if (endpoint.getGeneration() < plan.getGeneration()) {
+      if (endpoint.getGeneration() < generation) {
         return Optional.empty();
       }
-      if (endpoint.getGeneration() == plan.getGeneration()) {
+      if (endpoint.getGeneration() == generation) {
         DomainName name = DomainName.ofEndpoint(endpoint.getName());
         RecordSets now = EndpointMessages.contents(endpoint.getRecordSetsList());
         replaced(client, endpoint)
@@ -101,32 +97,9 @@ public final class KeptRecordSets {
         .map(earlier -> EndpointMessages.contents(earlier.getRecordSetsList()));
   }
 
-  /// The same with the record sets as the plan of `generation` has them.
-  static PlannedContents completeFromPlan(
-      HoldfastClient client, long generation, PlannedContents contents) {
-    PlannedContents named = besideZones(client, contents, Delegation.toOtherZones(contents));
-    if (named.kept().isEmpty()) {
-      return named;
-    }
-    Map<DomainName, RecordSets> planned = new HashMap<>();
-    for (List<String> names : calls(contents.kept().keySet())) {
-      DiffPlanRequest request =
-          DiffPlanRequest.newBuilder()
-              .setGeneration(generation)
-              .addAllEndpoints(names)
-              .setPage(PageRequest.newBuilder().setPageSize(Limits.PAGE_SIZE_MAX))
-              .build();
-      for (EndpointDiff endpoint : client.plans().diff(request).getEndpointsList()) {
-        planned.put(
-            DomainName.ofEndpoint(endpoint.getName()),
-            EndpointMessages.contents(endpoint.getPlanned().getRecordSetsList()));
-      }
-    }
-    return named.completed(planned);
-  }
-
   /// The live contents of these endpoints, which are empty where there are none.
-  static Map<DomainName, RecordSets> live(HoldfastClient client, Collection<DomainName> names) {
+  private static Map<DomainName, RecordSets> live(
+      HoldfastClient client, Collection<DomainName> names) {
     Map<DomainName, RecordSets> live = new HashMap<>();
     names.forEach(name -> live.put(name, RecordSets.NONE));
     for (LiveEndpoint endpoint : endpoints(client, names)) {
@@ -138,14 +111,9 @@ public final class KeptRecordSets {
   }
 
   /// Those of `names` that are live.
-  static List<LiveEndpoint> endpoints(HoldfastClient client, Collection<DomainName> names) {
-    return endpoints(client, names, ReadOptions.getDefaultInstance());
-  }
-
-  static List<LiveEndpoint> endpoints(
-      HoldfastClient client, Collection<DomainName> names, ReadOptions read) {
+  private static List<LiveEndpoint> endpoints(HoldfastClient client, Collection<DomainName> names) {
     return calls(names).stream()
-        .map(some -> GetRecordSetsRequest.newBuilder().addAllNames(some).setRead(read).build())
+        .map(some -> GetRecordSetsRequest.newBuilder().addAllNames(some).build())
         .flatMap(request -> client.recordSets().read(request).getEndpointsList().stream())
         .toList();
   }

@@ -1,356 +1,434 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.health.HealthChecks;
-import dev.holdfast.agents.planfile.InvalidPlanException;
-import dev.holdfast.agents.planfile.PlanFiles;
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.health.PoolHealth;
+import dev.holdfast.agents.planfile.Delegation;
+import dev.holdfast.agents.planfile.Delegations;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
+import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.Verdict.Kind;
+import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.v1.Plan;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Watches a folder of plan files, and proposes a plan when their contents change.
+/// Chooses the names that the [Reconciler] has to look at, and carries out its verdicts.
 ///
-/// The files are read twice. The first reading checks that they are valid and new, so that no
-/// generation is drawn for nothing. The plan is made from the second reading, after the generation
-/// was drawn: if the planner is delayed from there on, its plan has an old number.
-///
-/// Between changes of the files, the addresses of pools follow their health checks.
-public final class Planner implements AutoCloseable {
+/// It has no thread of its own. [#followFiles], [#followHealth] and [#report] each take one step,
+/// and may run at the same time in a thread each. If the store fails, a step throws, and the next
+/// one continues its work.
+public final class Planner {
 
-  /// How the reasons of plans begin. `holdfast plan submit` uses the first one too.
-  private static final String FILES = "plan files in ";
+  /// Where the plan files come from.
+  public interface Folder {
 
-  private static final String HEALTH = "health checks in ";
+    /// What they say at this moment; the same object as before if nothing has changed.
+    FolderContents look() throws InterruptedException;
+  }
 
-  private final Path folder;
-  private final FolderReader reader;
-  private final Proposals proposals;
+  /// A larger fail-over becomes several plans, so that the next one does not wait for all of it.
+  private static final int HEALTH_PLAN_NAMES = 10_000;
+
+  /// The versions of the files whose waiting plans are withdrawn, whichever planner made them.
+  private static final int EARLIER_VERSIONS = 1_000;
+
+  /// Names that are compared although nothing has changed take at most one call in this time.
+  private static final Duration BACKGROUND_PAUSE = Duration.ofSeconds(1);
+
+  /// The pause between two comparisons of all names, and the same for a planner without a watch.
+  static final Duration FULL_COMPARISON_PAUSE = Duration.ofMinutes(5);
+
+  private static final Duration POLLING_PAUSE = Duration.ofSeconds(10);
+
+  private static final Logger log = LoggerFactory.getLogger(Planner.class);
+
+  private final Folder folder;
+  private final PlannerStore store;
   private final PoolHealth health;
-  private final SafeSteps steps;
-  private final Differences differences;
-  private final UndoneChanges undoneChanges;
-  private final FilesVersion versions = new FilesVersion();
+  private final InstantSource clock;
+  private final Reconciler.Known known;
+  private final Proposer proposer;
+  private final DriftReport report;
+  private final Findings findings;
 
-  /// What was read last.
-  private PlannedContents files = PlannedContents.NONE;
+  /// The names that probably need a plan, by its kind.
+  private final Map<Kind, Suspects> needy = new EnumMap<>(Kind.class);
 
-  /// The contents of the files that are planned, with the addresses that were chosen.
-  private PlannedContents inForce = PlannedContents.NONE;
+  /// The names that have changed in the store, mostly because a plan of this planner went live.
+  private final Suspects changed = new Suspects();
 
-  /// The newest plan that the contents in force take into account; 0 before the first.
-  private long lastPlan;
+  private final Set<Long> withdrawals = new ConcurrentSkipListSet<>();
 
-  /// The end of the reason of plans that are made of the files in force.
-  private String version = "";
+  private volatile FilesInForce files = FilesInForce.NONE;
+  private volatile boolean hasNewZone;
 
-  /// Whether the files wait for the first checks of their backends.
-  private boolean awaitsHealth;
+  /// Whether new files have neither led to a plan nor been logged as needing none.
+  private volatile boolean isUnanswered;
 
-  /// Takes every file to be complete that two looks in a row see the same.
-  public Planner(Path folder, Proposals proposals) {
-    this(folder, proposals, Duration.ZERO);
-  }
+  /// The last plan that had record sets which the files leave as they are.
+  private volatile Optional<PlanWithKept> withKept = Optional.empty();
 
-  /// @param settle how long a file that was written in place must stay unchanged, beyond two looks
-  public Planner(Path folder, Proposals proposals, Duration settle) {
-    this(folder, proposals, settle, new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT));
-  }
+  private record PlanWithKept(long generation, PlannedContents part) {}
 
-  /// @param checks of the backends in the files; closed with the planner
-  public Planner(Path folder, Proposals proposals, Duration settle, HealthChecks checks) {
-    this(
-        folder,
-        proposals,
-        new Completeness(settle, InstantSource.system()),
-        new PoolHealth(checks, InstantSource.system()));
-  }
+  // Only the thread that follows the files uses the fields from here on.
+  private final Delegations delegations = new Delegations();
+  private final Deque<Long> earlierDigests = new ArrayDeque<>();
+  private FilesDigest digest = FilesDigest.NONE;
+  private boolean hasFoundOwnPlans;
+  private boolean isWatching = true;
 
-  Planner(Path folder, Proposals proposals, Completeness completeness, PoolHealth health) {
+  /// Whether the last plan was given up for newer files. The next one is not, so that files that
+  /// change all the time are planned too.
+  private boolean hasYielded;
+
+  private Instant nextBackground = Instant.MIN;
+  private Instant lastFullComparison;
+
+  /// The last name of the full comparison so far; empty between two of them.
+  private Optional<DomainName> comparedUpTo = Optional.empty();
+
+  /// @param name under which it reports; no other planner has it, and it is the same after a
+  ///   restart
+  /// @param folderName for the reasons of its plans
+  public Planner(
+      String name,
+      String folderName,
+      Folder folder,
+      PoolHealth health,
+      PlannerStore store,
+      InstantSource clock) {
     this.folder = folder;
-    this.proposals = proposals;
-    this.reader = new FolderReader(folder, completeness);
+    this.store = store;
     this.health = health;
-    this.steps = new SafeSteps(proposals, InstantSource.system());
-    this.differences = new Differences(proposals);
-    this.undoneChanges = new UndoneChanges(proposals);
+    this.clock = clock;
+    this.known =
+        new Reconciler.Known(
+            name,
+            ConcurrentHashMap.newKeySet(),
+            new ConcurrentHashMap<>(),
+            ConcurrentHashMap.newKeySet(),
+            new ConcurrentHashMap<>());
+    this.proposer = new Proposer(store, health, known, folderName, new Results());
+    this.report = new DriftReport(name, store, clock);
+    this.findings = new Findings(clock, report);
+    this.lastFullComparison = clock.instant();
+    Stream.of(Kind.values()).forEach(kind -> needy.put(kind, new Suspects()));
   }
 
-  /// Whether the contents of a plan were read from files, as its reason says.
-  static boolean isOfFiles(Plan plan) {
-    return plan.getReason().startsWith(FILES) || plan.getReason().startsWith(HEALTH);
+  /// Proposes a plan for the names whose backends have gone down or come up.
+  ///
+  /// @return whether more work is waiting
+  public boolean followHealth() throws InterruptedException {
+    health.exchange(false);
+    needy.get(Kind.HEALTH).add(health.takeChanged());
+    propose(Kind.HEALTH, HEALTH_PLAN_NAMES);
+    return needy.get(Kind.HEALTH).size() > 0;
   }
 
-  /// What the planner reads, for tests of the cost of a change.
-  PlanFiles planFiles() {
-    return reader.files();
-  }
-
-  /// Looks once. If the store does not answer, the next call continues.
-  public FolderCheck look() {
-    health.report(proposals);
-    if (differences.update()) {
-      reader.repeat();
+  /// Looks at the files and the store, and proposes a plan for the names that differ.
+  ///
+  /// @return whether more work is waiting
+  public boolean followFiles() throws InterruptedException {
+    takeInFiles();
+    takeInChanges();
+    withdraw();
+    if (leavesToPeer(needy.get(Kind.FILES).size(), Long.MAX_VALUE)) {
+      return false;
     }
-    FolderCheck look = lookAtFiles();
-    return switch (look) {
-      case FolderCheck.Unchanged _,
-          FolderCheck.Settling _,
-          FolderCheck.Incomplete _,
-          FolderCheck.AwaitingHealth _,
-          FolderCheck.Unreadable _ ->
-          health.outdated().map(this::followHealth).orElse(look);
-      case FolderCheck.Refused _,
-          FolderCheck.RefusedByStore _,
-          FolderCheck.HealthPlanRefused _,
-          FolderCheck.Empty _,
-          FolderCheck.NothingNew _,
-          FolderCheck.Proposed _ ->
-          look;
-    };
+    propose(Kind.FILES, Integer.MAX_VALUE);
+    propose(Kind.BESIDE_HAND_EDIT, Integer.MAX_VALUE);
+    if (isUnanswered && !hasPlanningWork()) {
+      isUnanswered = false;
+      log.info("The plan files need no new plan; nothing is proposed.");
+    }
+    compareChanged();
+    if (!clock.instant().isBefore(nextBackground)) {
+      nextBackground = clock.instant().plus(BACKGROUND_PAUSE);
+      compareUnsettled();
+      findUndone();
+      continueFullComparison();
+    }
+    return hasPlanningWork() || changed.size() > 0;
   }
 
-  /// Waits until a health check has another result, but no longer than `longest`.
+  private boolean hasPlanningWork() {
+    return hasNewZone
+        || !withdrawals.isEmpty()
+        || needy.get(Kind.FILES).size() + needy.get(Kind.BESIDE_HAND_EDIT).size() > 0;
+  }
+
+  /// Sends the store what has changed about this planner's zones and drift.
   ///
-  /// @return whether one has since the last call
-  boolean awaitHealthChange(Duration longest) throws InterruptedException {
-    return health.awaitChange(longest);
+  /// @return whether more may be waiting
+  public boolean report() {
+    return report.send(
+        Stream.of(files.folder().problem(), health.trouble())
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining(" ")));
   }
 
-  /// Keeps this planner's vote while a look takes long. Another thread calls it.
-  void reportIfOverdue() {
-    health.reportIfOverdue(proposals);
+  private void takeInFiles() throws InterruptedException {
+    FilesInForce before = files;
+    if (folder.look() == before.folder() && !hasNewZone) {
+      return;
+    }
+    // The revision is read before the look that counts. However long this planner is paused in
+    // between, its files do not seem newer than they are.
+    long revision = store.revision();
+    FolderContents read = folder.look();
+    Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
+    Set<DomainName> apexes = apexes(cuts);
+    hasNewZone = false;
+    cuts.removeAll(apexes);
+    PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
+    digest = digest.next(contents);
+    boolean isSame = digest.whole() == before.version().digest();
+    FilesVersion version = isSame ? before.version() : new FilesVersion(digest.whole(), revision);
+    FilesInForce after = new FilesInForce(read, contents, cuts, version, digest.ofRecords());
+    if (!isSame) {
+      remember(before.version().digest());
+    }
+    List<DomainName> suspects = differences(before, after);
+    files = after;
+    health.check(contents.pools());
+    report.zones(read.zones());
+    needy.get(Kind.FILES).add(suspects);
+    isUnanswered |= !suspects.isEmpty();
   }
 
-  /// Looks at the health of backends only.
-  ///
-  /// @return empty if that changes no addresses
-  Optional<FolderCheck> lookAtHealth() {
-    health.report(proposals);
-    return health.outdated().map(this::followHealth);
+  /// Those of these delegations at which the store has a zone.
+  private Set<DomainName> apexes(Set<DomainName> cuts) {
+    List<DomainName> names = cuts.stream().sorted().toList();
+    Set<DomainName> apexes = new HashSet<>();
+    for (int from = 0; from < names.size(); from += Proposer.BATCH) {
+      List<DomainName> some = names.subList(from, Math.min(names.size(), from + Proposer.BATCH));
+      Map<DomainName, EndpointStatus> stored = store.inspect(some, 0);
+      // A planner may plan in all of its own zone, so a name that it may not plan is in another
+      // one.
+      some.stream()
+          .filter(cut -> !stored.containsKey(cut) || stored.get(cut).isApex())
+          .forEach(apexes::add);
+    }
+    return apexes;
   }
 
-  /// Proposes other addresses for endpoints of the contents in force. The files are not read for
-  /// it, so that a mistake in them stops no fail-over.
-  private FolderCheck followHealth(PlannedContents outdated) {
-    try {
-      PlannedContents chosen = known(health.choose(outdated));
-      if (chosen.endpoints().equals(outdated.endpoints())) {
-        // Guards allow no more removals for the time being.
-        return new FolderCheck.Unchanged();
+  private void remember(long earlier) {
+    if (earlier != FilesVersion.UNKNOWN.digest() && known.earlierDigests().add(earlier)) {
+      earlierDigests.addLast(earlier);
+    }
+    if (earlierDigests.size() > EARLIER_VERSIONS) {
+      known.earlierDigests().remove(earlierDigests.removeFirst());
+    }
+  }
+
+  /// The names whose entries are new, have changed or are gone.
+  private List<DomainName> differences(FilesInForce before, FilesInForce after) {
+    List<DomainName> names = new ArrayList<>(after.contents().changesSince(before.contents()));
+    before
+        .contents()
+        .endpoints()
+        .differences(
+            after.contents().endpoints(),
+            (owner, was, is) -> {
+              if (is.isEmpty()) {
+                names.add(owner);
+              } else if (was.isEmpty()
+                  && before.zoneOf(owner).filter(FolderContents.Zone::isRead).isPresent()) {
+                known.entered().put(owner, before.version().since());
+              }
+            });
+    return names;
+  }
+
+  private void takeInChanges() {
+    PlannerStore.Changes news = store.changes(files.contents(), files.folder().zones().keySet());
+    isWatching = news.isWatching();
+    changed.add(news.isComplete() ? news.names() : files.contents().endpoints().keySet());
+    if (!hasFoundOwnPlans) {
+      // Plans from before a restart may name what has left the files meanwhile.
+      changed.add(store.waitingFor(known.planner()));
+      hasFoundOwnPlans = true;
+    }
+  }
+
+  private void withdraw() {
+    for (long generation : withdrawals) {
+      try {
+        store.abandon(generation, "it names what has left the plan files");
+        log.info("Withdrew plan {}: it names what has left the plan files.", generation);
+      } catch (NotAcceptedException refusal) {
+        log.info("Plan {} is replaced instead of withdrawn. {}", generation, refusal.getMessage());
+        known.irrevocable().add(generation);
       }
-      return switch (proposals.replaced(lastPlan, chosen, version)) {
-        case BY_SAME -> {
-          follow(inForce.with(chosen));
-          yield new FolderCheck.NothingNew(inForce);
-        }
-        case BY_OTHER_FILES -> {
-          if (health.hasWaitedForFiles()) {
-            throw new ProposalRefusedException(
-                "Another planner has made a plan of newer files; give this one the same files.");
-          }
-          yield new FolderCheck.Unchanged();
-        }
-        case NO -> {
-          Reading reading = new Reading(_ -> known(health.choose(outdated)), Map.of());
-          yield proposed(submit(HEALTH, reading), reading);
-        }
-      };
-    } catch (ProposalRefusedException | InvalidPlanException | IOException refusal) {
-      health.pause();
-      return new FolderCheck.HealthPlanRefused(refusal.getMessage());
+      withdrawals.remove(generation);
+      needy.get(Kind.FILES).add(findings.waiting());
     }
   }
 
-  private void follow(PlannedContents contents) {
-    inForce = contents;
-    health.follow(contents);
+  /// Planners get new files at about the same time, and one large plan of them is enough.
+  private boolean leavesToPeer(int names, long generation) {
+    return names > Proposer.BATCH && store.isWriting(files.version().digest(), generation);
   }
 
-  private FolderCheck lookAtFiles() {
+  private void propose(Kind kind, int most) throws InterruptedException {
+    List<DomainName> names = needy.get(kind).take(most);
     try {
-      return switch (reader.look()) {
-        case DONE -> confirm();
-        case CHANGING -> {
-          awaitsHealth = false;
-          yield new FolderCheck.Settling();
-        }
-        case NEW -> {
-          if (awaitsHealth && health.isWaiting()) {
-            yield new FolderCheck.AwaitingHealth();
-          }
-          read();
-          FolderCheck look = consider();
-          reader.finish();
-          yield look;
-        }
-      };
-    } catch (InvalidPlanException problems) {
-      followOthers(problems);
-      reader.skip();
-      return new FolderCheck.Refused(problems);
-    } catch (ProposalRefusedException refusal) {
-      reader.skip();
-      return new FolderCheck.RefusedByStore(refusal);
-    } catch (IncompleteException incomplete) {
-      return new FolderCheck.Incomplete(incomplete.file());
-    } catch (PlanUnderWayException _) {
-      return new FolderCheck.Settling();
-    } catch (UnknownHealthException _) {
-      awaitsHealth = true;
-      return new FolderCheck.AwaitingHealth();
-    } catch (IOException trouble) {
-      reader.forget();
-      return new FolderCheck.Unreadable(trouble);
+      proposer.propose(kind, names, files);
+    } catch (RuntimeException failure) {
+      needy.get(kind).add(names);
+      throw failure;
     }
   }
 
-  /// After a start, the health of backends in the other files still counts where their endpoints
-  /// are live. Later the contents in force stay.
-  private void followOthers(InvalidPlanException problems) {
-    if (inForce.isEmpty()) {
-      PlannedContents others = PlanFolder.readOthers(folder, problems);
-      Map<DomainName, RecordSets> live =
-          proposals.live(others.pools().keySet()).stream()
-              .filter(endpoint -> !endpoint.contents().isEmpty())
-              .collect(Collectors.toMap(StoredContents::owner, StoredContents::contents));
-      health.check(others);
-      follow(others.only(live.keySet()).with(live));
+  private void compareChanged() {
+    List<DomainName> names = changed.take(Proposer.BATCH);
+    try {
+      compare(names);
+    } catch (RuntimeException failure) {
+      changed.add(names);
+      throw failure;
     }
   }
 
-  private void read() throws IOException {
-    files = proposals.besideZones(reader.read());
-    health.check(files);
-  }
-
-  private PlannedContents known(Optional<PlannedContents> chosen) throws UnknownHealthException {
-    return steps.limit(chosen.orElseThrow(UnknownHealthException::new));
-  }
-
-  private FolderCheck consider() throws IOException {
-    if (files.isEmpty()) {
-      health.follow(files);
-      return new FolderCheck.Empty(files);
+  private void compareUnsettled() {
+    Map<DomainName, Verdict> verdicts = compare(findings.due(Proposer.BATCH));
+    if (verdicts.values().stream().anyMatch(verdict -> verdict.proposes(Kind.FILES))) {
+      // A plan was abandoned or refused. All of it is proposed again, and not only these names.
+      needy.get(Kind.FILES).add(findings.waiting());
     }
-    version = versions.suffix(files);
-    PlannedContents part =
-        differences.isFirst() && proposals.hasSealed(known(health.choose(files)), version)
-            ? healthSinceLastStart()
-            : differences(0, Set.of());
-    if (part.isEmpty()) {
-      settle(part);
-      return new FolderCheck.NothingNew(inForce);
+  }
+
+  private void findUndone() {
+    withKept
+        .flatMap(plan -> store.undone(plan.generation(), plan.part()))
+        .ifPresent(undone -> {
+          withKept = Optional.empty();
+          known.undone().putAll(undone);
+          needy.get(Kind.FILES).add(undone.keySet());
+        });
+  }
+
+  private void continueFullComparison() {
+    Duration pause = isWatching ? FULL_COMPARISON_PAUSE : POLLING_PAUSE;
+    if (comparedUpTo.isEmpty() && clock.instant().isBefore(lastFullComparison.plus(pause))) {
+      return;
     }
-    differences.narrow(files, part.endpoints().keySet());
-    return proposeFiles(Map.of());
-  }
-
-  /// The endpoints at which plans of the same files have other addresses than the health of
-  /// backends asks for. Manual changes stay.
-  private PlannedContents healthSinceLastStart() throws IOException {
-    differences.settle(files);
-    PlannedContents pooled = files.only(files.pools().keySet());
-    return pooled.isEmpty() ? pooled : differences.sincePlans(known(health.choose(pooled)));
-  }
-
-  /// The part of the files that a plan has to name.
-  ///
-  /// @param generation of the plan; 0 if it has not been drawn yet
-  /// @param undone endpoints that it has to name in any case
-  private PlannedContents differences(long generation, Set<DomainName> undone) throws IOException {
-    Set<DomainName> suspects = differences.suspects(files, generation);
-    suspects.addAll(undone);
-    return differences.of(known(health.choose(files.only(suspects))), undone);
-  }
-
-  /// Takes the files as those in force.
-  ///
-  /// @param part that was compared or planned last
-  private void settle(PlannedContents part) {
-    PlannedContents before = inForce;
-    PlannedContents contents = before.isEmpty() ? health.choose(files).orElse(files) : files;
-    List<DomainName> same =
-        before.pools().keySet().stream()
-            .filter(owner -> before.pools().get(owner).equals(files.pools().get(owner)))
+    var endpoints = files.contents().endpoints();
+    List<DomainName> names =
+        comparedUpTo.map(last -> endpoints.tailMap(last, false)).orElse(endpoints).keySet().stream()
+            .limit(Proposer.BATCH)
             .toList();
-    differences.settle(files);
-    lastPlan = Math.max(lastPlan, differences.newest());
-    follow(contents.with(before.only(same)).with(part));
+    List<DomainName> settled = names.stream().filter(owner -> !isSuspect(owner)).toList();
+    Map<DomainName, Verdict> verdicts = compare(settled);
+    takeInChanges();
+    List<DomainName> missed =
+        settled.stream()
+            .filter(owner -> verdicts.get(owner).needsWork() && !changed.has(owner))
+            .toList();
+    if (isWatching && !missed.isEmpty()) {
+      report.countMissed(missed.size());
+      log.warn(
+          "Only the comparison of all names has found that {} of them differ, for example {}",
+          missed.size(),
+          missed.getFirst());
+    }
+    comparedUpTo = names.size() < Proposer.BATCH ? Optional.empty() : Optional.of(names.getLast());
+    lastFullComparison = clock.instant();
   }
 
-  /// @param putBack record sets that stay as they are here, and not as they are live
-  private FolderCheck proposeFiles(Map<DomainName, RecordSets> putBack) throws IOException {
-    Proposals.Source source =
-        generation -> {
-          read();
-          PlannedContents part = differences(generation, putBack.keySet());
-          if (part.isEmpty()) {
-            throw new NothingNewException();
-          }
-          return part;
-        };
-    Reading reading = new Reading(source, putBack);
-    try {
-      Plan plan = submit(FILES, reading);
-      settle(reading.contents);
-      return proposed(plan, reading);
-    } catch (NothingNewException _) {
-      settle(PlannedContents.NONE);
-      return new FolderCheck.NothingNew(inForce);
+  private boolean isSuspect(DomainName owner) {
+    return findings.has(owner)
+        || changed.has(owner)
+        || needy.values().stream().anyMatch(queue -> queue.has(owner));
+  }
+
+  private Map<DomainName, Verdict> compare(List<DomainName> names) {
+    Map<DomainName, Verdict> verdicts =
+        names.isEmpty() ? Map.of() : proposer.compare(names, files, 0);
+    verdicts.forEach(this::carryOut);
+    return verdicts;
+  }
+
+  private void carryOut(DomainName owner, Verdict verdict) {
+    switch (verdict.action()) {
+      case Action.Propose proposal -> needy.get(proposal.kind()).add(owner);
+      case Action.SeparateZones() -> hasNewZone = true;
+      case Action.Withdraw(long generation) -> {
+        findings.put(owner, verdict);
+        withdrawals.add(generation);
+      }
+      case Action.None(), Action.Await() -> {
+        findings.put(owner, verdict);
+        if (verdict.drift().isEmpty()) {
+          known.entered().remove(owner);
+        }
+        if (verdict.isSettled()) {
+          known.undone().remove(owner);
+        }
+      }
     }
   }
 
-  private Plan submit(String cause, Reading reading) throws IOException {
-    return proposals.propose("%s%s%s".formatted(cause, folder.getFileName(), version), reading);
-  }
+  private final class Results implements Proposer.Listener {
 
-  private FolderCheck proposed(Plan plan, Reading reading) {
-    lastPlan = plan.getGeneration();
-    differences.addPlan(lastPlan, reading.contents);
-    follow(inForce.with(reading.contents));
-    undoneChanges.look(plan, reading.contents.completed(reading.putBack));
-    return new FolderCheck.Proposed(plan, inForce);
-  }
-
-  private FolderCheck confirm() throws IOException {
-    Map<DomainName, RecordSets> undone = undoneChanges.find();
-    return undone.isEmpty() ? new FolderCheck.Unchanged() : proposeFiles(undone);
-  }
-
-  /// Reads what a plan says, and keeps it.
-  private final class Reading implements Proposals.Source {
-
-    private final Proposals.Source source;
-    private final Map<DomainName, RecordSets> putBack;
-    private PlannedContents contents;
-
-    Reading(Proposals.Source source, Map<DomainName, RecordSets> putBack) {
-      this.source = source;
-      this.putBack = putBack;
+    @Override
+    public void decided(DomainName owner, Verdict verdict) {
+      carryOut(owner, verdict);
     }
 
     @Override
-    public PlannedContents read(long generation) throws IOException {
-      health.renew(proposals);
-      contents = source.read(generation);
-      return contents.completed(putBack);
+    public void postponed(Kind kind, List<DomainName> owners) {
+      needy.get(kind).add(owners);
     }
-  }
 
-  @Override
-  public void close() {
-    reader.close();
-    health.close();
-    proposals.stopWatching();
+    @Override
+    public boolean confirms(Kind kind, long generation, int names) throws InterruptedException {
+      if (kind != Kind.FILES) {
+        return true;
+      }
+      // A planner that was paused before it drew the generation has old files and a new number.
+      hasYielded = !hasYielded && folder.look().contents() != files.folder().contents();
+      return !hasYielded && !leavesToPeer(names, generation);
+    }
+
+    @Override
+    public void sealed(
+        long generation, SortedMap<DomainName, RecordSets> contents, FilesInForce from) {
+      log.info(
+          "Plan {} is sealed; endpoints: {}, record sets: {}, plan files: {}.",
+          generation,
+          contents.size(),
+          contents.values().stream().mapToLong(RecordSets::size).sum(),
+          from.contents().files().size());
+      List<DomainName> kept =
+          contents.keySet().stream()
+              .filter(from.contents().kept()::containsKey)
+              .filter(owner -> !known.undone().containsKey(owner))
+              .toList();
+      if (!kept.isEmpty()) {
+        withKept = Optional.of(new PlanWithKept(generation, from.contents().only(kept)));
+      }
+      isUnanswered = false;
+    }
   }
 }

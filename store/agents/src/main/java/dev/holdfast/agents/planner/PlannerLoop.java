@@ -1,93 +1,160 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.folder.WatchedFolder;
+import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.health.PoolHealth;
+import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.retry.Backoff;
 import dev.holdfast.agents.retry.Interruption;
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.contract.RepeatedWork;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a [Planner] at intervals and logs its results.
-public final class PlannerLoop {
+/// Runs a [Planner] on a folder and a cluster, with a thread for each of its three steps.
+public final class PlannerLoop implements AutoCloseable {
+
+  /// How soon the thread for health takes over the names that the other thread has found.
+  private static final Duration HEALTH_PAUSE = Duration.ofMillis(200);
+
+  private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
+
+  /// A planner with a step that takes longer stops reporting, so that it raises the same alert as
+  /// one that is gone. A plan of a million names takes about a minute.
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(3);
 
   private static final Logger log = LoggerFactory.getLogger(PlannerLoop.class);
 
-  /// The least pause after the store reports a limit: each attempt opens a plan, and open plans
-  /// stay until clean-up.
-  private static final Duration FULL = Duration.ofMinutes(1);
-
-  /// The pause while files are changing.
-  private static final Duration SOON = Duration.ofMillis(200);
-
-  private static final Duration LOOK_AT_REPORT = Duration.ofSeconds(2);
-
+  private final WatchedFolder folder;
+  private final PoolHealth health;
+  private final PlannerStore store;
   private final Planner planner;
-  private final Duration interval;
-  private final PlannerLog plannerLog;
-  private final Backoff backoff = new Backoff();
+  private final Step files;
+  private final Step failOver;
+  private final Step reports;
+  private boolean isStuck;
 
-  /// @param interval between looks; files are read when two looks in a row see the same
-  public PlannerLoop(Planner planner, Duration interval) {
-    this.planner = planner;
-    this.interval = interval;
-    this.plannerLog = new PlannerLog();
+  /// @param name under which it reports; no other planner has it
+  /// @param interval between looks at the files
+  /// @param settle how long a file that was written in place must stay unchanged
+  /// @param checks of the backends in the files; closed with the planner
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      Path plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks) {
+    this.folder = new WatchedFolder(plans, settle);
+    this.health = new ReportedHealth(checks, client, name);
+    this.store = new ClusterStore(client);
+    String folderName = String.valueOf(plans.getFileName());
+    this.planner =
+        new Planner(name, folderName, folder::look, health, store, InstantSource.system());
+    this.files =
+        new Step(
+            "Following the plan files", planner::followFiles, () -> folder.awaitChange(interval));
+    this.failOver =
+        new Step(
+            "Following the health checks",
+            planner::followHealth,
+            () -> health.awaitChange(HEALTH_PAUSE));
+    this.reports = new Step("Reporting drift", this::report, () -> Thread.sleep(REPORT_PAUSE));
   }
 
   /// Works until its thread is interrupted.
   public void run() throws InterruptedException {
     AtomicBoolean running = new AtomicBoolean(true);
-    Thread reports = RepeatedWork.start("reporting backends", running::get, this::reportIfOverdue);
+    List<Thread> others =
+        List.of(
+            RepeatedWork.start(failOver.name, running::get, failOver::take),
+            RepeatedWork.start(reports.name, running::get, reports::take));
     try {
-      new RepeatedWork("The planner", this::look).runUntilInterrupted();
+      new RepeatedWork(files.name, files::take).runUntilInterrupted();
     } finally {
       running.set(false);
-      reports.interrupt();
+      others.forEach(Thread::interrupt);
     }
   }
 
-  private void reportIfOverdue() throws InterruptedException {
-    Thread.sleep(LOOK_AT_REPORT);
-    planner.reportIfOverdue();
+  /// Takes each step once, on this thread.
+  public void runOnce() throws InterruptedException {
+    planner.followFiles();
+    planner.followHealth();
+    planner.report();
   }
 
-  private static Duration atLeastAMinute(Duration asked) {
-    return asked.compareTo(FULL) < 0 ? FULL : asked;
-  }
-
-  private void look() throws InterruptedException {
-    try {
-      // Large files take a while, and a backend that is down must not wait for them.
-      planner.lookAtHealth().ifPresent(plannerLog::log);
-      FolderCheck look = planner.look();
-      plannerLog.log(look);
-      backoff.reset();
-      boolean isSoon =
-          look instanceof FolderCheck.Settling || look instanceof FolderCheck.Incomplete;
-      followHealth(isSoon && SOON.compareTo(interval) < 0 ? SOON : interval);
-    } catch (HoldfastException trouble) {
-      Interruption.check();
-      Duration pause =
-          backoff.next(trouble.retryAfter().map(PlannerLoop::atLeastAMinute)).plus(interval);
-      log.warn(
-          "The plan could not be proposed; next try in {} ms. {}",
-          pause.toMillis(),
-          trouble.getMessage());
-      Thread.sleep(pause);
+  private boolean report() {
+    boolean wasStuck = isStuck;
+    isStuck = files.isStuck() || failOver.isStuck();
+    if (isStuck && !wasStuck) {
+      log.error(
+          "{} has not succeeded for {} minutes. The planner stops reporting until it does.",
+          (files.isStuck() ? files : failOver).name,
+          STUCK_AFTER.toMinutes());
     }
+    // Before the first look at the files a report would tell the store that there are no zones.
+    return !isStuck && files.hasSucceeded && planner.report();
   }
 
-  /// Waits for the next look at the files. A backend that goes down meanwhile leaves the answers at
-  /// once. Where many do one after the other, this takes at most half of the time, and the files
-  /// are still read.
-  private void followHealth(Duration pause) throws InterruptedException {
-    long end = System.nanoTime() + pause.toNanos();
-    while (System.nanoTime() < end
-        && planner.awaitHealthChange(Duration.ofNanos(end - System.nanoTime()))) {
-      long start = System.nanoTime();
-      planner.lookAtHealth().ifPresent(plannerLog::log);
-      Thread.sleep(Duration.ofNanos(System.nanoTime() - start));
+  @Override
+  public void close() {
+    folder.close();
+    health.close();
+    store.close();
+  }
+
+  private interface Work {
+
+    /// @return whether more work is waiting
+    boolean run() throws InterruptedException;
+  }
+
+  /// One step of the planner, with the pause after it.
+  private static final class Step {
+
+    private final String name;
+    private final Work work;
+    private final RepeatedWork.Turn pause;
+    private final Backoff backoff = new Backoff();
+    private volatile long succeededNanos = System.nanoTime();
+    private volatile boolean hasSucceeded;
+    private String trouble = "";
+
+    Step(String name, Work work, RepeatedWork.Turn pause) {
+      this.name = name;
+      this.work = work;
+      this.pause = pause;
+    }
+
+    void take() throws InterruptedException {
+      try {
+        boolean hasMore = work.run();
+        succeededNanos = System.nanoTime();
+        hasSucceeded = true;
+        trouble = "";
+        backoff.reset();
+        if (!hasMore) {
+          pause.run();
+        }
+      } catch (HoldfastException | PlannerStore.NotAcceptedException failure) {
+        Interruption.check();
+        if (!trouble.equals(failure.getMessage())) {
+          trouble = failure.getMessage();
+          log.warn("{} failed, and is tried again until it succeeds. {}", name, trouble);
+        }
+        Thread.sleep(backoff.next());
+      }
+    }
+
+    boolean isStuck() {
+      return System.nanoTime() - succeededNanos > STUCK_AFTER.toNanos();
     }
   }
 }

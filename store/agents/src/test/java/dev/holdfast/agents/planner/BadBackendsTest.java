@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.health.PoolHealth;
+import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
+import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,10 +37,12 @@ class BadBackendsTest {
         ServerSocket silent = new ServerSocket(0, 50, loopback);
         ServerSocket endless = new ServerSocket(0, 50, loopback);
         LogLines log = LogLines.of(HealthChecks.class);
+        HoldfastClient client = LiveCluster.shared().client("bad-backends");
         PoolHealth health =
-            new PoolHealth(
+            new ReportedHealth(
                 new HealthChecks(Duration.ofMillis(50), Duration.ofMillis(500)),
-                InstantSource.system())) {
+                client,
+                "bad-backends")) {
       redirecting.answerWith(302);
       Thread.ofVirtual().start(() -> answerWithGibibyte(endless));
       Path file = folder.resolve("eu.example.yaml");
@@ -47,12 +52,12 @@ class BadBackendsTest {
               + record("silent", silent.getLocalPort(), "")
               + record("endless", endless.getLocalPort(), "capacity: {pointer: /free}"));
       PlannedContents contents = PlanFolder.read(file);
-      health.chooseForFiles(contents);
+      health.check(contents.pools());
       await()
           .atMost(Duration.ofSeconds(30))
           .until(() -> {
-            health.report(new OwnResults());
-            return !health.isWaiting();
+            health.exchange(false);
+            return contents.checks().stream().allMatch(health.results()::isKnown);
           });
       assertThat(log.lines())
           .anyMatch(line ->

@@ -3,85 +3,160 @@ package dev.holdfast.agents.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveCluster;
+import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.testing.LogLines;
+import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.v1.PlanState;
+import dev.holdfast.v1.PlannerResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The log of a running planner.
+/// Running planners with real files, real backends on loopback, and three real nodes.
 class PlannerLoopTest {
 
-  private static final String CALLER = "planner-that-talks";
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration OFTEN = Duration.ofMillis(100);
 
-  private final HoldfastClient client = LiveCluster.shared().client(CALLER);
-  private final LogLines log = LogLines.of(PlannerLoop.class);
+  /// Ends nearly every check before the server answers, as if the planner's network were cut.
+  private static final Duration TOO_SHORT = Duration.ofNanos(1);
+
+  private final HoldfastClient client = LiveCluster.shared().client("running-planner");
+  private final LiveZone zone = LiveZone.create(client);
+  private final LiveZone otherZone = LiveZone.create(client);
+  private final List<Thread> planners = new ArrayList<>();
 
   @TempDir Path folder;
-  private Thread thread;
+  private TestBackend first;
+  private TestBackend second;
 
   @BeforeEach
-  void start() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}\napi: {type: A, value: 192.0.2.1}");
-    PlannerLoop loop =
-        new PlannerLoop(
-            new Planner(folder, new StoredProposals(client, CALLER)), Duration.ofMillis(50));
-    thread =
-        Thread.ofPlatform()
-            .start(() -> {
-              try {
-                loop.run();
-              } catch (InterruptedException stopped) {
-                // The test is over.
-              }
-            });
+  void startBackends() throws IOException {
+    first = new TestBackend("127.0.0.1", 0);
+    second = new TestBackend("127.0.0.2", first.port());
   }
 
   @AfterEach
   void stop() throws InterruptedException {
-    thread.interrupt();
-    thread.join();
+    for (Thread planner : planners) {
+      planner.interrupt();
+      planner.join();
+    }
+    first.close();
+    second.close();
     client.close();
-    log.close();
   }
 
   @Test
-  void logsPlansProblemsAndEmptyFiles() throws IOException {
-    awaitLine("is sealed; endpoints: 2, record sets: 2, plan files: 1");
+  void failsOverAndBackWhileItsOwnFileAndThatOfAnotherZoneHaveErrors() throws IOException {
+    Files.writeString(folder.resolve(otherZone.name() + "yaml"), "www: {type: A, value: nowhere}");
+    writePool("");
+    start("one", PATIENCE);
+    awaitAddresses("127.0.0.1", "127.0.0.2");
 
-    write("www: {type: A, value: 192.0.2.2}");
-    awaitLine(
-        "Live, but no longer in the plan files; to retire one, write [] after its name:"
-            + " api.eu.example.");
+    Files.writeString(folder.resolve(zone.name() + "yaml"), "www: {type: A, value: nowhere}");
+    second.answerWith(503);
+    awaitAddresses("127.0.0.1");
 
-    write("www: {type: A, value: 192.0.2.3, octodns: {lenient: true}}");
-    awaitLine("eu.example.yaml:1: www.octodns.lenient: octoDNS's option 'lenient' has no effect");
-
-    write("www: {type: A, value: nowhere}");
-    awaitLine("eu.example.yaml:1: www.value: ");
-    awaitLine("the last plan stays");
-
-    write("# nothing");
-    awaitLine("name no endpoint: nothing is proposed, and live records stay as they are");
-
-    Files.writeString(folder.resolve("notes.txt"), "call the registrar");
-    awaitLine("Ignored, because they are not plan files: ");
+    second.answerWith(200);
+    awaitAddresses("127.0.0.1", "127.0.0.2");
   }
 
-  private void write(String yaml) throws IOException {
-    Files.writeString(folder.resolve("eu.example.yaml"), yaml);
-  }
-
-  private void awaitLine(String part) {
+  @Test
+  void removesABackendOnlyIfBothPlannersFindItDown() throws IOException {
+    writePool("");
+    start("one", PATIENCE);
+    awaitAddresses("127.0.0.1", "127.0.0.2");
+    start("cut-off", TOO_SHORT);
     await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> assertThat(log.lines()).anySatisfy(line -> assertThat(line).contains(part)));
+        .atMost(PATIENCE)
+        .until(() ->
+            backends()
+                    .filter(it -> it.getResultsList().stream().anyMatch(PlannerResult::getDown))
+                    .count()
+                == 2);
+    assertThat(backends()).noneMatch(Backend::getDown);
+
+    first.answerWith(503);
+
+    awaitAddresses("127.0.0.2");
+  }
+
+  @Test
+  void publishesTheWeightsThatBackendsReport() throws IOException {
+    first.answerWith("{\"free\": 100}");
+    second.answerWith("{\"free\": 50}");
+    writePool("capacity: {pointer: /free}");
+
+    start("one", PATIENCE);
+
+    awaitAddresses("127.0.0.1", "127.0.0.2");
+    assertThat(zone.live("www").orElseThrow().getRecordSets(0).getWeightsList())
+        .containsExactly(100, 50);
+  }
+
+  private void start(String name, Duration checkTimeout) {
+    HealthChecks checks = new HealthChecks(OFTEN, checkTimeout);
+    PlannerLoop loop =
+        new PlannerLoop(client, name + "@" + zone.name(), folder, OFTEN, Duration.ZERO, checks);
+    planners.add(
+        Thread.ofPlatform()
+            .start(() -> {
+              try (loop) {
+                loop.run();
+              } catch (InterruptedException _) {
+                // The test is over.
+              }
+            }));
+  }
+
+  private void writePool(String options) throws IOException {
+    Files.writeString(
+        folder.resolve(zone.name() + "yaml"),
+        """
+        www:
+          type: A
+          value: 127.0.0.1
+          dynamic:
+            pools: {main: {values: [{value: 127.0.0.1}, {value: 127.0.0.2}]}}
+            rules: [{pool: main}]
+          octodns: {healthcheck: {protocol: HTTP, port: %d}}
+          holdfast: {%s}
+        """
+            .formatted(first.port(), options));
+  }
+
+  /// Enacts the plans of this test meanwhile; an enactor would take those of other tests too.
+  private void awaitAddresses(String... expected) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> {
+          client
+              .plans()
+              .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
+              .filter(plan -> plan.getPlanner().endsWith("@" + zone.name()))
+              .forEach(plan -> zone.enact(plan.getGeneration()));
+          assertThat(zone.addresses("www")).containsExactly(expected);
+        });
+  }
+
+  private Stream<Backend> backends() {
+    return client
+        .backends()
+        .list(ListBackendsRequest.getDefaultInstance())
+        .filter(backend -> backend.getPoolsList().contains(zone.endpoint("www") + " A main"));
   }
 }

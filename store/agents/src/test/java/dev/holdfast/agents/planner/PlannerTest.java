@@ -2,228 +2,702 @@ package dev.holdfast.agents.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveCluster;
-import dev.holdfast.client.ClientOptions;
+import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planner.SteppedPlanner.Sealed;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.client.UnreachableException;
-import dev.holdfast.record.Digest;
-import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.drift.Drift.Cause;
+import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.v1.ClaimEnactmentRequest;
+import dev.holdfast.v1.DeleteRecordSetsRequest;
+import dev.holdfast.v1.ForgetTargetRequest;
+import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.RollBackRequest;
+import dev.holdfast.v1.SetGuardsRequest;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A planner and its folder, on three real nodes.
+/// The planner against three real nodes. The tests enact its plans, so that they decide when.
 class PlannerTest {
 
-  private static final AtomicInteger COUNT = new AtomicInteger();
+  /// Long enough for the planner to compare unsettled names again, and far too short for its
+  /// comparison of all names.
+  private static final Duration A_WHILE = Duration.ofSeconds(11);
 
-  private final String caller = "planner-" + COUNT.incrementAndGet();
-  private final String zone = caller + ".example";
-  private final HoldfastClient client = LiveCluster.shared().client(caller);
+  private static final String ONE = "192.0.2.1";
+  private static final String TWO = "192.0.2.2";
+  private static final String THREE = "192.0.2.3";
+  private static final String FOUR = "192.0.2.4";
+
+  private final HoldfastClient client = LiveCluster.shared().client("operator");
+  private final LiveZone zone = LiveZone.create(client);
+  private final List<SteppedPlanner> planners = new ArrayList<>();
 
   @TempDir Path folder;
-  private Planner planner;
+  private SteppedPlanner planner;
 
   @BeforeEach
-  void start() {
-    planner = planner();
+  void start() throws IOException {
+    planner = planner("one");
   }
 
   @AfterEach
-  void closeClient() {
+  void stop() {
+    planners.forEach(SteppedPlanner::close);
     client.close();
   }
 
-  @Test
-  void proposesAPlanOnceTheFilesStopChanging() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Settling.class);
-    Plan plan = proposed(planner.look());
-    assertThat(plan.getState()).isEqualTo(PlanState.PLAN_STATE_SEALED);
-    assertThat(client.plans().contents(plan.getGeneration()))
-        .extracting(PlannedEndpoint::getName)
-        .containsExactly("www." + zone + ".");
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Unchanged.class);
-  }
+  @Nested
+  class WithFiles {
 
-  @Test
-  void waitsWhileTheFilesKeepChanging() throws IOException {
-    for (int i = 1; i <= 3; i++) {
-      write("www: {type: A, value: 192.0.2.%d}".formatted(i));
-      assertThat(planner.look()).isInstanceOf(FolderCheck.Settling.class);
+    @Test
+    void storesTheSourceAndTheVersionOfItsPlans() throws Exception {
+      Sealed sealed = planner.publish(a("www", ONE)).getFirst();
+
+      Plan plan = client.plans().find(sealed.generation()).orElseThrow();
+      assertThat(plan.getSource()).isEqualTo(PlanSource.PLAN_SOURCE_FILES);
+      assertThat(plan.getPlanner()).isEqualTo("one@" + zone.name());
+      assertThat(plan.getFilesVersion().getDigest()).isEqualTo(sealed.origin().files().digest());
+      assertThat(zone.addresses("www")).containsExactly(ONE);
     }
-    assertThat(proposed(planner.look()).getEndpointCount()).isEqualTo(1);
-  }
 
-  @Test
-  void proposesNoPlanIfTheRecordsStayTheSame() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    propose();
-    write("# a comment\nwww: [{type: A, values: [192.0.2.1]}]");
-    planner.look();
-    assertThat(planner.look()).isInstanceOf(FolderCheck.NothingNew.class);
-    assertThat(plansOfThisPlanner()).hasSize(1);
-  }
+    @Test
+    void readsAndPlansOnlyTheNameWhoseEntryHasChanged() throws Exception {
+      planner.losesChanges = true;
+      planner.publish(many(2_500) + a("www", ONE));
+      planner.inspected = 0;
 
-  @Test
-  void proposesNoPlanTwiceAfterARestart() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    propose();
-    planner = planner();
-    planner.look();
-    assertThat(planner.look()).isInstanceOf(FolderCheck.NothingNew.class);
-    write("www: {type: A, value: 192.0.2.2}");
-    propose();
-    assertThat(plansOfThisPlanner()).hasSize(2);
-  }
+      assertThat(labels(planner.publish(many(2_500) + a("www", TWO)))).containsExactly("www");
+      assertThat(planner.inspected).isLessThan(10);
+    }
 
-  @Test
-  void refusesAnInvalidFileWithoutOpeningAPlan() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    Plan good = propose();
-    write("www: {type: A, value: 192.0.2.1}\napi: {type: A, value: nowhere}");
-    planner.look();
-    assertThat(planner.look())
-        .isInstanceOfSatisfying(
-            FolderCheck.Refused.class,
-            refused ->
-                assertThat(refused.problems()).hasMessageContaining(zone + ".yaml:2: api.value: "));
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Unchanged.class);
-    assertThat(plansOfThisPlanner()).containsExactly(good);
-    write("www: {type: A, value: 192.0.2.1}\napi: {type: A, value: 192.0.2.2}");
-    assertThat(names(propose())).containsExactly("api." + zone + ".");
-  }
+    @Test
+    void opensNoPlanForAnotherLayoutOrAfterARestart() throws Exception {
+      planner.publish(a("www", ONE) + a("api", TWO));
 
-  @Test
-  void proposesNoPlanForEmptyFiles() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    Plan good = propose();
-    write("# nothing left\n");
-    planner.look();
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Empty.class);
-    Files.delete(folder.resolve(zone + ".yaml"));
-    planner.look();
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Empty.class);
-    assertThat(plansOfThisPlanner()).containsExactly(good);
-  }
+      planner.publish("# sorted\n" + a("api", TWO) + a("www", ONE));
+      planner.restart();
+      planner.runAfter(A_WHILE);
 
-  @Test
-  void reportsAMissingFolderAndRecovers() throws IOException {
-    Path moved = folder.resolveSibling(folder.getFileName() + "-moved");
-    write("www: {type: A, value: 192.0.2.1}");
-    Files.move(folder, moved);
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Unreadable.class);
-    Files.move(moved, folder);
-    assertThat(propose().getEndpointCount()).isEqualTo(1);
-  }
+      assertThat(planner.opened).isEqualTo(1);
+    }
 
-  @Test
-  void readsTheFilesAfterItOpenedThePlan() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    Proposals real = new StoredProposals(client, caller);
-    planner =
-        new Planner(
-            folder,
-            new Proposals() {
-              @Override
-              public Optional<Digest> lastSealed() {
-                return real.lastSealed();
-              }
+    @Test
+    void proposesNothingAgainWhileItsPlanWaits() throws Exception {
+      planner.write(a("www", ONE));
+      assertThat(planner.run()).hasSize(1);
 
-              @Override
-              public Plan propose(String reason, Source source) throws IOException {
-                return real.propose(
-                    reason,
-                    generation -> {
-                      assertThat(openPlansOfThisPlanner()).hasSize(1);
-                      write("www: {type: A, value: 192.0.2.2}");
-                      return source.read(generation);
-                    });
-              }
-            });
-    Plan plan = propose();
-    assertThat(client.plans().contents(plan.getGeneration()))
-        .flatExtracting(endpoint -> endpoint.getRecordSets(0).getValuesList())
-        .containsExactly("192.0.2.2");
-    planner.look();
-    assertThat(planner.look()).isInstanceOf(FolderCheck.NothingNew.class);
-  }
+      planner.restart();
 
-  @Test
-  void doesNotRepeatAPlanThatTheStoreRefuses() throws IOException {
-    String values =
-        java.util.stream.IntStream.range(0, 1001)
-            .mapToObj(i -> "192.0.%d.%d".formatted(i / 256, i % 256))
-            .collect(java.util.stream.Collectors.joining(","));
-    write("www: {type: A, values: [%s]}".formatted(values));
-    planner.look();
-    assertThat(planner.look())
-        .isInstanceOfSatisfying(
-            FolderCheck.RefusedByStore.class,
-            refused -> assertThat(refused.refusal()).hasMessageContaining("values"));
-    assertThat(planner.look()).isInstanceOf(FolderCheck.Unchanged.class);
-  }
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+    }
 
-  @Test
-  void triesAgainWhileTheStoreIsUnreachable() throws IOException {
-    write("www: {type: A, value: 192.0.2.1}");
-    ClientOptions impatient =
-        new ClientOptions(caller, Duration.ofMillis(200), Duration.ofMillis(100));
-    try (HoldfastClient nobody = HoldfastClient.connect(List.of("127.0.0.1:1"), impatient)) {
-      Planner lonely = new Planner(folder, new StoredProposals(nobody, caller));
-      lonely.look();
-      assertThatThrownBy(lonely::look).isInstanceOf(UnreachableException.class);
-      assertThatThrownBy(lonely::look).isInstanceOf(UnreachableException.class);
+    @Test
+    void plansTheFilesAsTheyAreAfterTheGenerationWasDrawn() throws Exception {
+      planner.write(a("www", ONE));
+      planner.afterOpen = () -> writeOnce(a("www", TWO));
+
+      assertThat(planner.publish()).hasSize(1);
+      assertThat(zone.addresses("www")).containsExactly(TWO);
+    }
+
+    @Test
+    void proposesAllOfAnAbandonedPlanAgain() throws Exception {
+      planner.write(many(1_500));
+      client.plans().abandon(planner.run().getFirst().generation(), "by mistake");
+
+      assertThat(planner.runAfter(A_WHILE))
+          .singleElement()
+          .satisfies(plan -> assertThat(plan.labels()).hasSize(1_500));
+    }
+
+    @Test
+    void replacesAWaitingPlanWhenTheFilesReturnToAnEarlierVersion() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", TWO));
+      Sealed wrong = planner.run().getFirst();
+
+      planner.publish(a("www", ONE));
+      zone.enact(wrong.generation());
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void withdrawsAPlanThatAddsANameWhichHasLeftTheFiles() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", TWO) + a("'*'", THREE) + a("api", FOUR));
+      Sealed wrong = planner.run().getFirst();
+
+      planner.publish(a("www", ONE) + a("api", FOUR));
+
+      assertThat(state(wrong)).isEqualTo(PlanState.PLAN_STATE_CLEANED);
+      assertThat(zone.addresses("api")).containsExactly(FOUR);
+      assertThat(zone.addresses("*")).isEmpty();
+    }
+
+    @Test
+    void withdrawsSuchAPlanAfterARestart() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", ONE) + a("'*'", THREE));
+      Sealed wrong = planner.run().getFirst();
+
+      planner.restart();
+      planner.publish(a("www", ONE));
+
+      assertThat(state(wrong)).isEqualTo(PlanState.PLAN_STATE_CLEANED);
+    }
+
+    @Test
+    void overridesSuchAPlanIfAnOutsideTargetHasClaimedIt() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", ONE) + a("'*'", THREE));
+      Sealed wrong = planner.run().getFirst();
+      client
+          .targets()
+          .claim(
+              ClaimEnactmentRequest.newBuilder()
+                  .setTarget("claiming")
+                  .setGeneration(wrong.generation())
+                  .setValidFor(com.google.protobuf.Duration.newBuilder().setSeconds(600))
+                  .build());
+
+      planner.publish(a("www", ONE));
+      zone.enact(wrong.generation());
+      client.targets().forget(ForgetTargetRequest.newBuilder().setTarget("claiming").build());
+
+      assertThat(zone.addresses("*")).isEmpty();
+    }
+
+    @Test
+    void reportsARefusedPlanAsDriftAndProposesItWhenTheRefusalHasEnded() throws Exception {
+      planner.beforeOpen =
+          _ -> {
+            throw new PlannerStore.NotAcceptedException("the disk is full", false);
+          };
+      assertThat(planner.publish(a("www", ONE))).isEmpty();
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.NOT_PROPOSED));
+
+      planner.beforeOpen = _ -> {};
+
+      assertThat(labels(planner.runAfter(A_WHILE))).containsExactly("www");
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    @Test
+    void plansTheOtherNamesIfTheStoreRefusesTheContentsOfOne() throws Exception {
+      String values =
+          IntStream.range(0, 1_001).mapToObj(i -> "v" + i).collect(Collectors.joining(", "));
+
+      planner.publish(
+          a("api", ONE) + "big: {type: TXT, values: [%s]}\n".formatted(values) + a("www", TWO));
+
+      assertThat(zone.addresses("api")).containsExactly(ONE);
+      assertThat(zone.addresses("www")).containsExactly(TWO);
+      assertThat(planner.drift()).containsOnly(entry("big", Cause.NOT_PROPOSED));
+    }
+
+    @Test
+    void continuesAfterAStepHasFailed() throws Exception {
+      planner.write(a("www", ONE));
+      planner.beforeOpen =
+          _ -> {
+            throw new IllegalStateException("no node answers");
+          };
+      assertThatThrownBy(planner::run).isInstanceOf(IllegalStateException.class);
+
+      planner.beforeOpen = _ -> {};
+
+      assertThat(labels(planner.run())).containsExactly("www");
+    }
+
+    @Test
+    void findsAndCountsALostChangeByComparingAllNames() throws Exception {
+      planner.losesChanges = true;
+      planner.publish(a("www", ONE));
+      planner.runAfter(A_WHILE);
+      zone.enact(planOfReleasedPlanner("www", TWO));
+      planner.publish(a("www", ONE) + a("api", ONE));
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+
+      assertThat(labels(planner.runAfter(Planner.FULL_COMPARISON_PAUSE))).containsExactly("www");
+      assertThat(planner.missed).isEqualTo(1);
+    }
+
+    @Test
+    void leavesTheApexOfAZoneThatIsCreatedAtOneOfItsDelegations() throws Exception {
+      LiveZone child = new LiveZone(client, zone.endpoint("child"));
+      planner.write("child: {type: NS, ttl: 60, value: ns.elsewhere.}\n");
+      client.plans().abandon(planner.run().getFirst().generation(), "not yet");
+      child.make();
+
+      planner.runAfter(A_WHILE).forEach(plan -> zone.enact(plan.generation()));
+
+      assertThat(values(child.name())).containsExactly("ns1.test.");
+      assertThat(values(child.name() + "@" + zone.name())).containsExactly("ns.elsewhere.");
+    }
+
+    private void writeOnce(String yaml) {
+      planner.afterOpen = () -> {};
+      try {
+        planner.write(yaml);
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
     }
   }
 
-  private List<String> names(Plan plan) {
-    return client.plans().contents(plan.getGeneration()).map(PlannedEndpoint::getName).toList();
+  @Nested
+  class WithChangesByHand {
+
+    @Test
+    void leavesAndListsThemAlsoAfterARestartAndOtherEdits() throws Exception {
+      planner.publish(a("www", ONE) + a("api", ONE));
+      put("www", "A", FOUR);
+      eventually(() -> planner.run().isEmpty() && planner.drift().containsKey("www"));
+
+      planner.restart();
+
+      assertThat(labels(planner.publish(a("www", ONE) + a("api", TWO)))).containsExactly("api");
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+    }
+
+    @Test
+    void leavesOneAtANameThatItFoundAsWantedAndNeverWrote() throws Exception {
+      put("www", "A", ONE);
+      assertThat(planner.publish(a("www", ONE))).isEmpty();
+      put("www", "A", FOUR);
+
+      planner.restart();
+
+      assertThat(planner.run()).isEmpty();
+    }
+
+    @Test
+    void endsOneWhenTheEntryChangesEvenWhileThePlannerIsDown() throws Exception {
+      planner.publish(a("www", ONE));
+      put("www", "A", FOUR);
+      planner.restart();
+
+      planner.publish(a("www", TWO));
+
+      assertThat(zone.addresses("www")).containsExactly(TWO);
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    @Test
+    void followsFilesThatTakeOneOverAndThenReturnToTheEarlierEntry() throws Exception {
+      planner.publish(a("www", ONE));
+      put("www", "A", FOUR);
+      planner.publish(a("www", FOUR));
+
+      planner.publish(a("www", ONE));
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void keepsBothAWaitingChangeOfTheFileAndALaterPutOfAnotherType() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", TWO));
+      planner.run();
+      put("www", "TXT", "\"verified\"");
+
+      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+      planner.restart();
+
+      assertThat(planner.run()).isEmpty();
+      assertThat(zone.addresses("www")).containsExactly(TWO, "\"verified\"");
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+    }
+
+    @Test
+    void letsALaterPutOfTheSameTypeWinOverAWaitingChangeOfTheFile() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", TWO));
+      planner.run();
+      put("www", "A", FOUR);
+
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+    }
+
+    @Test
+    void repeatsAPlanThatAPutOfEqualRecordsHasOvertaken() throws Exception {
+      planner.publish(a("www", ONE));
+      planner.write(a("www", TWO));
+      planner.run();
+      put("www", "A", ONE);
+
+      assertThat(labels(planner.runAfter(A_WHILE))).containsExactly("www");
+    }
+
+    @Test
+    void leavesARollBackUntilTheHealthOfTheNameChanges() throws Exception {
+      planner.publish(pool("", ONE, TWO, THREE));
+      planner.down(THREE);
+      planner.publish();
+      client
+          .plans()
+          .rollBack(
+              RollBackRequest.newBuilder()
+                  .addEndpoints(zone.endpoint("www"))
+                  .setLeaveUnfrozen(true)
+                  .build());
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+
+      planner.down(TWO);
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
+    }
+
+    @Test
+    void leavesAPersonsPlan() throws Exception {
+      planner.publish(a("www", ONE));
+      zone.enact(zone.seal(Map.of("www", List.of(FOUR))));
+
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+    }
+
+    @Test
+    void createsANameAgainThatWasDeletedByHandWhileTheFilesLackedIt() throws Exception {
+      String text = "note: {type: TXT, value: hello}\n";
+      planner.publish(a("www", ONE) + text);
+      planner.publish(a("www", ONE));
+      client
+          .recordSets()
+          .delete(
+              DeleteRecordSetsRequest.newBuilder()
+                  .addKeys(RecordSetKey.newBuilder().setName(zone.endpoint("note")))
+                  .build());
+
+      assertThat(labels(planner.publish(a("www", ONE) + text))).containsExactly("note");
+    }
+
+    @Test
+    void keepsNameServersThatTheFileLacksAndListsNoDriftForThem() throws Exception {
+      planner.publish(a("''", ONE));
+      putAt(zone.name(), "NS", "ns2.test.");
+      planner.restart();
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.drift()).isEmpty();
+
+      planner.publish(a("''", TWO));
+
+      assertThat(values(zone.name())).containsExactly(TWO, "ns2.test.");
+    }
+
+    @Test
+    void restoresTheNameServersOfAnOlderPlanThatWentLiveBeforeItsOwn() throws Exception {
+      PlannedEndpoint apex =
+          PlannedEndpoint.newBuilder()
+              .setName(zone.name())
+              .addRecordSets(set("NS", "ns3.test."))
+              .build();
+      long older = client.plans().submit("a test", () -> List.of(apex)).getGeneration();
+      planner.write(a("''", ONE));
+      long own = planner.run().getFirst().generation();
+      zone.enact(older);
+      zone.enact(own);
+      assertThat(values(zone.name())).containsExactly(ONE, "ns1.test.");
+
+      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+
+      assertThat(values(zone.name())).containsExactly(ONE, "ns3.test.");
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+    }
   }
 
-  private Planner planner() {
-    return new Planner(folder, new StoredProposals(client, caller));
+  @Nested
+  class WithPools {
+
+    @Test
+    void removesADeadBackendWithAPlanOfItsOwnKind() throws Exception {
+      planner.publish(pool("", ONE, TWO));
+
+      planner.down(TWO);
+      Sealed plan = planner.runHealth().getFirst();
+      zone.enact(plan.generation());
+
+      assertThat(plan.origin().source()).isEqualTo(Source.HEALTH);
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void repeatsAFailOverWhosePlanWasAbandoned() throws Exception {
+      planner.publish(pool("", ONE, TWO));
+      planner.down(TWO);
+      client.plans().abandon(planner.run().getFirst().generation(), "it cannot go live");
+
+      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void failsOverWhileTheStoreRefusesPlansOfFiles() throws Exception {
+      planner.publish(pool("", ONE, TWO));
+      planner.beforeOpen =
+          origin -> {
+            if (origin.source() == Source.FILES) {
+              throw new PlannerStore.NotAcceptedException("the quota is used up", false);
+            }
+          };
+
+      planner.down(TWO);
+      planner.publish(pool("", ONE, TWO) + a("api", ONE));
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+      assertThat(planner.drift()).containsOnly(entry("api", Cause.NOT_PROPOSED));
+    }
+
+    @Test
+    void holdsUpOnlyTheNameOfABackendThatHasNoResultYet() throws Exception {
+      planner.health(Set.of(), Set.of(TWO));
+
+      assertThat(labels(planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE))))
+          .containsExactly("api");
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.HEALTH_UNKNOWN));
+    }
+
+    @Test
+    void removesADeadBackendAfterARestartWhileAnotherOneHasNoResultYet() throws Exception {
+      planner.publish(pool("", ONE, TWO, THREE));
+      planner.restart();
+
+      planner.health(Set.of(THREE), Set.of(TWO));
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void neitherReturnsADeadBackendNorListsDriftBeforeTheFirstResults() throws Exception {
+      planner.down(THREE);
+      planner.publish(pool("", ONE, TWO, THREE));
+      planner.restart();
+
+      planner.health(Set.of(), Set.of(ONE, TWO, THREE));
+
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    @Test
+    void removesDeadBackendsInTheStepsThatMaxRemovalAllows() throws Exception {
+      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(50));
+      planner.down(TWO, THREE, FOUR);
+
+      planner.publish();
+      assertThat(zone.addresses("www")).hasSize(2).contains(ONE);
+
+      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void listsDeadBackendsThatVelocityKeepsAndRemovesThemWhenTheGuardIsLifted() throws Exception {
+      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
+      GuardSettings.Builder velocity = GuardSettings.newBuilder();
+      velocity.getVelocityBuilder().setPercent(50).getWindowBuilder().setSeconds(3_600);
+      guards(velocity);
+      planner.down(TWO, THREE, FOUR);
+      planner.publish();
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(zone.addresses("www")).hasSize(2);
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.REMOVAL_LIMITED));
+
+      guards(GuardSettings.newBuilder());
+      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    private void guards(GuardSettings.Builder settings) {
+      client
+          .guards()
+          .set(SetGuardsRequest.newBuilder().setZone(zone.name()).setSettings(settings).build());
+    }
   }
 
-  private Plan propose() {
-    planner.look();
-    return proposed(planner.look());
+  @Nested
+  class WithAnotherPlanner {
+
+    private SteppedPlanner other;
+
+    @BeforeEach
+    void startOther() throws IOException {
+      other = planner("other");
+    }
+
+    @Test
+    void leavesANameToThePlannerWithTheNewerFiles() throws Exception {
+      planner.publish(a("www", ONE));
+      other.publish(a("www", TWO));
+
+      eventually(() -> planner.run().isEmpty() && !planner.drift().isEmpty());
+
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.NEWER_FILES));
+      assertThat(planner.publish(a("www", TWO))).isEmpty();
+      assertThat(planner.drift()).isEmpty();
+    }
+
+    @Test
+    void failsOverWhereAPlannerWithOlderFilesHasMadeTheLastPlan() throws Exception {
+      other.publish(pool("", ONE, TWO, THREE, FOUR));
+      planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE));
+      other.down(FOUR);
+      assertThat(other.publish()).hasSize(1);
+
+      planner.down(THREE, FOUR);
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void comesToRestIfOnlyTheirPoliciesDiffer() throws Exception {
+      planner.down(TWO, THREE);
+      other.down(TWO, THREE);
+      planner.publish(pool("policy: fail-open", ONE, TWO, THREE));
+      other.publish(pool("policy: fail-closed", ONE, TWO, THREE));
+
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void repairsWhatAnOlderPlanBringsLate() throws Exception {
+      planner.publish(a("www", ONE));
+      long late = planOfReleasedPlanner("www", TWO);
+      planner.publish(a("www", ONE) + a("api", ONE));
+      zone.enact(late);
+
+      eventually(() -> {
+        planner.publish();
+        return zone.addresses("www").equals(List.of(ONE));
+      });
+    }
+
+    @Test
+    void leavesALargePlanToAPlannerThatIsAlreadyWritingIt() throws Exception {
+      other.write(many(1_200));
+      long digest = other.run().getFirst().origin().files().digest();
+      OpenPlanRequest.Builder open =
+          OpenPlanRequest.newBuilder().setSource(PlanSource.PLAN_SOURCE_FILES);
+      open.getFilesVersionBuilder().setDigest(digest);
+      long writing = client.plans().open(open.build()).getGeneration();
+      planner.write(many(1_200));
+
+      planner.run();
+      assertThat(planner.inspected).isZero();
+
+      client.plans().abandon(writing, "it has stopped");
+      planner.run();
+      assertThat(planner.inspected).isGreaterThanOrEqualTo(1_200);
+    }
   }
 
-  private static Plan proposed(FolderCheck look) {
-    assertThat(look).isInstanceOf(FolderCheck.Proposed.class);
-    return ((FolderCheck.Proposed) look).plan();
+  private SteppedPlanner planner(String name) throws IOException {
+    planners.add(new SteppedPlanner(name, zone, folder));
+    return planners.getLast();
   }
 
-  private void write(String yaml) throws IOException {
-    Files.writeString(folder.resolve(zone + ".yaml"), yaml);
-  }
-
-  private List<Plan> plansOfThisPlanner() {
-    return plans(PlanState.PLAN_STATE_SEALED);
-  }
-
-  private List<Plan> openPlansOfThisPlanner() {
-    return plans(PlanState.PLAN_STATE_OPEN);
-  }
-
-  private List<Plan> plans(PlanState state) {
+  /// Seals a plan as planners of earlier releases do, which state no origin.
+  private long planOfReleasedPlanner(String label, String address) {
+    PlannedEndpoint endpoint =
+        PlannedEndpoint.newBuilder()
+            .setName(zone.endpoint(label))
+            .addRecordSets(set("A", address))
+            .build();
     return client
         .plans()
-        .list(ListPlansRequest.newBuilder().addStates(state).build())
-        .filter(plan -> plan.getAuthor().equals(caller))
+        .submit("plan files in plans, version 0123456789abcdef", () -> List.of(endpoint))
+        .getGeneration();
+  }
+
+  private static String a(String label, String address) {
+    return "%s: {type: A, ttl: 60, value: %s}\n".formatted(label, address);
+  }
+
+  private static String many(int count) {
+    return IntStream.range(0, count).mapToObj(i -> a("n" + i, ONE)).collect(Collectors.joining());
+  }
+
+  /// No check runs in these tests, so nothing contacts the addresses.
+  private static String pool(String options, String... addresses) {
+    String values =
+        Stream.of(addresses).map("{value: %s}"::formatted).collect(Collectors.joining(", "));
+    return """
+    www: {type: A, ttl: 60, value: %s, dynamic: {pools: {main: {values: [%s]}}, rules: [{pool: main}]}, holdfast: {%s}}
+    """
+        .formatted(addresses[0], values, options);
+  }
+
+  private static List<String> labels(List<Sealed> plans) {
+    return plans.stream().flatMap(plan -> plan.labels().stream()).toList();
+  }
+
+  private PlanState state(Sealed plan) {
+    return client.plans().find(plan.generation()).orElseThrow().getState();
+  }
+
+  private void put(String label, String type, String value) {
+    putAt(zone.endpoint(label), type, value);
+  }
+
+  private void putAt(String name, String type, String value) {
+    client
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(set(type, value).setName(name))
+                .build());
+  }
+
+  private static RecordSet.Builder set(String type, String value) {
+    return RecordSet.newBuilder().setType(type).setTtlSeconds(60).addValues(value);
+  }
+
+  private List<String> values(String name) {
+    return client.recordSets().find(name).orElseThrow().getRecordSetsList().stream()
+        .flatMap(set -> set.getValuesList().stream())
         .toList();
+  }
+
+  /// For what the planner learns from its watch. Its time stands still meanwhile.
+  private static void eventually(Callable<Boolean> condition) {
+    await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(condition);
   }
 }

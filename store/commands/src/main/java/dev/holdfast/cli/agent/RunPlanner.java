@@ -1,9 +1,7 @@
 package dev.holdfast.cli.agent;
 
 import dev.holdfast.agents.health.HealthChecks;
-import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.PlannerLoop;
-import dev.holdfast.agents.planner.StoredProposals;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
@@ -24,10 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "planner",
     description = {
-      "Watches a folder of plan files and submits a new plan whenever their content changes.",
-      "Runs until it is stopped. An invalid file, an empty folder or a missing folder changes"
-          + " nothing:",
-      "the last plan stays.",
+      "Keeps the store as a folder of plan files and their health checks say, and proposes a plan wherever they differ. 'holdfast drift' lists the names at which it cannot.",
+      "Runs until it is stopped. An invalid file changes nothing in its zone, and an empty or missing folder changes nothing at all.",
       "Write a plan file outside the folder, or under a name that starts with a dot, and rename it"
           + " into place."
     },
@@ -48,7 +44,7 @@ public final class RunPlanner extends ClusterCommand {
       defaultValue = "500ms",
       converter = Durations.class,
       description = {
-        "How often to read the folder. Files are used when two reads in a row are equal.",
+        "How often to look for changes of the files and of the store.",
         "Default: ${DEFAULT-VALUE}."
       })
   private Duration interval;
@@ -96,8 +92,7 @@ public final class RunPlanner extends ClusterCommand {
       names = "--name",
       paramLabel = "NAME",
       description = {
-        "The name under which this planner reports the health of backends. Each planner needs"
-            + " another one.",
+        "The name under which this planner makes plans and reports. Each planner needs its own, which should stay the same after a restart.",
         "Default: the host name and the folder."
       })
   private String name;
@@ -111,9 +106,9 @@ public final class RunPlanner extends ClusterCommand {
         checkAuthority == null
             ? new HealthChecks(checkInterval, checkTimeout)
             : new HealthChecks(checkInterval, checkTimeout, checkAuthority);
-    StoredProposals proposals = new StoredProposals(client, caller(), plannerName());
-    try (Planner planner = new Planner(folder, proposals, settle, checks)) {
-      UntilTerminated.run(new PlannerLoop(planner, interval)::run);
+    try (PlannerLoop planner =
+        new PlannerLoop(client, plannerName(), folder, interval, settle, checks)) {
+      UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;
   }

@@ -4,8 +4,8 @@ import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.enactor.StepHook;
 import dev.holdfast.agents.enactor.StoredPlans;
-import dev.holdfast.agents.planner.Planner;
-import dev.holdfast.agents.planner.StoredProposals;
+import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
@@ -84,9 +84,12 @@ public final class WarmUpRun {
                 .withCredentials(credentials(folder, LocalCertificates.OPERATOR)))) {
       client.cluster().reports(StatusRequest.getDefaultInstance());
       client.plans().watch(WatchPlansRequest.newBuilder().setCurrentFirst(true).build()).close();
-      Planner planner = new Planner(plans, new StoredProposals(client, CALLER));
-      planner.look();
-      planner.look();
+      HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT);
+      try (PlannerLoop planner =
+          new PlannerLoop(client, CALLER, plans, Duration.ZERO, Duration.ZERO, checks)) {
+        planner.runOnce();
+        planner.runOnce();
+      }
       new EnactorPass(new StoredPlans(client), EnactorOptions.DEFAULT, StepHook.FREE).run(0);
     }
   }

@@ -44,7 +44,8 @@ final class PlanFileReader implements Supplier<Iterable<PlannedEndpoint>> {
   /// The next one then puts it back.
   boolean hasUndone(Plan plan) {
     putBack =
-        last.flatMap(contents -> KeptRecordSets.undone(client, plan, contents)).orElse(Map.of());
+        last.flatMap(contents -> KeptRecordSets.undone(client, plan.getGeneration(), contents))
+            .orElse(Map.of());
     return !putBack.isEmpty();
   }
 }

@@ -1,0 +1,325 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.planfile.EndpointMessages;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.client.BrokenException;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.InvalidInputException;
+import dev.holdfast.client.NotFoundException;
+import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.client.OverLimitException;
+import dev.holdfast.client.RefusedException;
+import dev.holdfast.client.ThrottledException;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.Rule;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.v1.Consistency;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.GetPlanRequest;
+import dev.holdfast.v1.InspectEndpointsRequest;
+import dev.holdfast.v1.InspectEndpointsResponse;
+import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.OpenPlanResponse;
+import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.PlanState;
+import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.ReportedDrift;
+import dev.holdfast.v1.ReportedZone;
+import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.WaitingPlan;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The [PlannerStore] that calls a cluster.
+public final class ClusterStore implements PlannerStore {
+
+  /// How long a planner may add nothing to an open plan until others stop leaving the work to it.
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterStore.class);
+
+  private final HoldfastClient client;
+  private final StoreWatch watch;
+
+  /// By generation, how far the open plans of other planners were when they last grew.
+  private final Map<Long, Progress> progress = new HashMap<>();
+
+  private record Progress(long endpoints, long sinceNanos) {}
+
+  public ClusterStore(HoldfastClient client) {
+    this.client = client;
+    this.watch = new StoreWatch(client);
+  }
+
+  @Override
+  public long revision() {
+    return inspect(List.of(DomainName.ROOT), ReadOptions.getDefaultInstance())
+        .getHeader()
+        .getRevision();
+  }
+
+  @Override
+  public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
+    ReadOptions read =
+        revision == 0
+            ? ReadOptions.getDefaultInstance()
+            : ReadOptions.newBuilder()
+                .setConsistency(Consistency.CONSISTENCY_LOCAL)
+                .setMinRevision(revision)
+                .build();
+    Map<DomainName, EndpointStatus> found = new HashMap<>();
+    int done = 0;
+    while (done < owners.size()) {
+      for (var status : inspect(owners.subList(done, owners.size()), read).getEndpointsList()) {
+        DomainName owner = owners.get(done++);
+        if (!status.getNotPermitted()) {
+          found.put(owner, status(owner, status));
+        }
+      }
+    }
+    return found;
+  }
+
+  private InspectEndpointsResponse inspect(List<DomainName> owners, ReadOptions read) {
+    try {
+      return client
+          .planners()
+          .inspect(
+              InspectEndpointsRequest.newBuilder()
+                  .addAllNames(texts(owners))
+                  .setRead(read)
+                  .build());
+    } catch (BrokenException failure) {
+      if (failure.code() == Status.Code.UNIMPLEMENTED) {
+        throw new NotAcceptedException(
+            "A node runs an older release than this planner. Upgrade all nodes before the planners.",
+            false);
+      }
+      throw failure;
+    }
+  }
+
+  private static EndpointStatus status(DomainName owner, dev.holdfast.v1.EndpointStatus status) {
+    FilesVersion files = files(status.getFilesVersion());
+    Provenance provenance =
+        status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
+    if (status.hasByHand()) {
+      RecordSets planned = EndpointMessages.contents(status.getByHand().getPlannedList());
+      provenance = new Provenance.ByHand(files, planned, types(status.getByHand().getTypesList()));
+    }
+    return new EndpointStatus(
+        owner,
+        status.getGeneration(),
+        status.getRevision(),
+        EndpointMessages.contents(status.getRecordSetsList()),
+        provenance,
+        status.hasWaiting() ? Optional.of(waiting(status.getWaiting())) : Optional.empty(),
+        status.getRemovableAddresses(),
+        types(status.getTypesOwnedByNodesList()),
+        status.getApex());
+  }
+
+  private static EndpointStatus.Waiting waiting(WaitingPlan plan) {
+    boolean isHealth = plan.getSource() == PlanSource.PLAN_SOURCE_HEALTH;
+    return new EndpointStatus.Waiting(
+        plan.getGeneration(),
+        plan.getOpenedRevision(),
+        new PlanOrigin(
+            isHealth ? PlanOrigin.Source.HEALTH : PlanOrigin.Source.FILES,
+            plan.getPlanner(),
+            files(plan.getFilesVersion()),
+            plan.getKeepsHandEdits()),
+        EndpointMessages.contents(plan.getRecordSetsList()));
+  }
+
+  private static FilesVersion files(dev.holdfast.v1.FilesVersion version) {
+    return new FilesVersion(version.getDigest(), version.getSinceRevision());
+  }
+
+  private static List<RecordType> types(List<String> types) {
+    return types.stream().map(TypeText::parse).toList();
+  }
+
+  private static List<String> texts(List<DomainName> names) {
+    return names.stream().map(DomainName::toString).toList();
+  }
+
+  @Override
+  public Opened open(PlanOrigin origin, String reason) {
+    OpenPlanRequest request =
+        OpenPlanRequest.newBuilder()
+            .setHeader(RequestHeader.newBuilder().setReason(reason))
+            .setSource(
+                switch (origin.source()) {
+                  case FILES -> PlanSource.PLAN_SOURCE_FILES;
+                  case HEALTH -> PlanSource.PLAN_SOURCE_HEALTH;
+                  case OTHER -> PlanSource.PLAN_SOURCE_OTHER;
+                })
+            .setPlanner(origin.planner())
+            .setFilesVersion(
+                dev.holdfast.v1.FilesVersion.newBuilder()
+                    .setDigest(origin.files().digest())
+                    .setSinceRevision(origin.files().since()))
+            .setKeepsHandEdits(origin.keepsHandEdits())
+            .build();
+    OpenPlanResponse opened = accepted(() -> client.plans().open(request));
+    return new Opened(opened.getGeneration(), opened.getHeader().getRevision());
+  }
+
+  @Override
+  public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
+    Iterable<PlannedEndpoint> messages =
+        () ->
+            contents.entrySet().stream()
+                .map(endpoint -> EndpointMessages.planned(endpoint.getKey(), endpoint.getValue()))
+                .iterator();
+    accepted(() -> client.plans().seal(reason, client.plans().stage(generation, messages)));
+  }
+
+  @Override
+  public void abandon(long generation, String reason) {
+    accepted(() -> client.plans().abandon(generation, reason));
+  }
+
+  /// Tells a refusal, which concerns one plan, from a failure of the store, which concerns all.
+  private static <T> T accepted(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (InvalidInputException | NotPermittedException ofNames) {
+      throw new NotAcceptedException(ofNames.getMessage(), true);
+    } catch (RefusedException refusal) {
+      throw new NotAcceptedException(refusal.getMessage(), refusal.names(Rule.PLAN_SIZE));
+    } catch (OverLimitException | ThrottledException | NotFoundException refusal) {
+      throw new NotAcceptedException(refusal.getMessage(), false);
+    }
+  }
+
+  @Override
+  public Set<DomainName> waitingFor(String planner) {
+    Set<DomainName> names = new HashSet<>();
+    for (Plan plan : plans(PlanState.PLAN_STATE_SEALED).toList()) {
+      if (plan.getPlanner().equals(planner)) {
+        GetPlanRequest request =
+            GetPlanRequest.newBuilder()
+                .setGeneration(plan.getGeneration())
+                .setNamesOnly(true)
+                .setWaitingOnly(true)
+                .build();
+        try {
+          client
+              .plans()
+              .contents(request)
+              .forEach(endpoint -> names.add(DomainName.ofEndpoint(endpoint.getName())));
+        } catch (NotFoundException | RefusedException | NotPermittedException unread) {
+          log.info("Plan {} is left as it is. {}", plan.getGeneration(), unread.getMessage());
+        }
+      }
+    }
+    return names;
+  }
+
+  private Stream<Plan> plans(PlanState state) {
+    return client.plans().list(ListPlansRequest.newBuilder().addStates(state).build());
+  }
+
+  @Override
+  public boolean isWriting(long digest, long before) {
+    long now = System.nanoTime();
+    Map<Long, Progress> earlier = Map.copyOf(progress);
+    progress.clear();
+    plans(PlanState.PLAN_STATE_OPEN)
+        .filter(plan -> plan.getSource() == PlanSource.PLAN_SOURCE_FILES)
+        .filter(plan -> plan.getFilesVersion().getDigest() == digest)
+        .filter(plan -> plan.getGeneration() < before)
+        .forEach(plan -> {
+          Progress last = earlier.get(plan.getGeneration());
+          boolean hasGrown = last == null || last.endpoints() != plan.getEndpointCount();
+          progress.put(
+              plan.getGeneration(), hasGrown ? new Progress(plan.getEndpointCount(), now) : last);
+        });
+    return progress.values().stream()
+        .anyMatch(plan -> now - plan.sinceNanos() < LONGEST_PAUSE.toNanos());
+  }
+
+  @Override
+  public Changes changes(PlannedContents files, Set<DomainName> zones) {
+    return watch.changes(files.endpoints(), zones);
+  }
+
+  @Override
+  public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
+    return KeptRecordSets.undone(client, generation, contents);
+  }
+
+  @Override
+  public boolean report(Command.ReportPlanner report) {
+    ReportPlannerRequest.Builder request =
+        ReportPlannerRequest.newBuilder()
+            .setPlanner(report.planner())
+            .setPart(report.isPart())
+            .setTrouble(report.summary().trouble())
+            .setUnlistedCount(report.summary().unlisted())
+            .setMissedCount(report.summary().missed())
+            .addAllZonesGone(texts(report.zonesGone()))
+            .addAllResolved(texts(report.resolved()));
+    for (Command.ReportedZone zone : report.zones()) {
+      request.addZones(
+          ReportedZone.newBuilder().setName(zone.zone().toString()).setProblem(zone.problem()));
+    }
+    for (Command.ReportedDrift name : report.drifts()) {
+      request.addDrifts(
+          ReportedDrift.newBuilder()
+              .setName(name.owner().toString())
+              .setCause(cause(name.drift().cause()))
+              .setDetail(name.drift().detail()));
+    }
+    try {
+      client.planners().report(request.build());
+      return true;
+    } catch (RefusedException refusal) {
+      if (refusal.names(Rule.NO_SUCH_PLANNER)) {
+        return false;
+      }
+      throw refusal;
+    }
+  }
+
+  private static DriftCause cause(Drift.Cause cause) {
+    return switch (cause) {
+      case CHANGED_BY_HAND -> DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND;
+      case NEWER_FILES -> DriftCause.DRIFT_CAUSE_NEWER_FILES;
+      case HEALTH_UNKNOWN -> DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
+      case REMOVAL_LIMITED -> DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
+      case FILE_ERROR -> DriftCause.DRIFT_CAUSE_FILE_ERROR;
+      case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
+    };
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.record.DomainName;
+import java.util.Optional;
+import java.util.Set;
+
+/// The plan files that a planner works from.
+///
+/// @param folder as it was read
+/// @param contents the same, with delegations to other zones of the store on the outer side of
+///   their cuts
+/// @param delegations the names of the other delegations, at which the store had no zone
+/// @param releasedDigest the version as planners of earlier releases compute it, without pools
+record FilesInForce(
+    FolderContents folder,
+    PlannedContents contents,
+    Set<DomainName> delegations,
+    FilesVersion version,
+    long releasedDigest) {
+
+  static final FilesInForce NONE =
+      new FilesInForce(
+          FolderContents.NONE, PlannedContents.NONE, Set.of(), FilesVersion.UNKNOWN, 0);
+
+  boolean has(DomainName owner) {
+    return contents.endpoints().containsKey(owner);
+  }
+
+  boolean isOlderThan(FilesVersion other) {
+    return other.digest() != releasedDigest && other.isNewerThan(version);
+  }
+
+  /// The innermost zone with plan files that this name is in.
+  Optional<FolderContents.Zone> zoneOf(DomainName owner) {
+    if (owner.isOuterSide()) {
+      return Optional.ofNullable(folder.zones().get(owner.outerZone()));
+    }
+    for (int labels = owner.labelCount(); labels >= 0; labels--) {
+      FolderContents.Zone zone = folder.zones().get(owner.ancestor(labels));
+      if (zone != null) {
+        return Optional.of(zone);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Whether it is certain that the files lack this name. A missing or empty folder, and a file
+  /// that could not be read yet, say nothing.
+  boolean lacks(DomainName owner) {
+    return !has(owner)
+        && !folder.zones().isEmpty()
+        && zoneOf(owner).map(FolderContents.Zone::isRead).orElse(true);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.drift.Drift;
+import dev.holdfast.record.DomainName;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The names that were not as wanted when they were last compared, and when to compare each again.
+/// New findings are logged and handed to the [DriftReport]. Any thread may call any method.
+final class Findings {
+
+  /// A plan can be abandoned or overtaken without any change of the live contents, so no watch
+  /// shows that. A fail-over may depend on it.
+  private static final Duration SOON = Duration.ofSeconds(2);
+
+  /// Each attempt to propose may open a plan and add to the audit log.
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
+
+  /// For causes that end with a change of the files, the health results or the live contents.
+  private static final Duration SELDOM = Duration.ofMinutes(1);
+
+  /// A roll-back can leave a hundred thousand names changed by hand.
+  private static final int LINES_PER_MINUTE = 100;
+
+  private static final Logger log = LoggerFactory.getLogger(Findings.class);
+
+  private record Due(Instant at, DomainName owner) {}
+
+  private record Unsettled(Due due, Optional<Drift> drift) {}
+
+  private final InstantSource clock;
+  private final DriftReport report;
+  private final Map<DomainName, Unsettled> unsettled = new HashMap<>();
+  private final NavigableSet<Due> schedule =
+      new TreeSet<>(Comparator.comparing(Due::at).thenComparing(Due::owner));
+  private final Map<DomainName, List<String>> warnings = new HashMap<>();
+  private Instant minuteEnds = Instant.MIN;
+  private int lines;
+
+  Findings(InstantSource clock, DriftReport report) {
+    this.clock = clock;
+    this.report = report;
+  }
+
+  synchronized void put(DomainName owner, Verdict verdict) {
+    logWarnings(owner, verdict.warnings());
+    Unsettled before = unsettled.remove(owner);
+    if (before != null) {
+      schedule.remove(before.due());
+    }
+    if (!verdict.isSettled()) {
+      Due due = new Due(clock.instant().plus(pause(verdict)), owner);
+      unsettled.put(owner, new Unsettled(due, verdict.drift()));
+      schedule.add(due);
+    }
+    Optional<Drift> was = before == null ? Optional.empty() : before.drift();
+    if (!was.equals(verdict.drift())) {
+      report.put(owner, verdict.drift());
+      verdict
+          .drift()
+          .filter(drift -> drift.cause() != Drift.Cause.HEALTH_UNKNOWN)
+          .ifPresent(drift -> warn("%s %s. %s.".formatted(owner, words(drift), drift.detail())));
+    }
+  }
+
+  private static Duration pause(Verdict verdict) {
+    if (verdict.drift().isEmpty() || !(verdict.action() instanceof Verdict.Action.None)) {
+      return SOON;
+    }
+    return switch (verdict.drift().get().cause()) {
+      case REMOVAL_LIMITED -> SOON;
+      case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES -> AFTER_REFUSAL;
+      case CHANGED_BY_HAND, FILE_ERROR -> SELDOM;
+    };
+  }
+
+  private static String words(Drift drift) {
+    return drift.cause() == Drift.Cause.CHANGED_BY_HAND
+        ? "was changed by hand, and stays so until its file entry or health changes"
+        : "is not as its files and health checks say";
+  }
+
+  private void logWarnings(DomainName owner, List<String> present) {
+    List<String> before = present.isEmpty() ? warnings.remove(owner) : warnings.put(owner, present);
+    present.stream().filter(line -> before == null || !before.contains(line)).forEach(this::warn);
+  }
+
+  private void warn(String line) {
+    Instant now = clock.instant();
+    if (!now.isBefore(minuteEnds)) {
+      minuteEnds = now.plus(Duration.ofMinutes(1));
+      lines = 0;
+    }
+    if (++lines <= LINES_PER_MINUTE) {
+      log.warn("{}", line);
+    } else if (lines == LINES_PER_MINUTE + 1) {
+      log.warn(
+          "Further warnings about names are left out for a minute. 'holdfast drift' and 'holdfast health' list them.");
+    }
+  }
+
+  /// Up to `most` names that are to be compared again. They stay due until they have a new verdict.
+  synchronized List<DomainName> due(int most) {
+    Instant now = clock.instant();
+    return schedule.stream()
+        .takeWhile(due -> !due.at().isAfter(now))
+        .limit(most)
+        .map(Due::owner)
+        .toList();
+  }
+
+  /// The names that wait for a plan, or for the store to accept one.
+  synchronized List<DomainName> waiting() {
+    List<DomainName> names = new ArrayList<>();
+    unsettled.forEach((owner, found) -> {
+      if (found.drift().map(drift -> drift.cause() == Drift.Cause.NOT_PROPOSED).orElse(true)) {
+        names.add(owner);
+      }
+    });
+    return names;
+  }
+
+  synchronized boolean has(DomainName owner) {
+    return unsettled.containsKey(owner);
+  }
+}

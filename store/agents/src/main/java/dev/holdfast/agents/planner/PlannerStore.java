@@ -1,0 +1,91 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// The operations of the store that a planner uses. Its threads call them at the same time. A
+/// failure of the store is a [dev.holdfast.client.HoldfastException].
+public interface PlannerStore extends AutoCloseable {
+
+  /// The store's revision, confirmed by the leader.
+  long revision();
+
+  /// The status of up to 1 000 endpoints. Names at which the planner may not plan are missing.
+  ///
+  /// @param revision the least revision to read from; 0 to read everything that has been written
+  Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision);
+
+  /// A plan that has its generation, and the revision at which that was drawn.
+  record Opened(long generation, long revision) {}
+
+  /// @throws NotAcceptedException if the store refuses plans of this kind at present
+  Opened open(PlanOrigin origin, String reason);
+
+  /// Stages these contents and seals the plan.
+  ///
+  /// @throws NotAcceptedException if the store refuses them
+  void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason);
+
+  /// Deletes a plan, open or sealed.
+  ///
+  /// @throws NotAcceptedException if the store does not allow that
+  void abandon(long generation, String reason);
+
+  /// The names at which sealed plans of the planner with this name still wait.
+  Set<DomainName> waitingFor(String planner);
+
+  /// Whether a plan with a generation below `before` is being written from files with this digest.
+  boolean isWriting(long digest, long before);
+
+  /// What has changed in the store.
+  ///
+  /// @param names of the files, whose live contents have changed
+  /// @param isComplete whether no change has been missed
+  /// @param isWatching false if the planner may not watch its names, and has to poll them
+  record Changes(Set<DomainName> names, boolean isComplete, boolean isWatching) {}
+
+  /// The changes at names of `files` since the last call. Changes of names that are new in `files`
+  /// count from this call on.
+  ///
+  /// @param zones that have plan files
+  Changes changes(PlannedContents files, Set<DomainName> zones);
+
+  /// See [KeptRecordSets#undone].
+  Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents);
+
+  /// Sends a report, or a part of one.
+  ///
+  /// @return false if it is a part, and the store has no report to add it to
+  boolean report(Command.ReportPlanner report);
+
+  /// Ends its watches.
+  @Override
+  void close();
+
+  /// The store has answered, and refuses. The message has its reason.
+  final class NotAcceptedException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final boolean isOfContents;
+
+    /// @param isOfContents whether some names are the cause, so that a plan without them may pass
+    public NotAcceptedException(String message, boolean isOfContents) {
+      super(message);
+      this.isOfContents = isOfContents;
+    }
+
+    boolean isOfContents() {
+      return isOfContents;
+    }
+  }
+}

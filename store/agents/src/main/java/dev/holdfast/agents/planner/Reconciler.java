@@ -1,0 +1,186 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.health.HealthResults;
+import dev.holdfast.agents.planner.Verdict.Action;
+import dev.holdfast.agents.planner.Verdict.Kind;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.drift.Drift.Cause;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.EndpointStatus.Waiting;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The planner's decision, as a pure function of the files, the health results and the store.
+/// `Decide` in `spec/tla/Reconcile.tla` is its model.
+record Reconciler(FilesInForce files, HealthResults health, Known known) {
+
+  /// What the planner knows beside files, health and store. Losing it in a restart loses no change
+  /// of the files and no fail-over.
+  ///
+  /// @param planner its name
+  /// @param earlierDigests of files that it has had, whose plans it may withdraw
+  /// @param entered names that were added to the files while it ran and are not planned yet, each
+  ///   with the revision at which it took in its last files without the name
+  /// @param irrevocable plans that the store does not let it abandon
+  /// @param undone by name, what was live before one of its plans undid a change of record sets
+  ///   that the files leave alone
+  record Known(
+      String planner,
+      Set<Long> earlierDigests,
+      Map<DomainName, Long> entered,
+      Set<Long> irrevocable,
+      Map<DomainName, RecordSets> undone) {}
+
+  Verdict decide(EndpointStatus name) {
+    if (!files.has(name.owner())) {
+      return name.waiting().map(plan -> notInFiles(name, plan)).orElse(Verdict.AS_WANTED);
+    }
+    if (name.isApex() && files.delegations().contains(name.owner())) {
+      return Verdict.of(new Action.SeparateZones());
+    }
+    Wish wish = new Wish(name.owner(), files.contents(), health, present(name));
+    try {
+      return inFiles(name, wish).with(wish.warnings());
+    } catch (InvalidRecordException clash) {
+      return Verdict.leave(
+          Cause.FILE_ERROR,
+          "The entry cannot stand beside the live record sets that it keeps: "
+              + clash.getMessage());
+    }
+  }
+
+  /// What is live at a name that has left the files stays, but no plan may still change it.
+  private Verdict notInFiles(EndpointStatus name, Waiting plan) {
+    if (!isOwn(plan.origin()) || isSame(name, plan.contents(), name.live())) {
+      return Verdict.AS_WANTED;
+    }
+    // A later plan is that of a planner that still has the older files and would only repeat it.
+    if (!files.lacks(name.owner()) || plan.openedAt() > files.version().since()) {
+      return Verdict.of(new Action.Await());
+    }
+    return Verdict.of(
+        known.irrevocable().contains(plan.generation())
+            ? new Action.Propose(Kind.FILES, name.live())
+            : new Action.Withdraw(plan.generation()));
+  }
+
+  private boolean isOwn(PlanOrigin origin) {
+    return origin.planner().equals(known.planner())
+        || known.earlierDigests().contains(origin.files().digest());
+  }
+
+  private Verdict inFiles(EndpointStatus name, Wish wish) {
+    RecordSets wanted = wish.beside(known.undone().getOrDefault(name.owner(), name.live()));
+    Optional<Provenance.ByHand> edit = handEdit(name);
+    if (edit.isPresent() && !isSame(name, wanted, name.live())) {
+      if (wish.uncheckedCount() > 0) {
+        return unchecked(wish);
+      }
+      if (isUnchangedSince(name, edit.get(), wish)) {
+        return besideHandEdit(name, edit.get(), wanted);
+      }
+    }
+    // The files have taken over a change by hand. A plan of equal contents lets the store note
+    // that;
+    // otherwise a return of the files to their earlier entry would look like no change at all.
+    boolean endsEdit = edit.isPresent() && !isUnchangedSince(name, edit.get(), wish);
+    RecordSets allowed = wish.withinGuards(wanted, name.live(), name.removable());
+    Verdict verdict =
+        isSame(name, allowed, present(name)) && !(endsEdit && name.waiting().isEmpty())
+            ? nothingToPropose(name)
+            : change(name, wish, allowed);
+    return allowed.equals(wanted) || verdict.drift().isPresent()
+        ? verdict
+        : verdict.because(
+            Cause.REMOVAL_LIMITED,
+            "It keeps unhealthy addresses, because its guards allow no more removals for the time being");
+  }
+
+  /// The change by hand at this name, unless a planner has seen a later change of files or health.
+  private Optional<Provenance.ByHand> handEdit(EndpointStatus name) {
+    boolean isReplanned =
+        name.waiting().filter(plan -> !plan.origin().keepsHandEdits()).isPresent();
+    return name.provenance() instanceof Provenance.ByHand edit && !isReplanned
+        ? Optional.of(edit)
+        : Optional.empty();
+  }
+
+  /// Whether files and health ask for what they asked for before the change by hand.
+  private boolean isUnchangedSince(EndpointStatus name, Provenance.ByHand edit, Wish wish) {
+    boolean hasEnteredSince =
+        edit.files().since() < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
+            && name.revision() <= files.version().since();
+    return !hasEnteredSince && isSame(name, wish.beside(edit.planned()), edit.planned());
+  }
+
+  /// The record sets that were changed by hand stay, and the others become as the files say.
+  private Verdict besideHandEdit(EndpointStatus name, Provenance.ByHand edit, RecordSets wanted) {
+    Optional<RecordSets> merged = edit.merged(name.live());
+    if (merged.isEmpty()) {
+      return propose(name, Kind.FILES, wanted);
+    }
+    Verdict verdict =
+        isSame(name, merged.get(), present(name))
+            ? nothingToPropose(name)
+            : propose(name, Kind.BESIDE_HAND_EDIT, merged.get());
+    String types =
+        edit.types().stream()
+            .filter(type -> !wanted.find(type).equals(merged.get().find(type)))
+            .map(TypeText::print)
+            .collect(Collectors.joining(", "));
+    return types.isEmpty() || verdict.drift().isPresent()
+        ? verdict
+        : verdict.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
+  }
+
+  private Verdict change(EndpointStatus name, Wish wish, RecordSets contents) {
+    boolean isFailOver = name.generation() > 0 && wish.isFailOver(name.live(), contents);
+    if (wish.uncheckedCount() > 0
+        && !(isFailOver && wish.isSafeWhileUnchecked(present(name), contents))) {
+      return unchecked(wish);
+    }
+    // A new name is no fail-over, but one whose pool has failed closed and comes back is.
+    boolean isNew = name.live().isEmpty() && !(name.provenance() instanceof Provenance.Planned);
+    return propose(name, isFailOver && !isNew ? Kind.HEALTH : Kind.FILES, contents);
+  }
+
+  private Verdict propose(EndpointStatus name, Kind kind, RecordSets contents) {
+    boolean hasNewer =
+        files.isOlderThan(name.provenance().files())
+            || name.waiting().filter(plan -> files.isOlderThan(plan.origin().files())).isPresent();
+    return hasNewer
+        ? Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files")
+        : Verdict.of(new Action.Propose(kind, contents));
+  }
+
+  private static Verdict nothingToPropose(EndpointStatus name) {
+    return name.waiting().isPresent() ? Verdict.of(new Action.Await()) : Verdict.AS_WANTED;
+  }
+
+  private static Verdict unchecked(Wish wish) {
+    return Verdict.leave(
+        Cause.HEALTH_UNKNOWN, "Backends that have no result yet: " + wish.uncheckedCount());
+  }
+
+  /// What the name has once the waiting plan, if any, is live.
+  private static RecordSets present(EndpointStatus name) {
+    return name.waiting().map(Waiting::contents).orElse(name.live());
+  }
+
+  /// Whether the contents are equal apart from record sets that no plan can change here.
+  private static boolean isSame(EndpointStatus name, RecordSets one, RecordSets other) {
+    for (RecordType type : name.ownedByNodes()) {
+      one = one.without(type);
+      other = other.without(type);
+    }
+    return one.equals(other);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.drift.Drift;
+import dev.holdfast.record.RecordSets;
+import java.util.List;
+import java.util.Optional;
+
+/// What the [Reconciler] has decided about one name.
+///
+/// @param drift why the name is not as wanted even after the action has taken effect
+/// @param warnings about pools that have too few healthy addresses
+record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
+
+  static final Verdict AS_WANTED = of(new Action.None());
+
+  /// What the planner has to do.
+  sealed interface Action {
+
+    record None() implements Action {}
+
+    /// A sealed plan has the right contents, or is left alone for the time being.
+    record Await() implements Action {}
+
+    record Propose(Kind kind, RecordSets contents) implements Action {}
+
+    /// The name has left the files, and this plan would still change it.
+    record Withdraw(long generation) implements Action {}
+
+    /// The files have a delegation here, and a zone was created at it after they were taken in.
+    record SeparateZones() implements Action {}
+  }
+
+  /// Names of different kinds go into different plans.
+  enum Kind {
+    FILES,
+    /// Only addresses of pools change.
+    HEALTH,
+    /// A change by hand has overtaken a plan, and the rest of that plan is repeated.
+    BESIDE_HAND_EDIT
+  }
+
+  static Verdict of(Action action) {
+    return new Verdict(action, Optional.empty(), List.of());
+  }
+
+  static Verdict leave(Drift.Cause cause, String detail) {
+    return AS_WANTED.because(cause, detail);
+  }
+
+  Verdict because(Drift.Cause cause, String detail) {
+    return new Verdict(action, Optional.of(new Drift(cause, detail)), warnings);
+  }
+
+  Verdict with(List<String> poolWarnings) {
+    return poolWarnings.isEmpty() ? this : new Verdict(action, drift, poolWarnings);
+  }
+
+  boolean proposes(Kind kind) {
+    return action instanceof Action.Propose proposal && proposal.kind() == kind;
+  }
+
+  /// Whether the planner itself has something to do.
+  boolean needsWork() {
+    return !(action instanceof Action.None || action instanceof Action.Await);
+  }
+
+  /// Whether the name is as wanted, so that only a change gives a reason to compare it again.
+  boolean isSettled() {
+    return action instanceof Action.None && drift.isEmpty();
+  }
+}

@@ -1,0 +1,296 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.health.HealthCheck;
+import dev.holdfast.agents.health.HealthResults;
+import dev.holdfast.agents.health.PoolHealth;
+import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.agents.live.LiveCluster;
+import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/// A planner for one zone of the real cluster, which a test runs step by step. The test sets its
+/// time and the results of its health checks, and sees its calls.
+final class SteppedPlanner implements AutoCloseable {
+
+  /// A plan that the planner has sealed.
+  record Sealed(long generation, PlanOrigin origin, List<String> labels) {}
+
+  private final String name;
+  private final LiveZone zone;
+  private final Path folder;
+  private final HoldfastClient client;
+  private final Results health = new Results();
+  private final List<Sealed> sealed = new ArrayList<>();
+  private final Map<String, Drift.Cause> drift = new HashMap<>();
+  private FolderContents files = FolderContents.NONE;
+  private Instant now = Instant.EPOCH;
+  private Recorded store;
+  private Planner planner;
+
+  /// Runs before each plan is opened, and may throw.
+  Consumer<PlanOrigin> beforeOpen = _ -> {};
+
+  /// Runs after each plan has got its generation.
+  Runnable afterOpen = () -> {};
+
+  /// Whether the changes in the store are lost on their way to the planner.
+  boolean losesChanges;
+
+  int opened;
+  int inspected;
+  long missed;
+
+  /// @param folder to make the planner's own folder in
+  SteppedPlanner(String name, LiveZone zone, Path folder) throws IOException {
+    this.name = name + "@" + zone.name();
+    this.zone = zone;
+    this.folder = Files.createDirectory(folder.resolve(name));
+    this.client = LiveCluster.shared().client("stepped-planner");
+    restart();
+  }
+
+  /// Starts another planner with the same name and files.
+  void restart() {
+    if (store != null) {
+      store.close();
+    }
+    store = new Recorded(new ClusterStore(client));
+    health.pools = SortedTable.empty();
+    planner = new Planner(name, "plans", () -> files, health, store, () -> now);
+  }
+
+  /// Replaces the zone's file, without a step of the planner.
+  void write(String yaml) throws IOException {
+    Files.writeString(folder.resolve(zone.name() + "yaml"), yaml);
+    FolderContents.Zone read = new FolderContents.Zone(true, Optional.empty());
+    files =
+        new FolderContents(
+            PlanFolder.read(folder),
+            SortedTable.<DomainName, FolderContents.Zone>empty()
+                .plus(DomainName.of(zone.name()), read),
+            Optional.empty());
+  }
+
+  /// Sets which backends are down, and which have no result yet. All others are up.
+  void health(Set<String> down, Set<String> unchecked) {
+    health.down = down;
+    health.unchecked = unchecked;
+    health.changed.addAll(health.pools.keySet());
+  }
+
+  void down(String... addresses) {
+    health(Set.of(addresses), Set.of());
+  }
+
+  /// Takes steps until no work is waiting, and returns the plans that they have sealed.
+  List<Sealed> run() throws InterruptedException {
+    sealed.clear();
+    boolean hasMore = true;
+    while (hasMore) {
+      hasMore = planner.followHealth();
+      hasMore |= planner.followFiles();
+      hasMore |= planner.followHealth();
+      hasMore |= planner.report();
+    }
+    return List.copyOf(sealed);
+  }
+
+  /// Takes only the step for health.
+  List<Sealed> runHealth() throws InterruptedException {
+    sealed.clear();
+    planner.followHealth();
+    return List.copyOf(sealed);
+  }
+
+  List<Sealed> runAfter(Duration time) throws InterruptedException {
+    now = now.plus(time);
+    return run();
+  }
+
+  /// Runs, and enacts the plans.
+  List<Sealed> publish() throws InterruptedException {
+    List<Sealed> plans = run();
+    plans.forEach(plan -> zone.enact(plan.generation()));
+    return plans;
+  }
+
+  List<Sealed> publish(String yaml) throws IOException, InterruptedException {
+    write(yaml);
+    return publish();
+  }
+
+  /// What the store has from its reports, by label.
+  Map<String, Drift.Cause> drift() {
+    return drift;
+  }
+
+  private String label(DomainName owner) {
+    return owner.toString().replace(zone.name(), "").replaceFirst("\\.$", "");
+  }
+
+  @Override
+  public void close() {
+    store.close();
+    client.close();
+  }
+
+  private static final class Results implements PoolHealth, HealthResults {
+
+    private final Set<DomainName> changed = new HashSet<>();
+    private SortedTable<DomainName, List<PooledRecordSet>> pools = SortedTable.empty();
+    private Set<String> down = Set.of();
+    private Set<String> unchecked = Set.of();
+
+    @Override
+    public void check(SortedTable<DomainName, List<PooledRecordSet>> present) {
+      pools = present;
+    }
+
+    @Override
+    public void exchange(boolean confirm) {}
+
+    @Override
+    public Set<DomainName> takeChanged() {
+      Set<DomainName> taken = Set.copyOf(changed);
+      changed.clear();
+      return taken;
+    }
+
+    @Override
+    public HealthResults results() {
+      return this;
+    }
+
+    @Override
+    public void awaitChange(Duration longest) {}
+
+    @Override
+    public Optional<String> trouble() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public boolean isKnown(HealthCheck check) {
+      return !unchecked.contains(check.address().getHostAddress());
+    }
+
+    @Override
+    public boolean isDown(HealthCheck check) {
+      return down.contains(check.address().getHostAddress());
+    }
+
+    @Override
+    public OptionalInt weight(HealthCheck check) {
+      return OptionalInt.empty();
+    }
+  }
+
+  /// Passes every call on to the cluster.
+  private final class Recorded implements PlannerStore {
+
+    private final PlannerStore cluster;
+    private final Map<Long, PlanOrigin> origins = new HashMap<>();
+
+    Recorded(PlannerStore cluster) {
+      this.cluster = cluster;
+    }
+
+    @Override
+    public long revision() {
+      return cluster.revision();
+    }
+
+    @Override
+    public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
+      inspected += owners.size();
+      return cluster.inspect(owners, revision);
+    }
+
+    @Override
+    public Opened open(PlanOrigin origin, String reason) {
+      beforeOpen.accept(origin);
+      Opened plan = cluster.open(origin, reason);
+      opened++;
+      origins.put(plan.generation(), origin);
+      afterOpen.run();
+      return plan;
+    }
+
+    @Override
+    public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
+      cluster.seal(generation, contents, reason);
+      List<String> labels = contents.keySet().stream().map(SteppedPlanner.this::label).toList();
+      sealed.add(new Sealed(generation, origins.get(generation), labels));
+    }
+
+    @Override
+    public void abandon(long generation, String reason) {
+      cluster.abandon(generation, reason);
+    }
+
+    @Override
+    public Set<DomainName> waitingFor(String planner) {
+      return cluster.waitingFor(planner);
+    }
+
+    @Override
+    public boolean isWriting(long digest, long before) {
+      return cluster.isWriting(digest, before);
+    }
+
+    @Override
+    public Changes changes(PlannedContents planned, Set<DomainName> zones) {
+      Changes changes = cluster.changes(planned, zones);
+      return losesChanges ? new Changes(Set.of(), true, true) : changes;
+    }
+
+    @Override
+    public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
+      return cluster.undone(generation, contents);
+    }
+
+    @Override
+    public boolean report(Command.ReportPlanner report) {
+      if (!report.isPart()) {
+        drift.clear();
+      }
+      report.resolved().forEach(owner -> drift.remove(label(owner)));
+      report.drifts().forEach(one -> drift.put(label(one.owner()), one.drift().cause()));
+      missed = report.summary().missed();
+      return cluster.report(report);
+    }
+
+    @Override
+    public void close() {
+      cluster.close();
+    }
+  }
+}
