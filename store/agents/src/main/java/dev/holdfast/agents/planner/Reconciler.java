@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The planner's decision, as a pure function of the files, the health results and the store.
-/// `Decide` in `spec/tla/Reconcile.tla` is its model.
+/// The planner's decision, as a pure function of the files, the health results and the store. Its
+/// model is `ToPropose`, `ToWithdraw` and `Drift` in `spec/tla/Reconcile.tla`.
 record Reconciler(FilesInForce files, HealthResults health, Known known) {
 
   /// What the planner knows beside files, health and store. Losing it in a restart loses no change
