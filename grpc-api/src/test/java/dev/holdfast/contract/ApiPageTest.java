@@ -54,8 +54,7 @@ class ApiPageTest {
           SessionServiceProto.getDescriptor());
 
   private static final Pattern EXAMPLE =
-      Pattern.compile(
-          "grpcurl [^']*(?:'holdfast-caller[^']*' )?-d '([^']*)' \\$NODE (\\S+)/(\\w+)");
+      Pattern.compile("grpcurl (?:-max-time \\d+ )?-d '([^']*)' \\$NODE (\\S+)/(\\w+)");
 
   private final String page = Files.readString(Path.of("../docs/api.md"));
 
@@ -70,10 +69,11 @@ class ApiPageTest {
 
   @Test
   void everyExampleIsAValidRequest() throws InvalidProtocolBufferException {
-    List<MatchResult> examples = EXAMPLE.matcher(page).results().toList();
+    String expanded = page.replace("'$GENERATION'", "5").replace("'$DIGEST'", "AAAA");
+    List<MatchResult> examples = EXAMPLE.matcher(expanded).results().toList();
 
     assertThat(examples)
-        .hasSize((int) Pattern.compile("\ngrpcurl ").matcher(page).results().count());
+        .hasSize((int) Pattern.compile("[\n(]grpcurl ").matcher(page).results().count());
     for (MatchResult example : examples) {
       MethodDescriptor method =
           methods()
