@@ -4,6 +4,8 @@ import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ForgetPlannerResponse;
 import dev.holdfast.v1.InspectEndpointsRequest;
 import dev.holdfast.v1.InspectEndpointsResponse;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportPlannerResponse;
@@ -24,6 +26,11 @@ public final class PlannerClient {
 
   public ReportPlannerResponse report(ReportPlannerRequest request) {
     return calls.change(PlannerServiceGrpc.getReportPlannerMethod(), request);
+  }
+
+  /// One page of the drift. The first page also has the summary and the planners.
+  public ListDriftResponse drift(ListDriftRequest request) {
+    return calls.read(PlannerServiceGrpc.getListDriftMethod(), request);
   }
 
   public ForgetPlannerResponse forget(ForgetPlannerRequest request) {

@@ -66,6 +66,7 @@ class ConsoleIT {
     cluster = Cluster.start(ClusterOptions.small("console"));
     try (HoldfastClient client = cluster.client("ada")) {
       sealed = new ExampleData(client).create();
+      new ExampleData(client).reportDrift();
     }
     chromium = new Chromium();
   }
@@ -126,7 +127,8 @@ class ConsoleIT {
             "plan",
             "plan/" + SUPERSEDED,
             "pools",
-            "audit")) {
+            "audit",
+            "drift")) {
       try (Page page = open(view, colors, colors == ColorScheme.LIGHT ? DESKTOP : PHONE);
           HoldfastClient client = cluster.client("planner-1")) {
         new ExampleData(client).reportBackends();
@@ -153,6 +155,25 @@ class ConsoleIT {
       assertThat(region(page, "Nodes")).containsText("NOERROR");
       page.screenshot(
           new Page.ScreenshotOptions().setPath(SCREENSHOTS.resolve("console-overview.png")));
+    }
+  }
+
+  @Test
+  void leadsFromTheOverviewToTheDriftAndShowsTextOfFilesAsText() {
+    try (Page page = open("")) {
+      region(page, "Drift").getByText("error in a file").click();
+
+      assertThat(region(page, "Names")).containsText("name-8.eu.example.");
+      assertThat(region(page, "Names")).containsText(ExampleData.HOSTILE);
+      assertThat(page.locator("main img")).hasCount(0);
+      assertThat(region(page, "Next steps")).containsText("holdfast plan submit FILE --enact");
+      assertThat(region(page, "Planners")).containsText("planner-1");
+      page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "console-drift.png")));
+
+      region(page, "Planners").getByText("us.example.").click();
+
+      assertThat(page.locator("h1")).hasText("Drift in us.example.");
+      assertThat(region(page, "Names").locator("tbody tr")).hasCount(1);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
@@ -12,6 +13,9 @@ import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.ReportedDrift;
+import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.Soa;
 import java.net.InetAddress;
@@ -151,6 +155,25 @@ record ExampleData(HoldfastClient client) {
               .setProblem(i == 3 ? "status 503" : ""));
     }
     client.backends().report(report.build());
+  }
+
+  /// Reports a planner with a file that has an error, and a name that was changed by hand.
+  void reportDrift() {
+    client
+        .planners()
+        .report(
+            ReportPlannerRequest.newBuilder()
+                .setPlanner("planner-1")
+                .addZones(ReportedZone.newBuilder().setName("eu.example."))
+                .addZones(
+                    ReportedZone.newBuilder()
+                        .setName("us.example.")
+                        .setProblem("us.example.yaml:3: there is no type " + HOSTILE))
+                .addDrifts(
+                    ReportedDrift.newBuilder()
+                        .setName("name-8.eu.example.")
+                        .setCause(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND))
+                .build());
   }
 
   private static RequestHeader reason(String text) {

@@ -86,7 +86,7 @@ class PlanCommandsIT {
     plan("api: {type: A, ttl: 60, value: 192.0.2.1}");
     String generation = submit();
     assertThat(LiveNodes.done("plan", "show", generation, "--contents").out())
-        .contains("sealed", "ada", "api." + zone, "192.0.2.1");
+        .contains("sealed", "ada", "source      other", "api." + zone, "192.0.2.1");
     GetPlanResponse.Builder response = GetPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(

@@ -12,6 +12,7 @@ import dev.holdfast.cli.certs.CertCommands;
 import dev.holdfast.cli.cluster.CleanUp;
 import dev.holdfast.cli.cluster.Status;
 import dev.holdfast.cli.config.ConfigCommands;
+import dev.holdfast.cli.drift.ShowDrift;
 import dev.holdfast.cli.freeze.Freeze;
 import dev.holdfast.cli.freeze.ListFreezes;
 import dev.holdfast.cli.freeze.Unfreeze;
@@ -63,6 +64,7 @@ final class Holdfast {
           ListFreezes.class,
           TargetCommands.class,
           ShowHealth.class,
+          ShowDrift.class,
           AccessCommands.class,
           ShowAudit.class,
           BackupCommands.class,

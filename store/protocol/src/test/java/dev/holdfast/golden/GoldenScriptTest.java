@@ -98,6 +98,9 @@ final class GoldenScriptTest {
     if (what.equals("plans")) {
       return state.plans().all().stream().map(GoldenScriptTest::plan).toList();
     }
+    if (what.equals("planners")) {
+      return ScriptPlanners.show(state.planners(), now);
+    }
     if (what.startsWith("zone ")) {
       Optional<Zone> zone = state.zones().find(DomainName.of(what.substring(5)));
       return List.of(zone.map(StepText::zone).orElse("no such zone"));

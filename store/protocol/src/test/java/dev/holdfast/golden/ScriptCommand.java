@@ -75,6 +75,8 @@ final class ScriptCommand {
       case "report" -> new Command.ReportEnactment(words.get(0), number(1), names(words.get(2)));
       case "forget" -> new Command.ForgetTarget(words.get(0));
       case "backends" -> backends();
+      case "planner" -> ScriptPlanners.report(words);
+      case "forget-planner" -> new Command.ForgetPlanner(words.get(0));
       case "freeze" -> new Command.Freeze(held());
       case "unfreeze" -> new Command.Unfreeze(held());
       case "set-guards" ->

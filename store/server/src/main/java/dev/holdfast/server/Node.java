@@ -24,12 +24,14 @@ import dev.holdfast.server.config.DnsLimits;
 import dev.holdfast.server.config.MemberConfig;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.metrics.BackendMeter;
 import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.metrics.CertificateMeter;
 import dev.holdfast.server.metrics.DnsMeter;
+import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.ReplicaMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
@@ -149,6 +151,8 @@ public final class Node implements AutoCloseable {
     WatchRegistry watches = closing.add(WatchRegistry.of(changes));
     ReplicaMeter.bind(replica, metrics.registry());
     StoreMeter.bind(replica, metrics.registry());
+    WaitingNames waiting = new WaitingNames();
+    DriftMeter.bind(replica, waiting, metrics);
     BackendMeter.bind(replica, metrics.registry());
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
     AuditSignal audit = closing.add(AuditSignal.of(replica));
@@ -170,6 +174,7 @@ public final class Node implements AutoCloseable {
             watches,
             audit,
             backends,
+            waiting,
             secondaries::secondaries,
             config.cluster(),
             currentMembers,

@@ -199,6 +199,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("PlannerService/ForgetPlanner", Role.OPERATOR, Where.STORE, "planner: 'planner-1'"),
         of("BackendService/UpdateBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
         of("BackendService/GetAgreedHealth", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
+        of("PlannerService/ListDrift", Role.READER, Where.ZONE, "zone: 'example.'"),
         of("BackendService/ListBackends", Role.READER, Where.STORE, ""),
         // Last, since it disables the checks for all later calls.
         of("AccessService/DisableAccess", Role.ADMIN, Where.STORE, ""));

@@ -9,8 +9,10 @@ import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.ReportEnactmentRequest;
+import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -48,6 +50,8 @@ class MetricsTest {
     planner.enactAll(plan);
     Failures.refusal(() -> planner.enactAll(zone));
     one.node().dig().ask("api.example.", "A");
+    PlannerServiceGrpc.newBlockingStub(one.node().channel())
+        .reportPlanner(ReportPlannerRequest.newBuilder().setPlanner("planner-1").build());
     one.node()
         .targets()
         .reportEnactment(

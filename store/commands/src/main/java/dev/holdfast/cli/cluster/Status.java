@@ -46,7 +46,8 @@ public final class Status extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    StatusRequest request = StatusRequest.newBuilder().setWithStateHash(hash).build();
+    StatusRequest request =
+        StatusRequest.newBuilder().setWithStateHash(hash).setWithDrift(true).build();
     List<NodeReport> reports = client.cluster().reports(request);
     if (reports.stream().noneMatch(NodeReport.Answered.class::isInstance)) {
       throw CommandException.unreachable(

@@ -4,6 +4,7 @@ import dev.holdfast.cli.connect.Quorum;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.cli.drift.DriftText;
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.Member;
@@ -43,7 +44,8 @@ final class StatusText {
             + table
             + "\n"
             + contents(furthest)
-            + freezes(furthest);
+            + freezes(furthest)
+            + drift(furthest);
     return hash ? text + "\n" + hashes(answers) : text;
   }
 
@@ -113,6 +115,13 @@ final class StatusText {
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" and "));
     return frozen.isEmpty() ? "" : " Frozen: %s; see 'holdfast freezes'.".formatted(frozen);
+  }
+
+  private static String drift(StatusResponse status) {
+    List<String> sentences = DriftText.inShort(status.getDrift());
+    return sentences.isEmpty()
+        ? ""
+        : "\nDRIFT: %s See 'holdfast drift'.".formatted(String.join(" ", sentences));
   }
 
   private static Optional<String> counted(long count, String noun) {

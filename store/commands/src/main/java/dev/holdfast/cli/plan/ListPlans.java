@@ -74,7 +74,8 @@ final class ListPlans extends ClusterCommand {
       return "No plan matches.";
     }
     Table table =
-        Table.of("GENERATION", "STATE", "ENDPOINTS", "RECORD SETS", "OPENED", "BY", "REASON");
+        Table.of(
+            "GENERATION", "STATE", "ENDPOINTS", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
     plans.forEach(plan ->
         table.row(
             plan.getGeneration(),
@@ -82,6 +83,7 @@ final class ListPlans extends ClusterCommand {
             plan.getEndpointCount(),
             plan.getRecordSetCount(),
             Times.print(plan.getOpenedAt()),
+            PlanTexts.source(plan),
             plan.getAuthor(),
             plan.getReason()));
     return table.toString();

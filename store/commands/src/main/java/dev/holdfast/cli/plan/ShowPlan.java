@@ -65,6 +65,7 @@ final class ShowPlan extends ClusterCommand {
         state       %s
         endpoints   %d, of which it is live at %d
         sets        %d
+        source      %s
         by          %s
         reason      %s
         opened      %s
@@ -78,6 +79,7 @@ final class ShowPlan extends ClusterCommand {
                 plan.getEndpointCount(),
                 response.getLiveEndpointCount(),
                 plan.getRecordSetCount(),
+                PlanTexts.origin(plan),
                 plan.getAuthor(),
                 plan.getReason().isEmpty() ? "-" : plan.getReason(),
                 Times.print(plan.getOpenedAt()),

@@ -24,6 +24,7 @@ record ConsoleFile(String contentType, byte[] octets) {
           "plan.js",
           "pools.js",
           "audit.js",
+          "drift.js",
           "timeline.js");
 
   /// All files by name; the page itself has none.

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /// A node's meters, its JVM's among them.
@@ -22,6 +24,7 @@ public final class Metrics implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collections = new JvmGcMetrics();
+  private final List<Runnable> beforeScrape = new CopyOnWriteArrayList<>();
 
   /// @param version of this software
   public Metrics(String version) {
@@ -58,8 +61,14 @@ public final class Metrics implements AutoCloseable {
     return registry;
   }
 
+  /// Runs `reading` before each scrape, for gauges that share one computation.
+  void beforeScrape(Runnable reading) {
+    beforeScrape.add(reading);
+  }
+
   /// All meters in Prometheus's text format.
   public String scrape() {
+    beforeScrape.forEach(Runnable::run);
     return registry.scrape();
   }
 

@@ -14,6 +14,8 @@ import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ClusterServiceGrpc;
@@ -26,6 +28,7 @@ import dev.holdfast.zone.Zone;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The cluster, as this node sees it.
@@ -33,6 +36,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   private final Replica replica;
   private final Reads reads;
+  private final WaitingNames waiting;
   private final Supplier<Configuration> members;
   private final String version;
   private final Supplier<Map<String, Long>> dnsReplies;
@@ -44,12 +48,14 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   ClusterService(
       Replica replica,
       Reads reads,
+      WaitingNames waiting,
       Supplier<Configuration> members,
       String version,
       Supplier<Map<String, Long>> dnsReplies,
       Supplier<ClusterSecret> secret) {
     this.replica = replica;
     this.reads = reads;
+    this.waiting = waiting;
     this.members = members;
     this.version = version;
     this.dnsReplies = dnsReplies;
@@ -95,6 +101,10 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     dnsReplies
         .get()
         .forEach((rcode, count) -> status.addDnsRepliesBuilder().setRcode(rcode).setCount(count));
+    if (request.getWithDrift()) {
+      status.setDrift(
+          new DriftSurvey(waiting, state, replica.clock().now(), Optional.empty()).summary());
+    }
     if (request.getWithStateHash()) {
       status
           .setStateHash(ByteString.copyFrom(StateHash.of(state).toBytes()))

@@ -27,6 +27,7 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.GuardServiceGrpc;
+import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListGuardsRequest;
 import dev.holdfast.v1.ListRecordSetsRequest;
@@ -138,6 +139,12 @@ final class MethodAccess {
     put(
         PlannerServiceGrpc.getInspectEndpointsMethod(),
         new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
+    reads(
+        PlannerServiceGrpc.getListDriftMethod(),
+        (ListDriftRequest request) ->
+            request.getZone().isEmpty()
+                ? Stream.of(Area.store())
+                : zone("zone", request.getZone()));
     readsPlan(PlanServiceGrpc.getGetPlanMethod(), GetPlanRequest::getGeneration);
     readsPlan(PlanServiceGrpc.getDiffPlanMethod(), DiffPlanRequest::getGeneration);
     reads(

@@ -2,24 +2,32 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
+import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.protocol.Permissions;
+import dev.holdfast.protocol.Rule;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.PlannerMessages;
+import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ForgetPlannerResponse;
 import dev.holdfast.v1.InspectEndpointsRequest;
 import dev.holdfast.v1.InspectEndpointsResponse;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportPlannerResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// What planners read and report.
@@ -36,11 +44,13 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
   private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
+  private final WaitingNames waiting;
 
-  PlannerService(Changes changes, Reads reads, ResponseHeaders headers) {
+  PlannerService(Changes changes, Reads reads, ResponseHeaders headers, WaitingNames waiting) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
+    this.waiting = waiting;
   }
 
   @Override
@@ -70,6 +80,44 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
 
   private static boolean plans(State state, Area area) {
     return Permissions.judge(state, CallerInterceptor.name(), Role.PLANNER, area).isEmpty();
+  }
+
+  @Override
+  public void listDrift(ListDriftRequest request, StreamObserver<ListDriftResponse> observer) {
+    Optional<DomainName> zone =
+        Optional.of(request.getZone())
+            .filter(name -> !name.isEmpty())
+            .map(name -> Names.read(Field.of("zone"), name));
+    Pagination page = Pagination.of(request);
+    Optional<DriftSurvey.Key> after = page.afterAs(DriftSurvey.Key::parse);
+    ReadState moment = reads.at(request.getRead());
+    DriftSurvey survey = new DriftSurvey(waiting, moment.state(), moment.now(), zone);
+    var response = ListDriftResponse.newBuilder().setHeader(headers.of(moment));
+    if (after.isEmpty()) {
+      response.setSummary(survey.summary()).addAllPlanners(survey.planners());
+      if (response.getSummary().equals(DriftSummary.getDefaultInstance())) {
+        zone.ifPresent(apex -> requireZone(moment.state(), apex));
+      }
+    }
+    var filled =
+        page.fill(
+            survey.entries(after),
+            entry -> entry.key().text(),
+            entry -> Optional.of(survey.message(entry)));
+    observer.onNext(
+        response.addAllEntries(filled.messages()).setNextPageToken(filled.nextToken()).build());
+    observer.onCompleted();
+  }
+
+  /// A misspelt zone must not look like one without drift.
+  private static void requireZone(State state, DomainName apex) {
+    if (state.zones().find(apex).isEmpty()) {
+      throw new Failure.NotFound(
+              Rule.NO_SUCH_ZONE,
+              "There is no zone %s, and no planner has files for it; list the zones to see which exist"
+                  .formatted(apex))
+          .toException();
+    }
   }
 
   @Override

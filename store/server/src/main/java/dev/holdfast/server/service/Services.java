@@ -8,6 +8,7 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.server.call.Lanes;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
@@ -56,6 +57,7 @@ public final class Services {
       WatchRegistry watches,
       AuditSignal audit,
       BackendHistory backends,
+      WaitingNames waiting,
       Supplier<List<Secondary>> secondaries,
       String cluster,
       Supplier<Configuration> members,
@@ -95,7 +97,7 @@ public final class Services {
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, ground.targetDelays()),
             new BackendService(changes, reads, headers, ground.backends()),
-            new PlannerService(changes, reads, headers),
+            new PlannerService(changes, reads, headers, ground.waiting()),
             new AuditService(replica, reads, headers, ground.audit(), ground.bookmarkInterval()),
             new BackupService(
                 reads, headers, ground.cluster(), ground.version(), InstantSource.system()),
@@ -105,6 +107,7 @@ public final class Services {
             new ClusterService(
                 replica,
                 reads,
+                ground.waiting(),
                 ground.members(),
                 ground.version(),
                 ground.dnsReplies(),

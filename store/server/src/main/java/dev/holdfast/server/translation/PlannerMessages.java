@@ -169,7 +169,13 @@ public final class PlannerMessages {
       case DRIFT_CAUSE_REMOVAL_LIMITED -> Drift.Cause.REMOVAL_LIMITED;
       case DRIFT_CAUSE_FILE_ERROR -> Drift.Cause.FILE_ERROR;
       case DRIFT_CAUSE_NOT_PROPOSED -> Drift.Cause.NOT_PROPOSED;
-      case DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->
+      case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
+          DRIFT_CAUSE_FROZEN,
+          DRIFT_CAUSE_REFUSED_BY_GUARD,
+          DRIFT_CAUSE_NO_SUCH_ZONE,
+          DRIFT_CAUSE_NOT_EXAMINED,
+          DRIFT_CAUSE_UNSPECIFIED,
+          UNRECOGNIZED ->
           throw field.invalid("is no cause that a planner reports");
     };
   }

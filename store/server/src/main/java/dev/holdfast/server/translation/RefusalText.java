@@ -58,6 +58,11 @@ public final class RefusalText {
     return new RefusalText(state, Instant.now()).withNextStep(refusal);
   }
 
+  /// Only what is wrong.
+  public static String withoutNextStep(Refusal refusal, State state) {
+    return new RefusalText(state, Instant.now()).sentence(refusal);
+  }
+
   /// What was wrong, from the text in the audit log.
   static String ofStored(String message) {
     return parse(message)

@@ -7,11 +7,12 @@ import * as endpoint from './endpoint.js';
 import * as plan from './plan.js';
 import * as pools from './pools.js';
 import * as audit from './audit.js';
+import * as drift from './drift.js';
 const { a, button, div, form, h1, header, input, label, main, nav, p, span } = tags;
 
 // By the first part of the address after `#/`.
-const VIEWS = { '': overview, endpoint, plan, pools, audit };
-const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit']];
+const VIEWS = { '': overview, endpoint, plan, pools, audit, drift };
+const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift']];
 
 const LOOK_EVERY = 3000;
 

@@ -1,6 +1,7 @@
-// Nodes, alarms, DNS load, and what happened in the last hour.
+// Nodes, alarms, drift, DNS load, and what happened in the last hour.
 import { LOCAL, all, call } from './api.js';
 import { follow } from './audit.js';
+import { summary } from './drift.js';
 import { badge, duration, endpointLink, grid, part, planLink, plot, problem, subjects, tags, when } from './parts.js';
 const { div, h1, li, p, ul } = tags;
 
@@ -10,7 +11,7 @@ const HOUR = 3600 * 1000;
 const SHOWN = 30;
 
 // Commands after which every answer and rule is the same.
-const WITHOUT_CHANGE = /^(OpenPlan|StageRecordSets|SealPlan|ClaimEnactment|ReportBackends|ReportEnactment|CleanUp|AbandonPlan)$/;
+const WITHOUT_CHANGE = /^(OpenPlan|StageRecordSets|SealPlan|ClaimEnactment|ReportBackends|ForgetPlanner|ReportEnactment|CleanUp|AbandonPlan)$/;
 
 const total = status => (status.dnsReplies || []).reduce((sum, replies) => sum + Number(replies.count), 0);
 
@@ -25,7 +26,7 @@ function rates(before, after) {
 }
 
 async function sample(nodes, own) {
-  const status = await call('ClusterService/Status');
+  const status = await call('ClusterService/Status', { withDrift: true });
   const ids = (status.members || []).map(member => member.nodeId);
   const found = await Promise.all(ids.map(async id => {
     const last = nodes[id] || { rates: [] };
@@ -139,6 +140,7 @@ export function view({ status, nodes = {}, entries = [], freezes = [], waitingPl
     alarms.length > 0 && div({ class: 'problem', role: 'alert' }, ul({}, alarms.map(alarm => li({}, alarm)))),
     part('Nodes', grid('Nodes', ['node', 'role', 'lag', 'DNS queries', 'answers per second', 'version'],
       Object.entries(nodes).map(entry => row(entry, newest)), 'Loading')),
+    status && part('Drift', summary(status.drift || {})),
     part('Refused in the last hour', grid('Refused', ['when', 'command', 'subject', 'caller', 'rule'],
       refused.slice(0, SHOWN).map(entry => audited(entry, entry.refusals.join('; '))), 'Nothing')),
     part('Frozen', grid('Frozen', ['what', 'by', 'reason', 'when'], freezes.map(frozen), 'Nothing')),

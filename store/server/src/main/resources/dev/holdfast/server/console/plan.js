@@ -84,13 +84,16 @@ const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], 
   ...heldGenerations.filter(held => held.generation === generation).map(held => `${name}: ${held.endpointCount} endpoints`),
 ]).join(', ');
 
+// What caused a plan: a planner's files, its health checks, or a person or another program.
+const source = plan => (plan.source || '').replace('PLAN_SOURCE_', '').toLowerCase();
+
 const viewAll = ({ plans, targets = [], enacted = {}, error }) => div({},
   h1({}, 'Plans'),
   problem(error),
   plans && plans.length > 0 && part('Timeline', timeline(plans.slice(0, DRAWN), enacted)),
-  grid('Plans', ['plan', 'state', 'live at', 'other targets', 'author', 'reason', 'opened'], (plans || []).map(plan => [
+  grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], (plans || []).map(plan => [
     planLink(plan.generation), stateOf(plan), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
-    plan.author, plan.reason, when(plan.openedAt),
+    source(plan), plan.author, plan.reason, when(plan.openedAt),
   ]), plans ? 'No plan' : 'Loading'));
 
 const share = (live, count = 0) => div({},

@@ -1,0 +1,101 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.ReportedDrift;
+import dev.holdfast.v1.ReportedZone;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// Drift and planners by the command, against three nodes.
+class DriftCommandIT {
+  private static final String ZONE = "drift.test.";
+  private static final String PLANNER = "drift-1";
+
+  @BeforeAll
+  static void createZone() {
+    LiveNodes.done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+  }
+
+  /// Other tests share the nodes.
+  @AfterEach
+  void forgetPlanners() {
+    LiveNodes.run("drift", "--forget", PLANNER + " (bob)");
+    LiveNodes.run("drift", "--forget", PLANNER + " (eve)");
+  }
+
+  @Test
+  void showsNamesCausesNextStepsAndPlanners() {
+    report("bob", "drift.test.yaml:3: no type AAA", 1);
+
+    assertThat(LiveNodes.done("drift", ZONE).out())
+        .containsPattern("zone drift.test. +\\S+Z +error in a file +- +drift-1 +drift.test.yaml:3")
+        .containsPattern("n0.drift.test. +\\S+Z +changed by hand")
+        .contains("no type AAA", "holdfast plan submit FILE --enact")
+        .containsPattern("drift-1 \\(bob\\) +reporting +\\S+Z +drift.test.");
+    assertThat(LiveNodes.done("drift", ZONE, "--output", "json").out())
+        .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");
+    assertThat(LiveNodes.done("status").out())
+        .contains("DRIFT: ", "(changed by hand)", "See 'holdfast drift'.");
+  }
+
+  @Test
+  void checkSucceedsOnlyIfAPlannerReportsAndNothingDrifts() {
+    assertThat(LiveNodes.run("drift", ZONE, "--check").exitCode()).isOne();
+
+    report("bob", "", 0);
+    assertThat(LiveNodes.done("drift", ZONE, "--check").out())
+        .startsWith("All names are as their planners want.");
+    assertThat(LiveNodes.done("status").out()).doesNotContainIgnoringCase("drift");
+
+    report("bob", "", 1);
+    assertThat(LiveNodes.run("drift", ZONE, "--check").exitCode()).isOne();
+  }
+
+  @Test
+  void aListThatIsCutShortShowsHowToGetTheRest() {
+    report("bob", "", 1200);
+
+    assertThat(LiveNodes.done("drift", ZONE).err())
+        .contains("Only the first 100 of 1200 entries are shown. Add --limit 1200 to see all.");
+    Cli all = LiveNodes.done("drift", ZONE, "--limit", "1200");
+    assertThat(all.lines().stream().filter(line -> line.startsWith("n"))).hasSize(1200);
+    assertThat(all.err()).isEmpty();
+  }
+
+  @Test
+  void forgetsAPlannerByItsNameUnlessThatIsAmbiguous() {
+    report("bob", "", 0);
+    report("eve", "", 0);
+    Cli ambiguous = LiveNodes.run("drift", "--forget", PLANNER);
+    assertThat(ambiguous.exitCode()).isEqualTo(2);
+    assertThat(ambiguous.err()).contains("'drift-1 (bob)', 'drift-1 (eve)'");
+
+    LiveNodes.done("drift", "--forget", "drift-1 (eve)");
+    LiveNodes.done("drift", "--forget", PLANNER);
+
+    assertThat(LiveNodes.done("drift", ZONE).out()).contains("No planner reports on zone " + ZONE);
+    assertThat(LiveNodes.run("drift", "--forget", PLANNER).exitCode()).isOne();
+  }
+
+  private static void report(String caller, String problem, int changedByHand) {
+    ReportPlannerRequest.Builder report =
+        ReportPlannerRequest.newBuilder()
+            .setPlanner(PLANNER)
+            .addZones(ReportedZone.newBuilder().setName(ZONE).setProblem(problem));
+    IntStream.range(0, changedByHand)
+        .forEach(i ->
+            report.addDrifts(
+                ReportedDrift.newBuilder()
+                    .setName("n%d.%s".formatted(i, ZONE))
+                    .setCause(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND)));
+    try (HoldfastClient client = LiveNodes.cluster().client(caller)) {
+      client.planners().report(report.build());
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.holdfast.cli.drift;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.cli.console.Table;
+import dev.holdfast.cli.console.Texts;
+import dev.holdfast.cli.console.Times;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.DriftCount;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.ListDriftResponse;
+import dev.holdfast.v1.PlannerState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Prints drift and planners.
+public final class DriftText {
+  /// Zones that a planner's row names. A silent planner's are all named below the table.
+  private static final int ZONES_IN_ROW = 3;
+
+  private static final int ZONES_IN_NOTE = 50;
+
+  private DriftText() {}
+
+  /// One sentence for each thing that needs attention; none if all is in order.
+  public static List<String> inShort(DriftSummary summary) {
+    List<String> sentences = new ArrayList<>();
+    if (summary.getCausesCount() > 0) {
+      sentences.add(causes(summary));
+    }
+    if (summary.getUnlistedCount() > 0) {
+      sentences.add(
+          "Planners have left %s out of their reports, which are full."
+              .formatted(Texts.counted(summary.getUnlistedCount(), "drifting name")));
+    }
+    if (summary.getSilentPlannerCount() > 0) {
+      sentences.add(
+          "Stuck or gone: %d of %s."
+              .formatted(
+                  summary.getSilentPlannerCount(),
+                  Texts.counted(summary.getPlannerCount(), "planner")));
+    }
+    if (summary.getTroubledPlannerCount() > 0) {
+      sentences.add(
+          "In trouble: %d of %s."
+              .formatted(
+                  summary.getTroubledPlannerCount(),
+                  Texts.counted(summary.getPlannerCount(), "planner")));
+    }
+    return sentences;
+  }
+
+  private static String causes(DriftSummary summary) {
+    return summary.getCausesList().stream()
+        .map(one ->
+            "%d since %s (%s)"
+                .formatted(one.getCount(), Times.print(one.getSince()), why(one.getCause())))
+        .collect(Collectors.joining(", ", "Names that are not as planned: ", "."));
+  }
+
+  static long count(DriftSummary summary) {
+    return summary.getCausesList().stream().mapToLong(DriftCount::getCount).sum();
+  }
+
+  static Reporter reporter(PlannerState planner) {
+    return new Reporter(planner.getPlanner(), planner.getCaller());
+  }
+
+  /// @param zone empty for all zones
+  static String of(ListDriftResponse drift, String zone) {
+    String names =
+        drift.getEntriesCount() == 0
+            ? nothing(drift.getSummary())
+            : names(drift.getEntriesList()) + "\n\n" + nextSteps(drift.getEntriesList());
+    String planners =
+        drift.getPlannersCount() == 0
+            ? "No planner reports%s, so only names that wait for a planner's plan can be listed."
+                .formatted(zone.isEmpty() ? "" : " on zone " + zone)
+            : planners(drift.getPlannersList());
+    return names + "\n\n" + planners;
+  }
+
+  private static String nothing(DriftSummary summary) {
+    return summary.getPlannerCount() > 0 && inShort(summary).isEmpty()
+        ? "All names are as their planners want."
+        : "No drift is known.";
+  }
+
+  private static String names(List<DriftEntry> entries) {
+    Table table = Table.of("NAME", "SINCE", "WHY", "PLAN", "PLANNER", "DETAIL");
+    for (DriftEntry entry : entries) {
+      table.row(
+          (entry.getWholeZone() ? "zone " : "") + entry.getName(),
+          Times.print(entry.getSince()),
+          why(entry.getCause()),
+          entry.getGeneration() == 0 ? "-" : entry.getGeneration(),
+          orDash(entry.getPlanner()) + (entry.getPlannerSilent() ? " (silent)" : ""),
+          orDash(entry.getDetail()));
+    }
+    return table.toString();
+  }
+
+  private static String nextSteps(List<DriftEntry> entries) {
+    return entries.stream()
+        .map(entry -> "  %s: %s".formatted(why(entry.getCause()), entry.getNextStep()))
+        .distinct()
+        .collect(Collectors.joining("\n", "Next steps:\n", ""));
+  }
+
+  private static String why(DriftCause cause) {
+    return switch (cause) {
+      case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed by hand";
+      case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
+      case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
+      case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
+      case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
+      case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
+      case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
+      case DRIFT_CAUSE_FROZEN -> "frozen";
+      case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
+      case DRIFT_CAUSE_NO_SUCH_ZONE -> "no such zone";
+      case DRIFT_CAUSE_NOT_EXAMINED -> "waiting, cause not examined";
+      case DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
+    };
+  }
+
+  private static String planners(List<PlannerState> planners) {
+    Table table = Table.of("PLANNER", "STATE", "LAST REPORT", "ZONES");
+    for (PlannerState planner : planners) {
+      String state = planner.getTrouble().isEmpty() ? "reporting" : "IN TROUBLE";
+      table.row(
+          reporter(planner).key(),
+          planner.getSilent() ? "SILENT" : state,
+          Times.print(planner.getReportedAt()),
+          zones(planner, ZONES_IN_ROW));
+    }
+    String notes = planners.stream().flatMap(DriftText::notes).collect(Collectors.joining("\n"));
+    return notes.isEmpty() ? table.toString() : table + "\n\n" + notes;
+  }
+
+  private static String zones(PlannerState planner, int most) {
+    List<String> named = planner.getZonesList().stream().limit(most).toList();
+    long others = planner.getZoneCount() - named.size();
+    return named.isEmpty()
+        ? "none"
+        : String.join(", ", named) + (others == 0 ? "" : " and %d more".formatted(others));
+  }
+
+  private static Stream<String> notes(PlannerState planner) {
+    String name = reporter(planner).key();
+    List<String> notes = new ArrayList<>();
+    if (planner.getSilent()) {
+      notes.add(
+          """
+          Planner %s is stuck or gone, so it follows neither its files nor its health checks. Its zones: %s
+            Restart it. If it has stopped for good, run: holdfast drift --forget '%s'\
+          """
+              .formatted(name, zones(planner, ZONES_IN_NOTE), name.replace("'", "'\\''")));
+    }
+    if (!planner.getTrouble().isEmpty()) {
+      notes.add("Planner %s reports: %s".formatted(name, planner.getTrouble()));
+    }
+    if (planner.getUnlistedCount() > 0) {
+      notes.add(
+          "The report of planner %s is full and leaves out %s."
+              .formatted(name, Texts.counted(planner.getUnlistedCount(), "drifting name")));
+    }
+    if (planner.getMissedCount() > 0) {
+      notes.add(
+          "Planner %s found %s only by its full comparison, and so later than usual."
+              .formatted(name, Texts.counted(planner.getMissedCount(), "difference")));
+    }
+    return notes.stream();
+  }
+
+  private static String orDash(String text) {
+    return text.isEmpty() ? "-" : text;
+  }
+}

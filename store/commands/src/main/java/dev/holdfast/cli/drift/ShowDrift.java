@@ -1,0 +1,153 @@
+package dev.holdfast.cli.drift;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.cli.connect.ChangeOptions;
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.ForgetPlannerRequest;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.ListDriftResponse;
+import dev.holdfast.v1.PageRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Lists drift and planners, or removes the report of a planner.
+@Command(
+    name = "drift",
+    description = {
+      "Lists the names whose live records differ from what their planner wants, and why.",
+      "It also shows the next step for each cause, and the planners. A planner that has not reported for a minute is stuck or gone."
+          + " Drift does not change the exit code, unless --check is given."
+    },
+    footer = {
+      "  holdfast drift",
+      "  holdfast drift eu.example. --check",
+      "  holdfast drift --limit 5000 --output json",
+      "  holdfast drift --forget planner-2 --reason 'its machine is gone'"
+    })
+public final class ShowDrift extends ClusterCommand {
+  @Parameters(
+      paramLabel = "ZONE",
+      arity = "0..1",
+      description = "Only this zone and its planners. A role for this zone is enough then.")
+  private String zone = "";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of names. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "100")
+  private int limit;
+
+  @Option(
+      names = "--check",
+      description =
+          "Exit with 1 if a name drifts, if a planner is silent or reports trouble, or if there is"
+              + " no planner.")
+  private boolean check;
+
+  @Option(
+      names = "--forget",
+      paramLabel = "PLANNER",
+      description =
+          "Remove the report of a planner that has stopped for good, which ends its alert. No"
+              + " record changes.")
+  private Optional<String> forget = Optional.empty();
+
+  @Mixin private ReadingOptions reading = new ReadingOptions();
+  @Mixin private ChangeOptions change = new ChangeOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) {
+    if (limit < 1) {
+      throw CommandException.usage("--limit is %d; give at least 1.".formatted(limit));
+    }
+    if (forget.isPresent()) {
+      if (check || !zone.isEmpty()) {
+        throw CommandException.usage(
+            "--forget removes a planner's report for all its zones; give it without a zone and"
+                + " without --check.");
+      }
+      return forget(client, console, forget.get());
+    }
+    ListDriftResponse.Builder drift = page(client, "", limit).toBuilder();
+    while (!drift.getNextPageToken().isEmpty() && drift.getEntriesCount() < limit) {
+      ListDriftResponse next =
+          page(client, drift.getNextPageToken(), limit - drift.getEntriesCount());
+      drift.addAllEntries(next.getEntriesList()).setNextPageToken(next.getNextPageToken());
+    }
+    console.show(drift, () -> DriftText.of(drift.build(), zone));
+    if (!drift.getNextPageToken().isEmpty()) {
+      long all = Math.max(DriftText.count(drift.getSummary()), limit + 1L);
+      console.note(
+          "Only the first %d of %d entries are shown. Add --limit %d to see all%s."
+              .formatted(limit, all, all, zone.isEmpty() ? ", or name a zone" : ""));
+    }
+    return check && !isInOrder(drift.getSummary()) ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  private static boolean isInOrder(DriftSummary summary) {
+    return summary.getPlannerCount() > 0 && DriftText.inShort(summary).isEmpty();
+  }
+
+  private ListDriftResponse page(HoldfastClient client, String token, int size) {
+    return client
+        .planners()
+        .drift(
+            ListDriftRequest.newBuilder()
+                .setZone(zone)
+                .setRead(reading.message())
+                .setPage(
+                    PageRequest.newBuilder()
+                        .setPageSize(Math.min(size, Limits.PAGE_SIZE_MAX))
+                        .setPageToken(token))
+                .build());
+  }
+
+  private ExitCode forget(HoldfastClient client, Console console, String name) {
+    Reporter planner = find(client, name);
+    ForgetPlannerRequest request =
+        ForgetPlannerRequest.newBuilder()
+            .setHeader(change.header())
+            .setPlanner(planner.planner())
+            .setCaller(planner.caller())
+            .build();
+    console.show(
+        client.planners().forget(request),
+        () ->
+            "The report of planner %s was removed. If the planner still runs, it reports again."
+                .formatted(planner.key()));
+    return ExitCode.DONE;
+  }
+
+  /// The planner's name is enough, unless several callers run a planner of that name.
+  private Reporter find(HoldfastClient client, String name) {
+    List<Reporter> all =
+        page(client, "", 1).getPlannersList().stream().map(DriftText::reporter).toList();
+    List<Reporter> named = all.stream().filter(one -> one.planner().equals(name)).toList();
+    if (named.isEmpty() || all.contains(Reporter.of(name))) {
+      return Reporter.of(name);
+    }
+    if (named.size() > 1) {
+      throw CommandException.usage(
+          "Several callers run a planner named %s. Give one of these: %s."
+              .formatted(
+                  name,
+                  named.stream()
+                      .map(one -> "'" + one.key() + "'")
+                      .collect(Collectors.joining(", "))));
+    }
+    return named.getFirst();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.holdfast.golden;
+
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.drift.Planners;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.record.DomainName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Reads and shows the reports of planners in golden scripts.
+final class ScriptPlanners {
+  private ScriptPlanners() {}
+
+  /// `planner-1 part zone eu.example. broken us.example. by-hand a.example. resolved b.example.`
+  static Command report(List<String> words) {
+    List<Command.ReportedZone> zones = new ArrayList<>();
+    after("zone", words).forEach(zone -> zones.add(new Command.ReportedZone(zone, "")));
+    after("broken", words).forEach(zone -> zones.add(new Command.ReportedZone(zone, "bad file")));
+    Drift byHand = new Drift(Drift.Cause.CHANGED_BY_HAND, "");
+    return new Command.ReportPlanner(
+        words.getFirst(),
+        new PlannerStatus.Summary("", 0, 0),
+        words.contains("part"),
+        zones,
+        List.of(),
+        after("by-hand", words).stream()
+            .map(owner -> new Command.ReportedDrift(owner, byHand))
+            .toList(),
+        after("resolved", words));
+  }
+
+  private static List<DomainName> after(String keyword, List<String> words) {
+    return IntStream.range(1, words.size())
+        .filter(i -> words.get(i - 1).equals(keyword))
+        .mapToObj(i -> DomainName.of(words.get(i)))
+        .toList();
+  }
+
+  static List<String> show(Planners planners, Instant now) {
+    List<String> lines = new ArrayList<>();
+    planners
+        .byKey()
+        .forEach((key, status) -> {
+          lines.add(key + (status.isSilent(now) ? " is silent" : " reports"));
+          status
+              .zones()
+              .forEach((zone, files) ->
+                  lines.add(
+                      "  zone %s %s since %s"
+                          .formatted(
+                              zone,
+                              files.problem().isEmpty() ? "in force" : files.problem(),
+                              files.since())));
+          status
+              .names()
+              .forEach((owner, name) ->
+                  lines.add(
+                      "  %s %s since %s".formatted(owner, name.drift().cause(), name.since())));
+        });
+    return lines.isEmpty() ? List.of("none") : lines;
+  }
+}

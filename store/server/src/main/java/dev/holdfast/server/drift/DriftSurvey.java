@@ -1,0 +1,356 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.WaitingNames.Waiting;
+import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.RefusalText;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.PlannerState;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The drift in one state, of the whole store or of one zone. For one thread.
+public final class DriftSurvey {
+  /// A summary begins no further dry run after this many names, so that it stays cheap while a
+  /// large plan is enacted.
+  static final int EXAMINED_NAMES = 2_000;
+
+  /// All planners of one response together list this many zones by name.
+  private static final int LISTED_ZONES = 10_000;
+
+  /// What drifts: one name, or all names of a zone. A zone stands before its apex.
+  public record Key(DomainName name, boolean isZone) implements Comparable<Key> {
+    @Override
+    public int compareTo(Key other) {
+      int byName = name.compareTo(other.name);
+      return byName != 0 ? byName : Boolean.compare(other.isZone, isZone);
+    }
+
+    /// The form for page tokens.
+    public String text() {
+      return (isZone ? "z" : "n") + name;
+    }
+
+    public static Key parse(String text) {
+      return new Key(DomainName.ofEndpoint(text.replaceFirst("^.", "")), text.startsWith("z"));
+    }
+  }
+
+  /// A drifting name or zone. [#message] finds its cause.
+  public sealed interface Entry {
+    Key key();
+
+    Instant since();
+  }
+
+  /// @param planned the newest plan of a planner at the name
+  /// @param newest the newest plan of anybody, which is the one that enactors write there
+  private record Planned(Key key, Instant since, Waiting planned, Waiting newest)
+      implements Entry {}
+
+  private record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
+      implements Entry {}
+
+  private final State state;
+  private final Instant now;
+  private final Optional<DomainName> zone;
+  private final PlanTrials trials;
+  private final List<Entry> entries = new ArrayList<>();
+  private Instant waitingSince;
+  private Instant unfrozenWaitingSince;
+
+  /// @param zone the only zone of interest, if there is one
+  public DriftSurvey(WaitingNames names, State state, Instant now, Optional<DomainName> zone) {
+    this.state = state;
+    this.now = now.isAfter(state.clock()) ? now : state.clock();
+    this.zone = zone;
+    this.trials = new PlanTrials(state, this.now);
+    this.waitingSince = this.now;
+    this.unfrozenWaitingSince = this.now;
+    List<Entry> found = planned(names.in(state));
+    state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
+    found.sort(
+        Comparator.comparing(Entry::key)
+            .thenComparingInt(DriftSurvey::rank)
+            .thenComparing(Entry::since));
+    for (Entry entry : found) {
+      if (entries.isEmpty() || !entries.getLast().key().equals(entry.key())) {
+        entries.add(entry);
+      }
+    }
+  }
+
+  /// Of several entries for one name, the one with the lowest rank is listed.
+  private static int rank(Entry entry) {
+    return switch (entry) {
+      case Planned _ -> 0;
+      case Reported reported when reported.isSilent() -> 3;
+      case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 2 : 1;
+    };
+  }
+
+  private List<Entry> planned(List<Waiting> all) {
+    // The sort is stable, so the newest plan of each name stays first.
+    all.sort(Comparator.comparing(Waiting::owner));
+    List<Entry> found = new ArrayList<>();
+    int end = 0;
+    while (end < all.size()) {
+      int start = end++;
+      while (end < all.size() && all.get(end).owner().equals(all.get(start).owner())) {
+        end++;
+      }
+      addPlanned(all.subList(start, end), found);
+    }
+    return found;
+  }
+
+  /// @param plans all that wait at one name, the newest first
+  private void addPlanned(List<Waiting> plans, List<Entry> found) {
+    Waiting newest = plans.getFirst();
+    trials.add(newest);
+    if (!isWanted(newest.name())) {
+      return;
+    }
+    if (newest.differs()) {
+      Instant since = differsSince(plans);
+      waitingSince = earlier(waitingSince, since);
+      if (!isFrozen(newest.name())) {
+        unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
+      }
+    }
+    for (int i = 0; i < plans.size(); i++) {
+      Waiting waiting = plans.get(i);
+      if (waiting.plan().origin().isPlanner()) {
+        if (waiting.differs()) {
+          Instant since = differsSince(plans.subList(i, plans.size()));
+          found.add(new Planned(new Key(waiting.owner(), false), since, waiting, newest));
+        }
+        return;
+      }
+    }
+  }
+
+  /// A plan that replaces a waiting one does not make the drift younger.
+  private Instant differsSince(List<Waiting> newestFirst) {
+    Instant since = now;
+    for (int i = 0; i < newestFirst.size() && newestFirst.get(i).differs(); i++) {
+      since = earlier(since, newestFirst.get(i).plan().sealed().at());
+    }
+    return since;
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return other.isBefore(one) ? other : one;
+  }
+
+  private void addReported(String planner, PlannerStatus status, List<Entry> found) {
+    boolean isSilent = status.isSilent(now);
+    status
+        .zones()
+        .forEach((apex, files) -> {
+          if (!files.problem().isEmpty()
+              && zone.map(apex::equals).orElse(true)
+              && !(isSilent && hasReportingPlanner(apex))) {
+            Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
+            found.add(new Reported(new Key(apex, true), files.since(), drift, planner, isSilent));
+          }
+        });
+    status
+        .names()
+        .forEach((owner, drifting) -> {
+          Optional<DomainName> apex = state.zones().enclosing(owner).map(Zone::name);
+          if (isWanted(owner, apex)
+              && !(isSilent && apex.filter(this::hasReportingPlanner).isPresent())) {
+            Key key = new Key(owner, false);
+            found.add(new Reported(key, drifting.since(), drifting.drift(), planner, isSilent));
+          }
+        });
+  }
+
+  /// The last report of a silent planner only counts for zones that have no other planner.
+  private boolean hasReportingPlanner(DomainName apex) {
+    return state.planners().byKey().values().stream()
+        .anyMatch(status -> !status.isSilent(now) && status.zones().containsKey(apex));
+  }
+
+  private boolean isWanted(NameState name) {
+    return zone.isEmpty() || isWanted(name.owner(), name.zone().map(Zone::name));
+  }
+
+  /// A zone that has not been created yet has the names below it that are in no zone.
+  private boolean isWanted(DomainName owner, Optional<DomainName> apex) {
+    return zone.isEmpty() || (apex.isPresent() ? apex.equals(zone) : owner.isWithin(zone.get()));
+  }
+
+  private boolean isFrozen(NameState name) {
+    return name.zone().flatMap(in -> state.freezes().holding(in.name(), name.owner())).isPresent();
+  }
+
+  /// The time of the survey, which is never before the store's.
+  public Instant now() {
+    return now;
+  }
+
+  /// When the oldest plan of anybody was sealed that would still change a name; else [#now].
+  public Instant waitingSince() {
+    return waitingSince;
+  }
+
+  /// As [#waitingSince], for names that are not frozen.
+  public Instant unfrozenWaitingSince() {
+    return unfrozenWaitingSince;
+  }
+
+  /// The entries in their order.
+  public Iterator<Entry> entries(Optional<Key> after) {
+    return entries.stream()
+        .dropWhile(entry -> after.isPresent() && entry.key().compareTo(after.get()) <= 0)
+        .iterator();
+  }
+
+  public DriftEntry message(Entry entry) {
+    DriftCause cause = cause(entry);
+    DriftEntry.Builder message =
+        DriftEntry.newBuilder()
+            .setName(entry.key().name().toString())
+            .setWholeZone(entry.key().isZone())
+            .setSince(Times.message(entry.since()))
+            .setCause(cause)
+            .setNextStep(DriftMessages.nextStep(cause));
+    switch (entry) {
+      case Reported reported ->
+          message
+              .setDetail(reported.drift().detail())
+              .setPlanner(Reporter.of(reported.planner()).planner())
+              .setPlannerSilent(reported.isSilent());
+      case Planned planned -> explain(planned, message);
+    }
+    return message.build();
+  }
+
+  private void explain(Planned entry, DriftEntry.Builder message) {
+    Plan.Sealed plan = entry.planned().plan();
+    Waiting newest = entry.newest();
+    Optional<Refusal> refusal = trials.refusal(newest);
+    String why = refusal.map(found -> sentence(found, newest.name())).orElse("");
+    String replaced =
+        newest == entry.planned()
+            ? ""
+            : "Plan %d, which no planner made, is newer and is enacted instead. "
+                .formatted(newest.plan().generation());
+    message
+        .setGeneration(plan.generation())
+        .setPlanner(plan.origin().planner())
+        .setRule(refusal.map(Refusal::rule).orElse(""))
+        .setDetail((replaced + why).strip());
+  }
+
+  /// The caller may have no role for another zone, so its name and size are left out.
+  private String sentence(Refusal refusal, NameState name) {
+    boolean isOfOtherZone =
+        refusal.rule().equals(MaxEndpointsChanged.RULE)
+            && !refusal.subject().equals(name.zone().orElseThrow().name().toString());
+    return isOfOtherZone
+        ? "the plan changes too many endpoints of another zone at once (%s)"
+            .formatted(refusal.rule())
+        : RefusalText.withoutNextStep(refusal, state);
+  }
+
+  private DriftCause cause(Entry entry) {
+    return switch (entry) {
+      case Reported reported -> DriftMessages.cause(reported.drift().cause());
+      case Planned planned ->
+          obviousCause(planned.newest().name())
+              .orElseGet(() ->
+                  trials.refusal(planned.newest()).isPresent()
+                      ? DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD
+                      : DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+    };
+  }
+
+  /// The causes that need no dry run.
+  private Optional<DriftCause> obviousCause(NameState name) {
+    if (name.zone().isEmpty()) {
+      return Optional.of(DriftCause.DRIFT_CAUSE_NO_SUCH_ZONE);
+    }
+    return isFrozen(name) ? Optional.of(DriftCause.DRIFT_CAUSE_FROZEN) : Optional.empty();
+  }
+
+  private record Tally(long count, Instant since) {
+    Tally plus(Tally other) {
+      return new Tally(count + other.count, earlier(since, other.since));
+    }
+  }
+
+  public DriftSummary summary() {
+    Map<DriftCause, Tally> tallies = new EnumMap<>(DriftCause.class);
+    // Old plans are examined first, because they are the ones that are likely to be refused.
+    entries.stream()
+        .sorted(Comparator.comparing(Entry::since))
+        .forEachOrdered(entry ->
+            tallies.merge(affordableCause(entry), new Tally(1, entry.since()), Tally::plus));
+    DriftSummary.Builder summary = DriftSummary.newBuilder();
+    tallies.forEach((cause, tally) ->
+        summary
+            .addCausesBuilder()
+            .setCause(cause)
+            .setCount(tally.count())
+            .setSince(Times.message(tally.since())));
+    List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
+    return summary
+        .setPlannerCount(planners.size())
+        .setSilentPlannerCount((int) planners.stream().filter(it -> it.isSilent(now)).count())
+        .setTroubledPlannerCount(
+            (int) planners.stream().filter(it -> !it.summary().trouble().isEmpty()).count())
+        .setUnlistedCount(planners.stream().mapToLong(it -> it.summary().unlisted()).sum())
+        .build();
+  }
+
+  private DriftCause affordableCause(Entry entry) {
+    return entry instanceof Planned planned
+            && trials.triedNames() >= EXAMINED_NAMES
+            && obviousCause(planned.newest().name()).isEmpty()
+            && !trials.hasTried(planned.newest())
+        ? DriftCause.DRIFT_CAUSE_NOT_EXAMINED
+        : cause(entry);
+  }
+
+  /// The planners in the order of their names. For one zone these are its planners, and their other
+  /// zones are left out.
+  public List<PlannerState> planners() {
+    int each = LISTED_ZONES / Math.max(1, state.planners().byKey().size());
+    return ofZone()
+        .map(planner ->
+            DriftMessages.planner(
+                planner.getKey(),
+                planner.getValue(),
+                zone.map(Stream::of)
+                    .orElseGet(() -> planner.getValue().zones().keySet().stream().limit(each)),
+                now))
+        .toList();
+  }
+
+  private Stream<Map.Entry<String, PlannerStatus>> ofZone() {
+    return state.planners().byKey().entrySet().stream()
+        .filter(planner -> zone.map(planner.getValue().zones()::containsKey).orElse(true));
+  }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds the names at which sealed plans can still go live. One instance serves all threads of a
+/// node.
+///
+/// A name's generation only grows while its zone exists. So each search looks only at the names
+/// that waited in the previous one, and a plan that is live costs nothing, however large it is.
+public final class WaitingNames {
+  /// A plan that can still go live at a name.
+  ///
+  /// @param differs whether the plan has other contents there than are live
+  record Waiting(NameState name, Plan.Sealed plan, boolean differs) {
+    DomainName owner() {
+      return name.owner();
+    }
+  }
+
+  /// @param apexes of the zones at that time
+  private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
+
+  private volatile Found previous = new Found(Set.of(), Map.of());
+
+  /// The newest plan first, and the names of each plan in their order.
+  List<Waiting> in(State state) {
+    Found known = previous;
+    boolean hasSameZones = known.apexes() == state.zones().apexes();
+    NameLookup lookup = new NameLookup(state.zones());
+    List<Waiting> all = new ArrayList<>();
+    Map<Long, List<DomainName>> byGeneration = new HashMap<>();
+    for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
+      var planned = plan.contents().endpoints();
+      Collection<DomainName> candidates =
+          hasSameZones && known.byGeneration().containsKey(plan.generation())
+              ? known.byGeneration().get(plan.generation())
+              : planned.keySet();
+      List<DomainName> left = new ArrayList<>();
+      for (DomainName owner : candidates) {
+        NameState name = lookup.at(owner);
+        if (name.generation() < plan.generation()) {
+          left.add(owner);
+          all.add(new Waiting(name, plan, !name.contents().equals(planned.get(owner))));
+        }
+      }
+      byGeneration.put(plan.generation(), left);
+    }
+    previous = new Found(state.zones().apexes(), byGeneration);
+    return all;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.holdfast.server.translation;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.PlannerState;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/// Drift and planners as messages.
+public final class DriftMessages {
+  private DriftMessages() {}
+
+  public static DriftCause cause(Drift.Cause cause) {
+    return switch (cause) {
+      case CHANGED_BY_HAND -> DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND;
+      case NEWER_FILES -> DriftCause.DRIFT_CAUSE_NEWER_FILES;
+      case HEALTH_UNKNOWN -> DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
+      case REMOVAL_LIMITED -> DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
+      case FILE_ERROR -> DriftCause.DRIFT_CAUSE_FILE_ERROR;
+      case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
+    };
+  }
+
+  /// What an operator can do about drift with this cause.
+  public static String nextStep(DriftCause cause) {
+    return switch (cause) {
+      case DRIFT_CAUSE_CHANGED_BY_HAND ->
+          "To keep the change, write it into the name's entry in its plan file. To return to the"
+              + " file, run 'holdfast plan submit FILE --enact'.";
+      case DRIFT_CAUSE_NEWER_FILES ->
+          "Give this planner the same plan files as the others, or stop it.";
+      case DRIFT_CAUSE_HEALTH_UNKNOWN ->
+          "This ends when the planner has checked each backend once. If it lasts, read the"
+              + " planner's log.";
+      case DRIFT_CAUSE_REMOVAL_LIMITED ->
+          "Unhealthy addresses are still answered. Repair the backends that 'holdfast health'"
+              + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
+      case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
+      case DRIFT_CAUSE_NOT_PROPOSED ->
+          "Remove the cause that the detail names. The planner tries again by itself.";
+      case DRIFT_CAUSE_WAITING_FOR_ENACTOR ->
+          "If this lasts, check that an enactor runs, and read its log. An enactor with --atomic"
+              + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
+              + " the plan by hand.";
+      case DRIFT_CAUSE_FROZEN ->
+          "The plan goes live when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
+              + " 'holdfast unfreeze' ends it.";
+      case DRIFT_CAUSE_REFUSED_BY_GUARD ->
+          "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"
+              + " diff PLAN' shows how to allow it.";
+      case DRIFT_CAUSE_NO_SUCH_ZONE ->
+          "Create the zone with 'holdfast zone create', or remove its plan files.";
+      case DRIFT_CAUSE_NOT_EXAMINED, DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->
+          throw new IllegalArgumentException("no entry has the cause " + cause);
+    };
+  }
+
+  /// @param zones those of its zones to list by name
+  public static PlannerState planner(
+      String key, PlannerStatus status, Stream<DomainName> zones, Instant now) {
+    Reporter reporter = Reporter.of(key);
+    return PlannerState.newBuilder()
+        .setPlanner(reporter.planner())
+        .setCaller(reporter.caller())
+        .setReportedAt(Times.message(status.reportedAt()))
+        .setSilent(status.isSilent(now))
+        .setTrouble(status.summary().trouble())
+        .setUnlistedCount(status.summary().unlisted())
+        .setMissedCount(status.summary().missed())
+        .setZoneCount(status.zones().size())
+        .addAllZones(zones.map(DomainName::toString).toList())
+        .build();
+  }
+}

@@ -1,0 +1,110 @@
+// The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
+import { LOCAL, call } from './api.js';
+import { badge, endpointLink, grid, part, planLink, problem, tags, when } from './parts.js';
+const { a, div, h1, li, p, strong, ul } = tags;
+
+const EVERY = 3000;
+const SHOWN = 500;
+const ZONES_SHOWN = 20;
+
+const CAUSES = {
+  DRIFT_CAUSE_CHANGED_BY_HAND: 'changed by hand',
+  DRIFT_CAUSE_NEWER_FILES: 'another planner has newer files',
+  DRIFT_CAUSE_HEALTH_UNKNOWN: 'backends not checked yet',
+  DRIFT_CAUSE_REMOVAL_LIMITED: 'removal limited by a guard',
+  DRIFT_CAUSE_FILE_ERROR: 'error in a file',
+  DRIFT_CAUSE_NOT_PROPOSED: 'plan not accepted',
+  DRIFT_CAUSE_WAITING_FOR_ENACTOR: 'waiting for an enactor',
+  DRIFT_CAUSE_FROZEN: 'frozen',
+  DRIFT_CAUSE_REFUSED_BY_GUARD: 'refused by a guard',
+  DRIFT_CAUSE_NO_SUCH_ZONE: 'no such zone',
+  DRIFT_CAUSE_NOT_EXAMINED: 'waiting, cause not examined',
+};
+
+const why = cause => CAUSES[cause] || 'unknown';
+
+export function start(zone, set) {
+  let busy = false;
+  const load = async () => {
+    if (busy || document.hidden) {
+      return;
+    }
+    busy = true;
+    try {
+      set({ zone, drift: await call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), error: null });
+    } catch (error) {
+      set({ zone, error });
+    } finally {
+      busy = false;
+    }
+  };
+  load();
+  const timer = setInterval(load, EVERY);
+  return () => clearInterval(timer);
+}
+
+// What needs attention beside the names.
+function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) {
+  const found = [
+    silentPlannerCount && `Planners that are stuck or gone: ${silentPlannerCount} of ${plannerCount}.`,
+    troubledPlannerCount && `Planners in trouble: ${troubledPlannerCount} of ${plannerCount}.`,
+    unlistedCount && `Drifting names that did not fit into the planners' reports: ${unlistedCount}.`,
+  ].filter(Boolean);
+  return found.length > 0 && div({ class: 'problem', role: 'alert' }, found.map(text => p({}, text)));
+}
+
+const nothing = ({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) =>
+  !plannerCount ? 'No planner reports'
+    : silentPlannerCount || troubledPlannerCount || unlistedCount ? 'No drift is known' : 'All names are as their planners want';
+
+// The short form, for the overview.
+export const summary = counts => div({},
+  warnings(counts),
+  grid('Drift by cause', ['why', 'names', 'oldest'],
+    (counts.causes || []).map(({ cause, count, since }) => [a({ href: '#/drift' }, why(cause)), count, when(since)]), nothing(counts)));
+
+const zoneLink = zone => a({ href: '#/drift/' + encodeURIComponent(zone) }, zone);
+
+const name = entry => [
+  entry.wholeZone ? ['zone ', zoneLink(entry.name)] : endpointLink(entry.name),
+  when(entry.since),
+  why(entry.cause),
+  entry.detail,
+  entry.generation && planLink(entry.generation),
+  (entry.planner || '') + (entry.plannerSilent ? ' (silent)' : ''),
+];
+
+function zones({ zones: listed = [], zoneCount = 0 }) {
+  const shown = listed.slice(0, ZONES_SHOWN);
+  const others = Number(zoneCount) - shown.length;
+  return div({}, shown.map(zone => div({}, zoneLink(zone))), others > 0 && `and ${others} more`);
+}
+
+const planner = report => [
+  report.planner + (report.caller ? ` (${report.caller})` : ''),
+  report.silent ? badge('bad', 'stuck or gone') : report.trouble ? badge('bad', 'in trouble') : badge('good', 'reporting'),
+  when(report.reportedAt),
+  zones(report),
+  div({},
+    report.silent && div({}, "Restart it. If it has stopped for good, remove it with 'holdfast drift --forget PLANNER'."),
+    report.trouble && div({}, report.trouble),
+    report.missedCount && div({}, `Differences that only its full comparison found: ${report.missedCount}.`)),
+];
+
+function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [] }) {
+  const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
+  const steps = new Map(entries.map(entry => [entry.cause, entry.nextStep]));
+  return [
+    warnings(counts),
+    part('Names',
+      nextPageToken && p({ role: 'status' }, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
+      grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
+    steps.size > 0 && part('Next steps', ul({}, [...steps].map(([cause, step]) => li({}, strong({}, why(cause)), ': ', step)))),
+    part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
+  ];
+}
+
+export const view = ({ zone, drift, error }) => div({},
+  h1({}, zone ? `Drift in ${zone}` : 'Drift'),
+  problem(error),
+  drift ? lists(drift) : !error && p({ class: 'quiet' }, 'Loading'));
