@@ -167,3 +167,106 @@ tests:
             exp_annotations:
               summary: Signatures of n1 have 50% of their validity left
               runbook: runbook.md#HoldfastSignaturesEnd
+
+  - name: a plan waits, but at n2 only for a freeze; n3 is of an earlier release
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_plan_waiting_seconds{instance="n1"}', values: '0+60x20'}
+      - {series: 'holdfast_plan_waiting_seconds{instance="n2"}', values: '0+60x20'}
+      - {series: 'holdfast_plan_waiting_seconds{instance="n3"}', values: '0+60x20'}
+      - {series: 'holdfast_plan_unfrozen_waiting_seconds{instance="n1"}', values: '0+60x20'}
+      - {series: 'holdfast_plan_unfrozen_waiting_seconds{instance="n2"}', values: '0x20'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: HoldfastPlanWaits, exp_alerts: []}
+      - eval_time: 10m
+        alertname: HoldfastPlanWaits
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations:
+              summary: 'A plan has not gone live for 10m 0s'
+              runbook: runbook.md#HoldfastPlanWaits
+          - exp_labels: {severity: page, instance: n3}
+            exp_annotations:
+              summary: 'A plan has not gone live for 10m 0s'
+              runbook: runbook.md#HoldfastPlanWaits
+
+  - name: drift lasts, and a node that is cut off still has drift that has ended
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="removal-limited"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="changed-by-hand"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="frozen"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="file-error"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="waiting-for-enactor"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n2", cause="waiting-for-enactor"}', values: '0x30'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: HoldfastDrift, exp_alerts: []}
+      - eval_time: 20m
+        alertname: HoldfastDrift
+        exp_alerts:
+          - exp_labels: {severity: page, cause: removal-limited}
+            exp_annotations:
+              summary: 'Names have not been as planned for 20m 0s: removal-limited'
+              runbook: runbook.md#HoldfastDrift
+      - {eval_time: 20m, alertname: HoldfastDriftByOperator, exp_alerts: []}
+      - {eval_time: 4m, alertname: HoldfastPlanFileError, exp_alerts: []}
+      - eval_time: 10m
+        alertname: HoldfastPlanFileError
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'Plan files have had an error for 10m 0s'
+              runbook: runbook.md#HoldfastPlanFileError
+
+  - name: a change by hand has stayed for a day
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="changed-by-hand"}', values: '86400+60x10'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="frozen"}', values: '3600+60x10'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: HoldfastDriftByOperator
+        exp_alerts:
+          - exp_labels: {severity: ticket, cause: changed-by-hand}
+            exp_annotations:
+              summary: 'Names have differed from their plan files for over a day: changed-by-hand'
+              runbook: runbook.md#HoldfastDriftByOperator
+
+  - name: planner p1 falls silent, p2 restarts, and p3 only seems silent to a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_planner_stuck{instance="n1", planner="p1"}', values: '0x2 1x10'}
+      - {series: 'holdfast_planner_stuck{instance="n1", planner="p2"}', values: '0x8 1 1 0x3'}
+      - {series: 'holdfast_planner_stuck{instance="n1", planner="p3"}', values: '1x13'}
+      - {series: 'holdfast_planner_stuck{instance="n2", planner="p3"}', values: '0x13'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: HoldfastPlannerStuck
+        exp_alerts:
+          - exp_labels: {severity: page, planner: p1}
+            exp_annotations:
+              summary: 'Planner p1 is stuck or gone: its zones follow neither files nor health checks'
+              runbook: runbook.md#HoldfastPlannerStuck
+
+  - name: planner p1 reports trouble and has missed a change, and p2 has restarted after one
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_planner_trouble{instance="n1", planner="p1"}', values: '1x20'}
+      - {series: 'holdfast_planner_trouble{instance="n1", planner="p2"}', values: '0x20'}
+      - {series: 'holdfast_planner_missed_changes{instance="n1", planner="p1"}', values: '0x10 1x10'}
+      - {series: 'holdfast_planner_missed_changes{instance="n1", planner="p2"}', values: '3x10 0x10'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: HoldfastPlannerTrouble
+        exp_alerts:
+          - exp_labels: {severity: page, planner: p1}
+            exp_annotations:
+              summary: 'Planner p1 reports trouble in all its zones'
+              runbook: runbook.md#HoldfastPlannerTrouble
+      - eval_time: 15m
+        alertname: HoldfastPlannerMissedChange
+        exp_alerts:
+          - exp_labels: {severity: ticket, planner: p1}
+            exp_annotations:
+              summary: 'Planner p1 found a difference only by its full comparison'
+              runbook: runbook.md#HoldfastPlannerMissedChange

@@ -78,12 +78,59 @@ groups:
           summary: '{{ $labels.instance }} could not write a snapshot'
           runbook: runbook.md#HoldfastSnapshotFailed
 
+      # Nodes of earlier releases have only the second gauge.
       - alert: HoldfastPlanWaits
-        expr: holdfast_plan_waiting_seconds > 300
+        expr: (holdfast_plan_unfrozen_waiting_seconds or holdfast_plan_waiting_seconds) > 300
         labels: {severity: page}
         annotations:
-          summary: 'The newest plan has not gone live for {{ $value | humanizeDuration }}'
+          summary: 'A plan has not gone live for {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastPlanWaits
+
+      # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
+      - alert: HoldfastDrift
+        expr: >-
+          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error"}) > 900
+        labels: {severity: page}
+        annotations:
+          summary: 'Names have not been as planned for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
+          runbook: runbook.md#HoldfastDrift
+
+      - alert: HoldfastDriftByOperator
+        expr: min by (job, cause) (holdfast_drift_age_seconds{cause=~"changed-by-hand|frozen"}) > 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Names have differed from their plan files for over a day: {{ $labels.cause }}'
+          runbook: runbook.md#HoldfastDriftByOperator
+
+      - alert: HoldfastPlanFileError
+        expr: min by (job) (holdfast_drift_age_seconds{cause="file-error"}) > 300
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Plan files have had an error for {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastPlanFileError
+
+      - alert: HoldfastPlannerStuck
+        expr: min by (job, planner) (holdfast_planner_stuck) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: 'Planner {{ $labels.planner }} is stuck or gone: its zones follow neither files nor health checks'
+          runbook: runbook.md#HoldfastPlannerStuck
+
+      - alert: HoldfastPlannerTrouble
+        expr: min by (job, planner) (holdfast_planner_trouble) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'Planner {{ $labels.planner }} reports trouble in all its zones'
+          runbook: runbook.md#HoldfastPlannerTrouble
+
+      - alert: HoldfastPlannerMissedChange
+        expr: max by (job, planner) (increase(holdfast_planner_missed_changes[1h])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Planner {{ $labels.planner }} found a difference only by its full comparison'
+          runbook: runbook.md#HoldfastPlannerMissedChange
 
       - alert: HoldfastFrozen
         expr: holdfast_freezes{scope=~"store|zone"} > 0
