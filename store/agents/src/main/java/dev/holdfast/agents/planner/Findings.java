@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,13 +39,17 @@ final class Findings {
 
   private record Due(Instant at, DomainName owner) {}
 
-  private record Unsettled(Due due, Optional<Drift> drift) {}
+  private record Unsettled(Due due, Optional<Drift> drift, Optional<Long> ownPlan) {}
 
   private final InstantSource clock;
   private final DriftReport report;
   private final Map<DomainName, Unsettled> unsettled = new HashMap<>();
   private final NavigableSet<Due> schedule =
       new TreeSet<>(Comparator.comparing(Due::at).thenComparing(Due::owner));
+
+  /// By generation, how many names wait for each plan of this planner.
+  private final NavigableMap<Long, Integer> ownPlans = new TreeMap<>();
+
   private final Map<DomainName, List<String>> warnings = new HashMap<>();
   private Instant minuteEnds = Instant.MIN;
   private int lines;
@@ -58,10 +64,19 @@ final class Findings {
     Unsettled before = unsettled.remove(owner);
     if (before != null) {
       schedule.remove(before.due());
+      before
+          .ownPlan()
+          .ifPresent(
+              plan -> ownPlans.computeIfPresent(plan, (_, names) -> names == 1 ? null : names - 1));
     }
     if (!verdict.isSettled()) {
       Due due = new Due(clock.instant().plus(pause(verdict)), owner);
-      unsettled.put(owner, new Unsettled(due, verdict.drift()));
+      Optional<Long> ownPlan =
+          verdict.action() instanceof Verdict.Action.Await(long plan, boolean isOwn) && isOwn
+              ? Optional.of(plan)
+              : Optional.empty();
+      ownPlan.ifPresent(plan -> ownPlans.merge(plan, 1, Integer::sum));
+      unsettled.put(owner, new Unsettled(due, verdict.drift(), ownPlan));
       schedule.add(due);
     }
     Optional<Drift> was = before == null ? Optional.empty() : before.drift();
@@ -129,6 +144,11 @@ final class Findings {
       }
     });
     return names;
+  }
+
+  /// The plans of this planner that names wait for, the oldest first.
+  synchronized List<Long> ownPlans() {
+    return List.copyOf(ownPlans.keySet());
   }
 
   synchronized boolean has(DomainName owner) {

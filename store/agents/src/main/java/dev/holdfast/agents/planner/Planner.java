@@ -49,6 +49,10 @@ public final class Planner {
   /// A larger fail-over becomes several plans, so that the next one does not wait for all of it.
   private static final int HEALTH_PLAN_NAMES = 10_000;
 
+  /// Fail-overs in a frozen zone make one waiting plan each. They must not use up the store's limit
+  /// of sealed plans, which all zones share.
+  static final int MOST_WAITING_PLANS = 100;
+
   /// The versions of the files whose waiting plans are withdrawn, whichever planner made them.
   private static final int EARLIER_VERSIONS = 1_000;
 
@@ -165,6 +169,7 @@ public final class Planner {
     if (!clock.instant().isBefore(nextBackground)) {
       nextBackground = clock.instant().plus(BACKGROUND_PAUSE);
       compareUnsettled();
+      combineWaitingPlans();
       findUndone();
       continueFullComparison();
     }
@@ -273,15 +278,30 @@ public final class Planner {
 
   private void withdraw() {
     for (long generation : withdrawals) {
+      withdraw(List.of(generation), "it names what has left the plan files");
+      withdrawals.remove(generation);
+    }
+  }
+
+  /// What is still wanted of these plans goes into the next one.
+  private void withdraw(List<Long> generations, String reason) {
+    for (long generation : generations) {
       try {
-        store.abandon(generation, "it names what has left the plan files");
-        log.info("Withdrew plan {}: it names what has left the plan files.", generation);
+        store.abandon(generation, reason);
+        log.info("Withdrew plan {}: {}.", generation, reason);
       } catch (NotAcceptedException refusal) {
-        log.info("Plan {} is replaced instead of withdrawn. {}", generation, refusal.getMessage());
+        log.info("Plan {} cannot be withdrawn. {}", generation, refusal.getMessage());
         known.irrevocable().add(generation);
       }
-      withdrawals.remove(generation);
-      needy.get(Kind.FILES).add(findings.waiting());
+    }
+    needy.get(Kind.FILES).add(findings.waiting());
+  }
+
+  private void combineWaitingPlans() {
+    List<Long> waiting =
+        findings.ownPlans().stream().filter(plan -> !known.irrevocable().contains(plan)).toList();
+    if (waiting.size() > MOST_WAITING_PLANS) {
+      withdraw(waiting, "many plans wait, and one takes their place");
     }
   }
 
@@ -377,7 +397,7 @@ public final class Planner {
         findings.put(owner, verdict);
         withdrawals.add(generation);
       }
-      case Action.None(), Action.Await() -> {
+      case Action.None _, Action.Await _ -> {
         findings.put(owner, verdict);
         if (verdict.drift().isEmpty()) {
           known.entered().remove(owner);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +124,10 @@ public final class PlannerLoop implements AutoCloseable {
     private final Work work;
     private final RepeatedWork.Turn pause;
     private final Backoff backoff = new Backoff();
-    private volatile long succeededNanos = System.nanoTime();
+
+    /// When the work began that has not succeeded yet; empty during a pause.
+    private volatile OptionalLong begunNanos = OptionalLong.empty();
+
     private volatile boolean hasSucceeded;
     private String trouble = "";
 
@@ -134,9 +138,10 @@ public final class PlannerLoop implements AutoCloseable {
     }
 
     void take() throws InterruptedException {
+      begunNanos = OptionalLong.of(begunNanos.orElseGet(System::nanoTime));
       try {
         boolean hasMore = work.run();
-        succeededNanos = System.nanoTime();
+        begunNanos = OptionalLong.empty();
         hasSucceeded = true;
         trouble = "";
         backoff.reset();
@@ -154,7 +159,8 @@ public final class PlannerLoop implements AutoCloseable {
     }
 
     boolean isStuck() {
-      return System.nanoTime() - succeededNanos > STUCK_AFTER.toNanos();
+      return begunNanos.stream()
+          .anyMatch(begun -> System.nanoTime() - begun > STUCK_AFTER.toNanos());
     }
   }
 }

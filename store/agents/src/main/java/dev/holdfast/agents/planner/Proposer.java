@@ -174,7 +174,9 @@ final class Proposer {
     }
     proposed.forEach((owner, verdict) ->
         listener.decided(
-            owner, new Verdict(new Action.Await(), verdict.drift(), verdict.warnings())));
+            owner,
+            new Verdict(
+                new Action.Await(plan.generation(), true), verdict.drift(), verdict.warnings())));
     listener.sealed(plan.generation(), contents, files);
   }
 

@@ -64,7 +64,7 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
     }
     // A later plan is that of a planner that still has the older files and would only repeat it.
     if (!files.lacks(name.owner()) || plan.openedAt() > files.version().since()) {
-      return Verdict.of(new Action.Await());
+      return await(plan);
     }
     return Verdict.of(
         known.irrevocable().contains(plan.generation())
@@ -161,8 +161,13 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
         : Verdict.of(new Action.Propose(kind, contents));
   }
 
-  private static Verdict nothingToPropose(EndpointStatus name) {
-    return name.waiting().isPresent() ? Verdict.of(new Action.Await()) : Verdict.AS_WANTED;
+  private Verdict nothingToPropose(EndpointStatus name) {
+    return name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
+  }
+
+  private Verdict await(Waiting plan) {
+    boolean isOwn = plan.origin().planner().equals(known.planner());
+    return Verdict.of(new Action.Await(plan.generation(), isOwn));
   }
 
   private static Verdict unchecked(Wish wish) {

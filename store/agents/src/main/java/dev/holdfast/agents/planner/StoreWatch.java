@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.ThrottledException;
@@ -91,7 +92,10 @@ final class StoreWatch implements AutoCloseable {
       followers = open(zones, position);
       hasGap |= isRefused;
       isRefused = false;
-    } catch (NotPermittedException | OverLimitException | ThrottledException refusal) {
+    } catch (NotPermittedException
+        | NotFoundException
+        | OverLimitException
+        | ThrottledException refusal) {
       if (!isRefused) {
         log.warn(
             "The planner cannot watch its names, and finds changes by others only by comparing all names. {}",

@@ -19,7 +19,9 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
     record None() implements Action {}
 
     /// A sealed plan has the right contents, or is left alone for the time being.
-    record Await() implements Action {}
+    ///
+    /// @param isOwn whether this planner has made it
+    record Await(long generation, boolean isOwn) implements Action {}
 
     record Propose(Kind kind, RecordSets contents) implements Action {}
 

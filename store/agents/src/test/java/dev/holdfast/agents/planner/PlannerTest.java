@@ -197,6 +197,20 @@ class PlannerTest {
     }
 
     @Test
+    void replacesManyWaitingPlansByOne() throws Exception {
+      List<Sealed> waiting = new ArrayList<>();
+      for (int names = 1; names <= Planner.MOST_WAITING_PLANS + 1; names++) {
+        planner.write(many(names));
+        waiting.addAll(planner.run());
+      }
+
+      assertThat(planner.runAfter(A_WHILE))
+          .singleElement()
+          .satisfies(plan -> assertThat(plan.labels()).hasSameSizeAs(waiting));
+      assertThat(state(waiting.getFirst())).isEqualTo(PlanState.PLAN_STATE_CLEANED);
+    }
+
+    @Test
     void reportsARefusedPlanAsDriftAndProposesItWhenTheRefusalHasEnded() throws Exception {
       planner.beforeOpen =
           _ -> {
