@@ -1,5 +1,6 @@
 package dev.holdfast.agents.folder;
 
+import dev.holdfast.contract.RepeatedWork;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.ClosedWatchServiceException;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -59,6 +61,7 @@ final class FileEvents implements AutoCloseable {
   private final SequencedMap<Path, Instant> created = new LinkedHashMap<>();
 
   private final Duration memory;
+  private volatile boolean isOpen = true;
   private boolean hasWarned;
 
   /// @param memory how long the creation of a file is kept
@@ -66,7 +69,7 @@ final class FileEvents implements AutoCloseable {
     this.service = service;
     this.memory = memory;
     service.ifPresent(
-        events -> Thread.ofPlatform().daemon().name("plan file events").start(() -> run(events)));
+        events -> RepeatedWork.start("following plan files", () -> isOpen, () -> passNext(events)));
   }
 
   /// Empty if the system has no events left for this user.
@@ -146,15 +149,14 @@ final class FileEvents implements AutoCloseable {
     return Optional.ofNullable(created.get(file));
   }
 
-  private void run(WatchService events) {
+  private void passNext(WatchService events) throws InterruptedException {
     try {
-      while (true) {
-        WatchKey key = events.take();
-        key.pollEvents().forEach(event -> pass(key, event));
-        key.reset();
-      }
-    } catch (ClosedWatchServiceException | InterruptedException _) {
-      // The planner is stopping.
+      WatchKey key = events.take();
+      List<WatchEvent<?>> taken = key.pollEvents();
+      key.reset();
+      taken.forEach(event -> pass(key, event));
+    } catch (ClosedWatchServiceException _) {
+      isOpen = false;
     }
   }
 

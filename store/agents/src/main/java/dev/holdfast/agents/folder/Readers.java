@@ -1,9 +1,11 @@
 package dev.holdfast.agents.folder;
 
+import dev.holdfast.contract.RepeatedWork;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +18,7 @@ final class Readers implements AutoCloseable {
   private static final int USUAL_THREADS = 2;
 
   /// A task that has run for this time counts as slow.
-  static final Duration SLOW = Duration.ofMillis(50);
+  private static final Duration SLOW = Duration.ofMillis(50);
 
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
@@ -28,6 +30,10 @@ final class Readers implements AutoCloseable {
           Thread.ofPlatform().daemon().name("plan file reader ", 1).factory());
   private final Map<Thread, Long> startedNanos = new ConcurrentHashMap<>();
 
+  private final Semaphore queued = new Semaphore(0);
+  private final Thread supervisor =
+      RepeatedWork.start("adding plan file readers", () -> !threads.isShutdown(), this::supervise);
+
   void execute(Runnable task) {
     threads.execute(() -> {
       startedNanos.put(Thread.currentThread(), System.nanoTime());
@@ -37,17 +43,17 @@ final class Readers implements AutoCloseable {
         startedNanos.remove(Thread.currentThread());
       }
     });
+    queued.release();
   }
 
-  /// Adds a thread for each slow task.
-  ///
-  /// @return whether tasks are waiting for a thread that a later call could add
-  boolean adjust() {
-    int wanted = Math.min(MOST_THREADS, USUAL_THREADS + slowTasks());
-    if (wanted != threads.getCorePoolSize()) {
-      threads.setCorePoolSize(wanted);
-    }
-    return wanted < MOST_THREADS && !threads.getQueue().isEmpty();
+  /// Adds a thread for each slow task, for as long as tasks are waiting.
+  private void supervise() throws InterruptedException {
+    queued.acquire();
+    do {
+      queued.drainPermits();
+      Thread.sleep(SLOW);
+      threads.setCorePoolSize(Math.min(MOST_THREADS, USUAL_THREADS + slowTasks()));
+    } while (!threads.getQueue().isEmpty());
   }
 
   boolean isExhausted() {
@@ -62,5 +68,6 @@ final class Readers implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    supervisor.interrupt();
   }
 }

@@ -40,6 +40,8 @@ public final class WatchedFolder implements AutoCloseable {
   /// A check that takes longer is a problem.
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
+  private static final Duration LONGEST_PARSE = Duration.ofMinutes(10);
+
   /// Up to this many files, each look scans all of them.
   static final int SMALL_FOLDER = 200;
 
@@ -59,7 +61,8 @@ public final class WatchedFolder implements AutoCloseable {
           Thread.ofPlatform().daemon().name("plan folder lister").factory());
 
   private final Map<DomainName, Zone> zones = new HashMap<>();
-  private final CombinedZones combined = new CombinedZones();
+  private final CombinedZones combined =
+      new CombinedZones(remark -> FolderLog.warn(List.of(remark)));
 
   /// The zones that have to be checked as soon as their running check has ended.
   private final Set<DomainName> due = ConcurrentHashMap.newKeySet();
@@ -207,7 +210,7 @@ public final class WatchedFolder implements AutoCloseable {
     for (TopFolder.Place place : found.changed()) {
       Zone zone = zone(place);
       if (found.replaced().contains(place.path())
-          && zone.check.filter(check -> check.hasStarted && isOverdue(check.since)).isPresent()) {
+          && zone.check.filter(Check::seemsToHang).isPresent()) {
         restart(zone);
       }
       zone.watched.notice(place.path(), false);
@@ -333,20 +336,13 @@ public final class WatchedFolder implements AutoCloseable {
   /// Takes in the checks that have ended, and waits for those in `awaited`.
   private void takeReports(Set<Check> awaited, long endNanos) throws InterruptedException {
     while (true) {
-      for (Check check = reports.poll(); check != null; check = reports.poll()) {
-        awaited.remove(check);
-        take(check);
-      }
-      long left = endNanos - System.nanoTime();
-      if (awaited.isEmpty() || left <= 0) {
+      long left = awaited.isEmpty() ? 0 : endNanos - System.nanoTime();
+      Check check = reports.poll(left, TimeUnit.NANOSECONDS);
+      if (check == null) {
         return;
       }
-      readers.adjust();
-      Check check = reports.poll(Math.min(left, Readers.SLOW.toNanos()), TimeUnit.NANOSECONDS);
-      if (check != null) {
-        awaited.remove(check);
-        take(check);
-      }
+      awaited.remove(check);
+      take(check);
     }
   }
 
@@ -503,9 +499,6 @@ public final class WatchedFolder implements AutoCloseable {
   }
 
   private void planWakeup() {
-    if (readers.adjust()) {
-      wakeup.signalAt(System.nanoTime() + 2 * Readers.SLOW.toNanos());
-    }
     if (!timers.isEmpty()) {
       wakeup.signalAt(timers.peek().nanos());
     }
@@ -525,6 +518,7 @@ public final class WatchedFolder implements AutoCloseable {
     private final WatchedZone.State before;
     private volatile Instant since = around.clock().instant();
     private volatile boolean hasStarted;
+    private volatile boolean isLongRead;
     private volatile boolean hasFailed;
     private volatile boolean isLeftRunning;
     private volatile WatchedZone.Checked checked;
@@ -540,7 +534,7 @@ public final class WatchedFolder implements AutoCloseable {
       since = around.clock().instant();
       hasStarted = true;
       try {
-        checked = watched.check(() -> reports.add(this));
+        checked = watched.check(this::beginLongRead);
       } catch (InterruptedException _) {
         // The planner is stopping.
         return;
@@ -552,6 +546,16 @@ public final class WatchedFolder implements AutoCloseable {
       if (isLeftRunning && isWorthALook()) {
         wakeup.signal();
       }
+    }
+
+    private void beginLongRead() {
+      isLongRead = true;
+      reports.add(this);
+    }
+
+    /// A large file gets more time, because a new check would have to parse all of it again.
+    boolean seemsToHang() {
+      return hasStarted && isOverdue(isLongRead ? since.plus(LONGEST_PARSE) : since);
     }
 
     private WatchedZone.Checked failure(Throwable cause) {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -8,10 +9,14 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Combines the contents of zones that are read one by one, with the result that [PlanFolder#read]
@@ -24,18 +29,24 @@ public final class CombinedZones {
 
   /// The contents in force, which never conflict. [PlannedContents#NONE] stands for a zone whose
   /// files have not been read.
-  private final Map<DomainName, PlannedContents> accepted = new HashMap<>();
+  private final NavigableMap<DomainName, PlannedContents> accepted = new TreeMap<>();
 
   /// Changes for the next [#combine]; empty for a zone that has no files any more.
   private final Map<DomainName, Optional<PlannedContents>> offered = new HashMap<>();
 
   private final Map<DomainName, Refusal> refused = new HashMap<>();
+  private final Consumer<String> remarks;
   private PlannedContents contents = PlannedContents.NONE;
 
   private record Refusal(PlannedContents contents, String reason) {}
 
   /// A zone whose files have a name.
   private record Claim(DomainName zone, PlannedContents contents, RecordSets sets) {}
+
+  /// @param remarks receives a sentence for each thing that combining leaves out
+  public CombinedZones(Consumer<String> remarks) {
+    this.remarks = remarks;
+  }
 
   /// Has the endpoints, kept types, pools and files of all zones, and no remarks.
   public PlannedContents contents() {
@@ -82,18 +93,22 @@ public final class CombinedZones {
     offerRefusedAgain();
     Set<DomainName> zones = Set.copyOf(offered.keySet());
     zones.forEach(refused::remove);
-    Map<DomainName, PlannedContents> before = new HashMap<>();
+    NavigableMap<DomainName, PlannedContents> before = new TreeMap<>();
     offered.forEach((zone, read) -> before.put(zone, replace(zone, read.orElse(null))));
     offered.clear();
-    List<DomainName> names = affectedNames(before);
+    List<DomainName> names = sharedNames(before);
     for (Map<DomainName, String> conflicts = conflicts(names, before);
         !conflicts.isEmpty();
         conflicts = conflicts(names, before)) {
       conflicts.forEach((zone, reason) ->
           refused.put(zone, new Refusal(replace(zone, before.remove(zone)), reason)));
-      names = affectedNames(before);
+      names = sharedNames(before);
     }
-    update(names, before);
+    PlannedContents previous = contents;
+    before.keySet().forEach(zone -> updateOwnNames(zone, before));
+    updateSharedNames(names);
+    contents = contents.withFiles(files(before));
+    contents = contents.hasTablesAndFilesOf(previous) ? previous : contents;
     return zones;
   }
 
@@ -111,31 +126,63 @@ public final class CombinedZones {
     });
   }
 
-  /// The names at which the result may differ from that for the contents `before`, in their order.
-  private List<DomainName> affectedNames(Map<DomainName, PlannedContents> before) {
+  /// Whether a name of `zone` concerns another zone too. Most names do not, and need no search for
+  /// conflicts, cuts and glue.
+  private Predicate<DomainName> isShared(
+      DomainName zone, NavigableMap<DomainName, PlannedContents> before) {
+    List<PlannedContents> outer = zonesAround(zone).stream().map(accepted::get).toList();
+    boolean hasInner = hasZoneWithin(accepted, zone) || hasZoneWithin(before, zone);
+    return owner -> {
+      for (int labels = hasInner ? owner.labelCount() : 0; labels > zone.labelCount(); labels--) {
+        DomainName inner = owner.ancestor(labels);
+        if (accepted.containsKey(inner) || before.containsKey(inner)) {
+          return true;
+        }
+      }
+      return !outer.isEmpty()
+          && outer.stream().anyMatch(other -> other.endpoints().containsKey(owner));
+    };
+  }
+
+  private static boolean hasZoneWithin(NavigableMap<DomainName, ?> zones, DomainName zone) {
+    DomainName next = zones.higherKey(zone);
+    return next != null && next.isBelow(zone);
+  }
+
+  /// The names that concern several zones and at which the result may differ from that for the
+  /// contents `before`, in their order.
+  private List<DomainName> sharedNames(NavigableMap<DomainName, PlannedContents> before) {
     List<DomainName> names = new ArrayList<>();
     before.forEach((zone, previous) -> {
-      PlannedContents old = previous == null ? PlannedContents.NONE : previous;
+      PlannedContents old = Objects.requireNonNullElse(previous, PlannedContents.NONE);
       PlannedContents now = accepted.getOrDefault(zone, PlannedContents.NONE);
-      List<DomainName> outer = zonesAround(zone);
+      List<PlannedContents> outer = zonesAround(zone).stream().map(accepted::get).toList();
       if (old == PlannedContents.NONE || now == PlannedContents.NONE) {
-        outer.forEach(other -> names.addAll(within(accepted.get(other), zone)));
+        outer.forEach(other -> names.addAll(within(other, zone)));
       }
-      old.kept().differences(now.kept(), (owner, _, _) -> names.add(owner));
-      old.pools().differences(now.pools(), (owner, _, _) -> names.add(owner));
+      Predicate<DomainName> isShared = isShared(zone, before);
+      Consumer<DomainName> add =
+          owner -> {
+            if (isShared.test(owner)) {
+              names.add(owner);
+            }
+          };
+      old.kept().differences(now.kept(), (owner, _, _) -> add.accept(owner));
+      old.pools().differences(now.pools(), (owner, _, _) -> add.accept(owner));
       old.endpoints()
           .differences(
               now.endpoints(),
               (owner, was, is) -> {
-                names.add(owner);
+                add.accept(owner);
                 // A cut decides whether the names below it are glue.
-                if (!owner.equals(zone) && hasNameServers(was) != hasNameServers(is)) {
-                  names.addAll(within(now, owner));
+                if (hasNameServers(was) != hasNameServers(is)
+                    && !owner.equals(zone)
+                    && (hasZoneWithin(accepted, owner) || isShared.test(owner))) {
+                  within(now, owner).forEach(add);
                 }
-                for (DomainName other : outer) {
-                  if (was.isPresent() != is.isPresent()
-                      && delegatesAt(accepted.get(other), owner)) {
-                    names.addAll(within(accepted.get(other), owner));
+                for (PlannedContents other : outer) {
+                  if (was.isPresent() != is.isPresent() && delegatesAt(other, owner)) {
+                    names.addAll(within(other, owner));
                   }
                 }
               });
@@ -185,7 +232,21 @@ public final class CombinedZones {
     return files.size() == 1 ? files.getFirst() : "the files of zone " + claim.zone();
   }
 
-  private void update(List<DomainName> names, Map<DomainName, PlannedContents> before) {
+  private void updateOwnNames(DomainName zone, NavigableMap<DomainName, PlannedContents> before) {
+    PlannedContents old = Objects.requireNonNullElse(before.get(zone), PlannedContents.NONE);
+    PlannedContents now = accepted.getOrDefault(zone, PlannedContents.NONE);
+    Predicate<DomainName> isOwn = isShared(zone, before).negate();
+    contents =
+        contents.withTables(
+            new TableChanges<>(contents.endpoints(), Object::equals)
+                .follow(old.endpoints(), now.endpoints(), isOwn),
+            new TableChanges<>(contents.kept(), Object::equals)
+                .follow(old.kept(), now.kept(), isOwn),
+            new TableChanges<>(contents.pools(), TableChanges::isSamePools)
+                .follow(old.pools(), now.pools(), isOwn));
+  }
+
+  private void updateSharedNames(List<DomainName> names) {
     var endpoints = new TableChanges<>(contents.endpoints(), Object::equals);
     var kept = new TableChanges<>(contents.kept(), Object::equals);
     var pools = new TableChanges<>(contents.pools(), TableChanges::isSamePools);
@@ -195,6 +256,7 @@ public final class CombinedZones {
       endpoints.set(owner, plain.map(Claim::sets));
       kept.set(owner, plain.flatMap(claim -> keptTypes(owner, claim)));
       pools.set(owner, plain.map(claim -> claim.contents().pools().get(owner)));
+      sides.forEach(side -> remarkPools(owner, side));
       if (!sides.isEmpty() || Delegation.isAtCut(contents, owner)) {
         for (int labels = 0; labels < owner.labelCount(); labels++) {
           DomainName zone = owner.ancestor(labels);
@@ -204,16 +266,15 @@ public final class CombinedZones {
         }
       }
     }
-    PlannedContents next =
-        new PlannedContents(
-            endpoints.result(),
-            kept.result(),
-            pools.result(),
-            files(before),
-            List.of(),
-            List.of(),
-            List.of());
-    contents = next.hasTablesAndFilesOf(contents) ? contents : next;
+    contents = contents.withTables(endpoints.result(), kept.result(), pools.result());
+  }
+
+  private void remarkPools(DomainName owner, Claim side) {
+    for (PooledRecordSet set : side.contents().pools().getOrDefault(owner, List.of())) {
+      remarks.accept(
+          "%s: %s is glue of a delegation, so its backends are not checked and its first pool is published"
+              .formatted(set.source(), owner));
+    }
   }
 
   /// Finds the claim that gets the name itself, and leaves in `claims` those that get the side of

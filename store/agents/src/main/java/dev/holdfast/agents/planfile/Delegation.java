@@ -5,7 +5,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +14,12 @@ import java.util.stream.Collectors;
 /// What a zone has at and below a cut: the delegation and its glue. A zone within it may have the
 /// same names.
 public final class Delegation {
+
+  /// The last result of [#zones]. A planner asks again after each change, and nearly always has the
+  /// same list, which can have a file for each name.
+  private static volatile ZonesOfFiles lastZones = new ZonesOfFiles(List.of(), Set.of());
+
+  private record ZonesOfFiles(List<String> files, Set<DomainName> zones) {}
 
   private Delegation() {}
 
@@ -53,8 +59,10 @@ public final class Delegation {
     Set<DomainName> zones = zones(files);
     SortedTable<DomainName, RecordSets> separated = files.endpoints();
     for (DomainName apex : apexes) {
-      Optional<DomainName> outer =
-          zones.stream().filter(apex::isBelow).max(Comparator.comparingInt(DomainName::labelCount));
+      Optional<DomainName> outer = apex.parent();
+      while (outer.isPresent() && !zones.contains(outer.get())) {
+        outer = outer.get().parent();
+      }
       for (Map.Entry<DomainName, RecordSets> one :
           files.endpoints().tailMap(apex, true).entrySet()) {
         DomainName owner = one.getKey();
@@ -81,14 +89,20 @@ public final class Delegation {
 
   /// The zones of the files.
   static Set<DomainName> zones(PlannedContents files) {
-    return files.files().stream()
-        .map(Path::of)
-        .flatMap(file -> {
-          Path folder = file.toAbsolutePath().getParent();
-          return SplitZone.isNamedAsOne(folder)
-              ? Optional.of(SplitZone.zone(folder)).stream()
-              : PlanFileName.of(file).map(PlanFileName::zone).stream();
-        })
-        .collect(Collectors.toSet());
+    ZonesOfFiles last = lastZones;
+    if (last.files() != files.files()) {
+      last = new ZonesOfFiles(files.files(), zones(files.files()));
+      lastZones = last;
+    }
+    return last.zones();
+  }
+
+  private static Set<DomainName> zones(List<String> files) {
+    return files.stream()
+        .map(file -> Path.of(file).toAbsolutePath())
+        .map(file -> SplitZone.isNamedAsOne(file.getParent()) ? file.getParent() : file)
+        .distinct()
+        .flatMap(place -> PlanFolder.zoneOf(place).stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 }

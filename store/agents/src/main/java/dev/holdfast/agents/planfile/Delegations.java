@@ -26,7 +26,7 @@ public final class Delegations {
     searched = files.endpoints();
     Set<DomainName> others = new HashSet<>(found);
     if (!others.isEmpty()) {
-      others.removeAll(files.kept().keySet());
+      others.removeIf(files.kept()::containsKey);
       others.removeAll(Delegation.zones(files));
     }
     return others;

@@ -138,6 +138,13 @@ public record PlannedContents(
         remarks);
   }
 
+  PlannedContents withTables(
+      SortedTable<DomainName, RecordSets> endpoints,
+      SortedTable<DomainName, SequencedSet<RecordType>> kept,
+      SortedTable<DomainName, List<PooledRecordSet>> pools) {
+    return new PlannedContents(endpoints, kept, pools, files, included, ignored, remarks);
+  }
+
   PlannedContents withFiles(List<String> others) {
     return new PlannedContents(endpoints, kept, pools, others, included, ignored, remarks);
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Changes of a table, given in the order of their names. A value that is equal to the present one
@@ -28,9 +29,22 @@ final class TableChanges<V> {
       SortedTable<DomainName, V> before,
       SortedTable<DomainName, V> after,
       BiPredicate<V, V> isSame) {
-    TableChanges<V> changes = new TableChanges<>(before, isSame);
-    before.differences(after, (owner, _, value) -> changes.set(owner, value));
-    return changes.result();
+    return new TableChanges<>(before, isSame).follow(before, after, _ -> true);
+  }
+
+  /// The table with the changes from `before` to `after` at some of their names.
+  SortedTable<DomainName, V> follow(
+      SortedTable<DomainName, V> before,
+      SortedTable<DomainName, V> after,
+      Predicate<DomainName> names) {
+    before.differences(
+        after,
+        (owner, _, value) -> {
+          if (names.test(owner)) {
+            set(owner, value);
+          }
+        });
+    return result();
   }
 
   void set(DomainName owner, Optional<V> value) {

@@ -8,7 +8,9 @@ import dev.holdfast.agents.planfile.PlannedContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// After each change, a watched folder says the same as a folder that is read as a whole.
 class RandomChangesTest extends FolderFixture {
 
-  private static final int CHANGES = 500;
+  private static final int CHANGES = 400;
   private static final List<String> FILES =
       List.of(
           "example./1.yaml",
@@ -42,27 +44,25 @@ class RandomChangesTest extends FolderFixture {
     int refused = 0;
     int withOuterSides = 0;
     for (int change = 0; change < CHANGES; change++) {
-      String name = FILES.get(random.nextInt(FILES.size()));
-      Path file = folder.resolve(name);
-      String before = Files.exists(file) ? Files.readString(file) : "";
-      if (random.nextInt(20) == 0) {
-        Files.deleteIfExists(file);
-      } else {
-        write(name, changed(before, name));
-      }
+      Map<String, String> before = new HashMap<>();
+      do {
+        changeOneFile(before);
+      } while (random.nextInt(3) == 0);
       FolderContents read = look();
       Optional<PlannedContents> whole = readAll();
       assertThat(read.zones().values().stream().allMatch(zone -> zone.problem().isEmpty()))
-          .as("change %d, in %s: %s", change, name, read.zones())
+          .as("change %d, in %s: %s", change, before.keySet(), read.zones())
           .isEqualTo(whole.isPresent());
       if (whole.isEmpty()) {
         refused++;
-        write(name, before);
+        for (Map.Entry<String, String> file : before.entrySet()) {
+          write(file.getKey(), file.getValue());
+        }
         read = look();
         whole = readAll();
       }
       assertThat(read.contents().endpoints())
-          .as("change %d, in %s", change, name)
+          .as("change %d, in %s", change, before.keySet())
           .isEqualTo(whole.orElseThrow().endpoints());
       assertThat(read.contents().kept()).isEqualTo(whole.get().kept());
       assertThat(read.contents().files()).hasSameElementsAs(whole.get().files());
@@ -70,6 +70,19 @@ class RandomChangesTest extends FolderFixture {
     }
     assertThat(refused).isBetween(CHANGES / 20, CHANGES / 2);
     assertThat(withOuterSides).isGreaterThan(CHANGES / 10);
+  }
+
+  /// @param before receives the text that the file had
+  private void changeOneFile(Map<String, String> before) throws IOException {
+    String name = FILES.get(random.nextInt(FILES.size()));
+    Path file = folder.resolve(name);
+    String text = Files.exists(file) ? Files.readString(file) : "";
+    before.putIfAbsent(name, text);
+    if (random.nextInt(20) == 0) {
+      Files.deleteIfExists(file);
+    } else {
+      write(name, changed(text, name));
+    }
   }
 
   /// Adds, changes or removes the entry of one name. The files of the split zone share only names

@@ -79,6 +79,45 @@ class WatchedFolderTest extends FolderFixture {
   }
 
   @Test
+  void logsThatThePoolOfGlueIsNotChecked() throws Exception {
+    write("eu.example.yaml", "'': {type: NS, value: ns.eu.example.}\n");
+    write(
+        "example.yaml",
+        """
+        eu: {type: NS, value: ns.eu.example.}
+        ns.eu: {type: A, value: 127.0.0.1,
+          dynamic: {pools: {main: {values: [{value: 127.0.0.1}]}}, rules: [{pool: main}]}}
+        """);
+    start();
+    FolderContents read = look();
+    assertThat(names(read)).contains("ns.eu.example.@example.");
+    assertThat(read.contents().pools()).isEmpty();
+    assertThat(logged("ns.eu.example. is glue of a delegation")).isNotEmpty();
+  }
+
+  @Test
+  void aLargeFileIsReadWhileOtherZonesGoOn() throws Exception {
+    Path large = write("us.example.yaml", entry("www", 1) + "# A comment.\n".repeat(50_000));
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    AtomicInteger stamped = new AtomicInteger();
+    // The second stamp is the last step of the read.
+    stamps =
+        file -> {
+          if (file.equals(large) && stamped.incrementAndGet() == 2) {
+            end.join();
+          }
+          return FileStamp.of(file);
+        };
+    start();
+    lookUntil(_ -> stamped.get() == 2);
+    write("eu.example.yaml", entry("www", 2));
+    assertThat(zone(lookUntil("www.eu.example.", 2), "us.example."))
+        .isEqualTo(new FolderContents.Zone(false, Optional.empty()));
+    end.complete(null);
+    lookUntil("www.us.example.", 1);
+  }
+
+  @Test
   void aNewBadChildTakesNoNameFromItsParent() throws Exception {
     write("example.yaml", entry("www.eu", 1));
     start();
