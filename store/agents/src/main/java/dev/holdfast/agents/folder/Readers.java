@@ -17,13 +17,16 @@ final class Readers implements AutoCloseable {
   static final int MOST_THREADS = 64;
   private static final int USUAL_THREADS = 2;
 
-  /// A task that has run for this time counts as slow.
-  private static final Duration SLOW = Duration.ofMillis(50);
+  /// Threads are added when no task has ended for this time.
+  private static final Duration STALL = Duration.ofMillis(50);
+
+  /// A task that has run for this time keeps its additional thread while others make progress.
+  private static final Duration SLOW = Duration.ofSeconds(1);
 
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           USUAL_THREADS,
-          MOST_THREADS,
+          USUAL_THREADS,
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
@@ -46,23 +49,33 @@ final class Readers implements AutoCloseable {
     queued.release();
   }
 
-  /// Adds a thread for each slow task, for as long as tasks are waiting.
+  /// Adjusts the number of threads for as long as tasks are waiting. More threads than necessary
+  /// would take the processors from the rest of the planner.
   private void supervise() throws InterruptedException {
     queued.acquire();
     do {
       queued.drainPermits();
-      Thread.sleep(SLOW);
-      threads.setCorePoolSize(Math.min(MOST_THREADS, USUAL_THREADS + slowTasks()));
+      long ended = threads.getCompletedTaskCount();
+      Thread.sleep(STALL);
+      boolean hasStalled = threads.getCompletedTaskCount() == ended;
+      resize(Math.min(MOST_THREADS, USUAL_THREADS + tasksOlderThan(hasStalled ? STALL : SLOW)));
     } while (!threads.getQueue().isEmpty());
   }
 
-  boolean isExhausted() {
-    return slowTasks() == MOST_THREADS;
+  private void resize(int size) {
+    // The core size must never exceed the maximum.
+    threads.setMaximumPoolSize(MOST_THREADS);
+    threads.setCorePoolSize(size);
+    threads.setMaximumPoolSize(size);
   }
 
-  private int slowTasks() {
+  boolean isExhausted() {
+    return tasksOlderThan(SLOW) == MOST_THREADS;
+  }
+
+  private int tasksOlderThan(Duration age) {
     long now = System.nanoTime();
-    return (int) startedNanos.values().stream().filter(at -> now - at > SLOW.toNanos()).count();
+    return (int) startedNanos.values().stream().filter(at -> now - at > age.toNanos()).count();
   }
 
   @Override
