@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.membership.MembershipChange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// While one member is short of disk or memory, the store refuses requests that add data.
-/// Deletions, roll-backs and clean-up still work.
+/// Fail-over, deletions, roll-backs and clean-up still work.
 class AlarmTest {
 
   private static final ReplicaConfig.Safeguards NO_DISK =
@@ -98,9 +101,53 @@ class AlarmTest {
         Story.stage(plan, 1, 400, 401, 1),
         "size of the store (state-quota): the limit is 20000 octets");
 
+    failOver();
+
     cluster.submit(new Command.CleanUp(1, Duration.ZERO));
     awaitNoAlarm();
     cluster.submit(Story.put(Story.endpoint(0), 1));
+  }
+
+  @Test
+  void theAlarmOfALearnerRefusesNothingUntilItIsPromoted() {
+    cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"));
+    cluster.submit(Story.createZone(Story.ZONE));
+    cluster.join("n2", config -> config.with(NO_DISK));
+    cluster.change(new MembershipChange.Add(cluster.member("n2")));
+    awaitAlarm(Alarm.Kind.DISK_SPACE, "n2");
+
+    assertThat(cluster.submit(Story.put(Story.endpoint(0), 1)).reply().outcome().refusals())
+        .isEmpty();
+
+    cluster.change(new MembershipChange.Promote("n2"));
+    await()
+        .atMost(Cluster.TIMEOUT)
+        .untilAsserted(() -> assertRefused(Story.put(Story.endpoint(0), 2), "free-space-alarm"));
+    failOver();
+  }
+
+  private void failOver() {
+    PlanOrigin health =
+        new PlanOrigin(PlanOrigin.Source.HEALTH, "one", FilesVersion.UNKNOWN, false);
+    long plan =
+        ((Outcome.PlanOpened)
+                cluster.submit(new Command.OpenPlan(Optional.of(health))).reply().outcome())
+            .generation();
+    var staged =
+        (Outcome.RecordSetsStaged) cluster.submit(Story.stage(plan, 0, 0, 1, 9)).reply().outcome();
+    cluster.submit(
+        new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
+    cluster.submit(Story.enact(plan));
+
+    assertThat(
+            cluster
+                .node(cluster.leader())
+                .applied()
+                .state()
+                .zones()
+                .at(Story.endpoint(0))
+                .generation())
+        .isEqualTo(plan);
   }
 
   private long plan() {

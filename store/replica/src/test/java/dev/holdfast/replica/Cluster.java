@@ -117,10 +117,14 @@ public final class Cluster implements AutoCloseable {
 
   /// Starts a new node that waits to be added.
   RatisReplica join(String node) {
+    return join(node, UnaryOperator.identity());
+  }
+
+  RatisReplica join(String node, UnaryOperator<ReplicaConfig> changed) {
     peers.put(node, freeAddress());
     RatisReplica replica =
         RatisReplica.start(
-            config(node).mayInitialise(false).joining(true),
+            changed.apply(config(node).mayInitialise(false).joining(true)),
             (reason, _) -> halts.add("%s: %s".formatted(node, reason)),
             InstantSource.system());
     running.put(node, replica);

@@ -2,6 +2,7 @@ package dev.holdfast.agents.outside;
 
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
+import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.contract.Limits;
@@ -166,7 +167,7 @@ final class TargetReports {
   private static void unlessRefused(Runnable call) {
     try {
       call.run();
-    } catch (RefusedException | ThrottledException refused) {
+    } catch (RefusedException | ThrottledException | OverLimitException refused) {
       log.info("The store did not take a claim or a report. {}", refused.getMessage());
     }
   }

@@ -1,9 +1,9 @@
 package dev.holdfast.replica.checkup;
 
-/// A reason to refuse changes that need more room. Deletions, roll-back, freezes, reads and DNS go
-/// on.
+/// A reason to refuse changes that need more room. Fail-over, deletions, roll-back, freezes, reads
+/// and DNS go on: see [AlarmGate].
 ///
-/// @param node whose alarm it is; one node's alarm stops the whole cluster, because each node must
+/// @param node whose alarm it is; one voter's alarm counts for the whole cluster, because each must
 ///   hold what is in the log
 /// @param limit octets, or for [Kind#STATE_DIFFERS] the log index at which copies differ
 /// @param figure octets, or for [Kind#STATE_DIFFERS] how many members reported a sum

@@ -70,7 +70,9 @@ public final class OwnAlarms {
   private void judge(Alarm alarm, boolean over, boolean wellUnder) {
     if (over || raised.containsKey(alarm.kind()) && !wellUnder) {
       if (raised.put(alarm.kind(), alarm) == null) {
-        LOG.error("Changes that add to the store are refused: {}", alarm);
+        LOG.error(
+            "While a voter has this alarm, changes that add data are refused, except fail-over: {}",
+            alarm);
       }
     } else if (raised.remove(alarm.kind()) != null) {
       LOG.info("The alarm {} of this node is over", alarm.kind().rule());

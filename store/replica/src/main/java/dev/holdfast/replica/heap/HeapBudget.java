@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Admits only requests that every member's heap can hold. The budget is the smallest configured
-/// maximum heap of all members, not the memory that happens to be free at the leader.
+/// Admits only requests that every voter's heap can hold. The budget is the smallest configured
+/// maximum heap of all voters, not the memory that happens to be free at the leader.
 ///
 /// Each admitted request counts with the most it may need until the state is measured again: every
 /// [#MEASURE_EVERY], and before a request is refused.

@@ -14,6 +14,7 @@ import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.RequestTooLargeException;
 import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.checkup.AlarmGate;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.checkup.MemoryUse;
 import dev.holdfast.replica.clock.StoreClock;
@@ -91,7 +92,7 @@ public final class RatisReplica implements Replica {
               "the request has %d octets in the log, and at most %d are allowed; send it in smaller pieces"
                   .formatted(encoded.size(), ProposalQueue.MAX_REQUEST_OCTETS)));
     }
-    Optional<Alarm> alarm = alarmAgainst(request);
+    Optional<Alarm> alarm = alarmAgainst(request, encoded);
     if (alarm.isPresent()) {
       return CompletableFuture.failedFuture(new AlarmException(alarm.get()));
     }
@@ -105,12 +106,13 @@ public final class RatisReplica implements Replica {
                     .orElseGet(() -> writeIfHeld(request, encoded)));
   }
 
-  /// Writes the request, unless some member's heap is too small for it.
+  /// Writes the request, unless some voter's heap is too small for it.
   private CompletableFuture<Committed> writeIfHeld(Request request, EncodedRequest encoded) {
     if (!node.division().getInfo().isLeaderReady() || isRepeated(request)) {
       return write(request, encoded);
     }
-    boolean inNeed = !request.command().addsData();
+    boolean inNeed =
+        !request.command().addsData() || AlarmGate.isFailOver(request, applied().state());
     return switch (node.heap().admit(request, encoded.size(), inNeed)) {
       case HeapBudget.Room.Lacking(HeapShortage shortage) ->
           CompletableFuture.failedFuture(new HeapShortageException(shortage));
@@ -145,12 +147,12 @@ public final class RatisReplica implements Replica {
         : Optional.empty();
   }
 
-  /// An alarm of any member that refuses the request, because all members must hold what is in the
+  /// An alarm of any voter that refuses the request, because all of them must hold what is in the
   /// log. A request that was applied before is exempt: it only gets its reply again.
-  private Optional<Alarm> alarmAgainst(Request request) {
-    return !request.command().addsData() || isRepeated(request)
+  private Optional<Alarm> alarmAgainst(Request request, EncodedRequest encoded) {
+    return isRepeated(request)
         ? Optional.empty()
-        : checkup().alarms().stream().findFirst();
+        : node.checkups().gate().refusal(request, encoded.size(), applied().state());
   }
 
   private boolean isRepeated(Request request) {

@@ -5,6 +5,7 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.checkup.Alarm;
+import dev.holdfast.replica.checkup.AlarmGate;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.checkup.Comparison;
 import dev.holdfast.replica.checkup.MemoryUse;
@@ -66,6 +67,7 @@ public final class CheckupRounds implements AutoCloseable {
   private final BooleanSupplier led;
   private final Consumer<String> outOfService;
   private final MemberStatusClient caller;
+  private final AlarmGate gate = new AlarmGate();
   private final SilenceLog presence = new SilenceLog();
   private final LongSupplier freeOctets;
   private final Map<String, Heard> heard = new HashMap<>();
@@ -141,6 +143,10 @@ public final class CheckupRounds implements AutoCloseable {
     return last;
   }
 
+  public AlarmGate gate() {
+    return gate;
+  }
+
   /// Has the next round begin now.
   public void askNow() {
     rounds.execute(round);
@@ -154,20 +160,22 @@ public final class CheckupRounds implements AutoCloseable {
     presence.look(now.others().keySet(), answers.keySet(), System.nanoTime());
     answers.forEach((node, vitals) -> heard.put(node, new Heard(vitals, index, System.nanoTime())));
     heard.keySet().retainAll(now.others().keySet());
-    compareHeaps();
+    compareHeaps(now.voters());
     compare(index, answers, now.voters());
     probe = sums.last();
     recountWhenDue();
-    last = checkup();
+    Checkup next = checkup();
+    gate.update(next.alarms(), now.voters(), next.stateOctets());
+    last = next;
   }
 
   /// The last report of a silent member still counts: it will have to apply what is decided without
-  /// it.
-  private void compareHeaps() {
+  /// it. The heap of a learner limits nothing until it is promoted.
+  private void compareHeaps(SortedSet<String> voters) {
     Map<String, Long> maxHeaps = new TreeMap<>();
     maxHeaps.put(config.node(), memory.get().maxOctets());
     heard.forEach((node, last) -> {
-      if (last.vitals().getMaxHeap() > 0) {
+      if (voters.contains(node) && last.vitals().getMaxHeap() > 0) {
         maxHeaps.put(node, last.vitals().getMaxHeap());
       }
     });
