@@ -15,10 +15,16 @@ Store == INSTANCE Store
 
 vars == <<storeVars, witnessVars>>
 
+(* What overrides for enactors permit to plan g.                           *)
+PermittedTo(g) ==
+    UNION {overrides[o].at : o \in {o \in DOMAIN overrides :
+              /\ overrides[o].forEnactors /\ ~overrides[o].expired
+              /\ overrides[o].uses > 0 \/ g \in overrides[o].usedBy}}
+
 OpenPlan                  == Store!OpenPlan                  /\ Witness({})
 StageRecordSets(g, e, c)  == Store!StageRecordSets(g, e :> c) /\ Witness({})
 SealPlan(g)               == Store!SealPlan(g)               /\ Witness({})
-EnactPlan(g, es, mode)    == Store!EnactPlan(g, es, mode)    /\ Witness({})
+EnactPlan(g, es, mode)    == Store!EnactPlan(g, es, mode)    /\ Witness(PermittedTo(g))
 RollBack(e, to)           == Store!RollBack(e, to)           /\ Witness({})
 PutRecordSets(e)          == Store!PutRecordSets(e)          /\ Witness({})
 DeleteRecordSets(e)       == Store!DeleteRecordSets(e)       /\ Witness({e})
@@ -47,6 +53,9 @@ Permitted(o) ==
 
 GrantOverride(at, uses) ==
     lastOverride < MaxOverrides /\ Store!GrantOverride(at, uses) /\ Witness({})
+
+GrantForEnactors(at, uses) ==
+    lastOverride < MaxOverrides /\ Store!GrantForEnactors(at, uses) /\ Witness({})
 
 RevokeOverride(o)   == Store!RevokeOverride(o)   /\ Witness({})
 OverrideRunsOut(o)  == Store!OverrideRunsOut(o)  /\ Witness({})
@@ -131,6 +140,15 @@ Overriding ==
 (* Nobody ends an answer but with an override that was granted.            *)
 OverridesSpec == Init /\ [][Planning \/ Enacting \/ CreateZone \/ Overriding]_vars
 
+(* Enactors name no override.  Some are granted for them, and some not.    *)
+Granting ==
+    \/ \E at \in Scopes : GrantOverride(at, 1)
+    \/ \E at \in Scopes : GrantForEnactors(at, 1)
+    \/ \E o \in Overrides : OverrideRunsOut(o)
+    \/ \E g \in Generations, es \in SUBSET Endpoints, mode \in Modes : EnactPlan(g, es, mode)
+
+EnactorOverridesSpec == Init /\ [][Planning \/ Granting]_vars
+
 Symmetry == Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
@@ -203,6 +221,12 @@ UsesAreForEnding ==
     [][\A o \in DOMAIN overrides \cap DOMAIN overrides' :
           overrides'[o].uses < overrides[o].uses =>
           \E e \in Endpoints : Answer(e) # NoAddress /\ Answer(e)' = NoAddress]_storeVars
+
+(* An override for enactors lets them enact a plan at every endpoint that  *)
+(* it names, in whatever slices they write it.                             *)
+OverridesReachEnactors ==
+    \A g \in Sealed : \A e \in PermittedTo(g) \cap Endpoints :
+        WantedAt(g, e) => ENABLED Store!EnactPlan(g, {e}, "independent")
 
 (* A history that changes keeps nothing beyond the limit.                  *)
 HistoryWithinLimit ==

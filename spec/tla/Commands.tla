@@ -40,8 +40,13 @@ EnactPlanOverriding(g, es, mode) ==
 
 EnactWholePlan(g, mode, override) ==
     /\ HasStatus(g, "sealed")
-    /\ EnactLifting(g, Covers(g), mode, Lifted(override))
-    /\ UNCHANGED overrides
+    /\ EnactLifting(g, Covers(g), mode, Lifted(override) \cup LiftedFor(g))
+    /\ UseForPlan(g, Covers(g), {}, Lifted(override))
+
+(* What is left of a plan, however many endpoints that are.                *)
+EnactWanted(g, mode) ==
+    /\ HasStatus(g, "sealed")
+    /\ EnactPlan(g, Wanting(g), mode)
 
 (* Of a zone that exists, an import is a whole plan made live in it.  One  *)
 (* that does not exist would need its apex in the plan, and here no plan   *)
@@ -49,7 +54,9 @@ EnactWholePlan(g, mode, override) ==
 ImportZone(g, override) ==
     /\ zone.exists
     /\ ~ZoneIsFrozen
-    /\ EnactWholePlan(g, "atomic", override)
+    /\ HasStatus(g, "sealed")
+    /\ EnactLifting(g, Covers(g), "atomic", Lifted(override))
+    /\ UNCHANGED overrides
 
 (* Contents made live under a generation drawn for them, at all of es.     *)
 MakeDrawnLive(es, ContentAt(_)) ==
@@ -72,7 +79,7 @@ RollBackAllAndFreeze(es, to) ==
     /\ BackAll(es, to, {})
     /\ frozen' = frozen \cup es
 
-(* What is live from a plan can be found without it.                       *)
+(* What a plan has changed can be found without its contents.              *)
 RollBackPlan(g, to, override) ==
     WhyNotFrom(g) = {} /\ RollBackAll(LiveFrom(g), to, override)
 
@@ -105,6 +112,12 @@ GrantOverrideWithin(at, uses) ==
 
 WhyNotGrantOverrideWithin(at, uses) == {}
 
+GrantForEnactorsWithin(at, uses) ==
+    /\ lastOverride < MaxOverrides
+    /\ GrantForEnactors(at, uses)
+
+WhyNotGrantForEnactorsWithin(at, uses) == {}
+
 -----------------------------------------------------------------------------
 StoreNext ==
     \/ OpenPlan
@@ -125,6 +138,7 @@ Next ==
           EnactPlanOverriding(g, es, mode)
     \/ \E g \in Generations, mode \in Modes, override \in BOOLEAN :
           EnactWholePlan(g, mode, override)
+    \/ \E g \in Generations, mode \in {"atomic"} : EnactWanted(g, mode)
     \/ \E g \in Generations, override \in BOOLEAN : ImportZone(g, override)
     \/ \E es \in SUBSET Endpoints, to \in Destinations, override \in BOOLEAN :
           RollBackAll(es, to, override)
@@ -160,6 +174,7 @@ Limiting == \E limit \in 0..HistoryLength : SetHistoryLimit(limit)
 
 Overriding ==
     \/ \E at \in Scopes, uses \in 1..2 : GrantOverrideWithin(at, uses)
+    \/ \E at \in {Endpoints}, uses \in {1} : GrantForEnactorsWithin(at, uses)
     \/ \E o \in Overrides : RevokeOverride(o)
     \/ \E o \in Overrides : OverrideRunsOut(o)
     \/ \E g \in Generations, es \in SUBSET Endpoints, mode \in Modes, o \in Overrides :

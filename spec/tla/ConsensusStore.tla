@@ -45,7 +45,8 @@ EmptyStore == [lastGeneration |-> 0, endpoints |-> <<>>]
 (* All that a copy can become.                                             *)
 Stores ==
     LET generations == 1 .. Entries
-        live        == [live : [generation : generations, content : generations], history : {<<>>}]
+        live        == {[live |-> put, history |-> <<>>, changedBy |-> put.generation]
+                        : put \in [generation : generations, content : generations]}
     IN  [lastGeneration : generations, endpoints : UNION {[es -> live] : es \in SUBSET Endpoints}]
 
 -----------------------------------------------------------------------------

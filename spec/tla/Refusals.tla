@@ -72,17 +72,24 @@ WhyNotEnact(g, es, lifted) ==
     IF ~HasStatus(g, "sealed") THEN WrongStatus(g, "sealed")
     ELSE UNION {WhyNotAt(g, e, lifted) : e \in es}
 
-WhyNotEnactPlan(g, es, mode)           == WhyNotEnact(g, es, Lifted(FALSE))
+WhyNotEnactPlan(g, es, mode)           == WhyNotEnact(g, es, LiftedFor(g))
 WhyNotEnactPlanOverriding(g, es, mode) == WhyNotEnact(g, es, Lifted(TRUE))
 
-WhyNotEnactWholePlan(g, mode, override) ==
+WhyNotWhole(g, lifted) ==
     IF ~HasStatus(g, "sealed") THEN WrongStatus(g, "sealed")
-    ELSE WhyNotEnact(g, Covers(g), Lifted(override))
+    ELSE WhyNotEnact(g, Covers(g), lifted)
+
+WhyNotEnactWholePlan(g, mode, override) == WhyNotWhole(g, Lifted(override) \cup LiftedFor(g))
+
+(* The endpoints that wait for g, and that no newer plan names.            *)
+Wanting(g) == IF HasStatus(g, "sealed") THEN {e \in Covers(g) : WantedAt(g, e)} ELSE {}
+
+WhyNotEnactWanted(g, mode) == WhyNotEnactPlan(g, Wanting(g), mode)
 
 WhyNotImportZone(g, override) ==
     IF ZoneIsFrozen THEN Because("frozen")
     ELSE IF HasStatus(g, "sealed") /\ ~zone.exists THEN Because("zone-needs-name-server")
-    ELSE WhyNotEnactWholePlan(g, "atomic", override)
+    ELSE WhyNotWhole(g, Lifted(override))
 
 Previous == 0    \* as a destination: what was live before
 
@@ -97,7 +104,10 @@ WhyNotBack(e, to, lifted) ==
     IF Places(e, to) = {} THEN BecauseAt("not-in-history", e)
     ELSE WhyNotGuarded(e, Before(e, to), lifted)
 
-LiveFrom(g) == {e \in DOMAIN endpoints : LiveGeneration(e) = g}
+(* The endpoints that g has changed, and that nothing has changed since.   *)
+LiveFrom(g) ==
+    {e \in DOMAIN endpoints :
+        endpoints[e].changedBy = g \/ (~RestatedStay /\ LiveGeneration(e) = g)}
 
 WhyNotRollBackAll(es, to, override) ==
     IF es = {} THEN Because("not-live")
@@ -182,7 +192,7 @@ WhyNotOverrideRunsOut(o) == {}
 
 WhyNotEnactPlanBringing(g, es, mode, o) ==
     IF WhyNotInForce(o) # {} THEN WhyNotInForce(o)
-    ELSE WhyNotEnact(g, es, overrides[o].at)
+    ELSE WhyNotEnact(g, es, overrides[o].at \cup LiftedFor(g))
 
 WhyNotRollBackBringing(e, to, o) ==
     IF WhyNotInForce(o) # {} THEN WhyNotInForce(o)

@@ -17,6 +17,8 @@ ASSUME Without \subseteq
       "spare claimed", "spare held", "report forward", "only changes",
       "frozen in write", "frozen in deletion", "roll-back freezes",
       "override consumed", "override uses", "override expires", "override scope",
+      "enactments bring", "only marked", "one use a plan",
+      "restated stay", "change outlives restating",
       "min addresses", "nearer wins", "history limit" }
     \cup
     { "marker orders", "whole marker", "target compares", "whole update",
@@ -115,12 +117,23 @@ FrozenInDeletion == "frozen in deletion" \notin Without
 \* A roll-back that is to freeze what it touched does so in the same step.
 RollBackFreezes == "roll-back freezes" \notin Without
 
+\* The roll-back of a plan leaves alone what the plan only restated, and restores
+\* what it changed even if a later plan has restated that.
+RestatedStay            == "restated stay"             \notin Without
+ChangeOutlivesRestating == "change outlives restating" \notin Without
+
 \* An override loses a use in the step that needs it, lifts nothing without one
 \* or once it has run out, and only at the endpoints it names.
 OverrideConsumed == "override consumed" \notin Without
 OverrideUses     == "override uses"     \notin Without
 OverrideExpires  == "override expires"  \notin Without
 OverrideScope    == "override scope"    \notin Without
+
+\* Every enactment brings the overrides that are marked for enactors, and no
+\* others. A plan takes one use of such an override, for all its slices.
+EnactmentsBring == "enactments bring" \notin Without
+OnlyMarked      == "only marked"      \notin Without
+OneUseAPlan     == "one use a plan"   \notin Without
 
 \* The guard: an endpoint holds at least as many addresses as set for it.
 MinAddressesGuard == "min addresses" \notin Without

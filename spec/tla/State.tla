@@ -18,13 +18,14 @@ SealedLimit       == 2000    \* sealed plans, when another plan is opened
 VARIABLES
     lastGeneration,   \* the generation drawn last
     plans,            \* generation -> [status, content]; never opened: absent
-    endpoints,        \* endpoint -> [live, history]; never anything live: absent
+    endpoints,        \* endpoint -> [live, history, changedBy]; never anything live: absent
     zone,             \* [exists, floor]: the one zone all endpoints stand in
     frozen,           \* what is frozen: endpoints, ZoneItself, StoreItself
     guards,           \* where min-addresses is set -> the least number
     historyLimit,     \* how many earlier contents the zone's endpoints keep now
     lastOverride,     \* how many overrides were granted
-    overrides,        \* id -> [at, uses, expired]; revoked or forgotten: absent
+    overrides,        \* id -> [at, uses, expired, forEnactors, usedBy];
+                      \* revoked or forgotten: absent
     claims,           \* <<target, generation>>: claims that have not run out
     held              \* target -> endpoint -> the generation reported to be there;
                       \* a target the store was never told of: absent
@@ -77,6 +78,7 @@ StoreTypeOK ==
     /\ DOMAIN endpoints \subseteq Endpoints
     /\ \A e \in DOMAIN endpoints :
         /\ endpoints[e].live \in Lives
+        /\ endpoints[e].changedBy \in 0..MaxGeneration
         /\ Len(endpoints[e].history) <= HistoryLength
         /\ \A i \in DOMAIN endpoints[e].history : endpoints[e].history[i] \in Lives
     /\ zone.exists \in BOOLEAN
@@ -91,6 +93,8 @@ StoreTypeOK ==
         /\ overrides[o].at \subseteq EndpointsAndZone
         /\ overrides[o].uses \in Nat
         /\ overrides[o].expired \in BOOLEAN
+        /\ overrides[o].forEnactors \in BOOLEAN
+        /\ overrides[o].usedBy \subseteq 1..lastGeneration
     /\ \A claim \in claims : claim[1] \in DOMAIN held /\ claim[2] \in 1..lastGeneration
     /\ \A t \in DOMAIN held :
         /\ DOMAIN held[t] \subseteq Endpoints

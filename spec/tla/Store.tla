@@ -132,13 +132,22 @@ Past(e) ==
 (* Whether e holds these very contents already.                            *)
 Holds(e, content) == e \in DOMAIN endpoints /\ endpoints[e].live.content = content
 
+(* The generation that gave e its contents, once g has put these there.    *)
+(* It is 0 for a name that has never held anything.                        *)
+ChangedBy(e, g, content) ==
+    IF Holds(e, content)
+    THEN IF ChangeOutlivesRestating THEN endpoints[e].changedBy ELSE 0
+    ELSE IF e \notin DOMAIN endpoints /\ content = NoAddress THEN 0
+    ELSE g
+
 (* Contents that stay as they are only take the new generation.            *)
 MakeLive(es, g, ContentAt(_)) ==
     endpoints' = [e \in DOMAIN endpoints \cup es |->
         IF e \in es
         THEN [live    |-> [generation |-> g, content |-> ContentAt(e)],
               history |-> IF OnlyChanges /\ Holds(e, ContentAt(e))
-                          THEN endpoints[e].history ELSE Past(e)]
+                          THEN endpoints[e].history ELSE Past(e),
+              changedBy |-> ChangedBy(e, g, ContentAt(e))]
         ELSE endpoints[e]]
 
 AlreadyLive(g, e) == e \in DOMAIN endpoints /\ LiveGeneration(e) = g
@@ -168,9 +177,50 @@ EnactLifting(g, es, mode, lifted) ==
         /\ MakeLive(accepted, g, LAMBDA e : plans[g].content[e])
     /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, lastOverride, outerVars>>
 
+LiftedBy(o) == IF OverrideScope THEN overrides[o].at ELSE EndpointsAndZone
+
+(* Whether an earlier slice of g has taken a use of o.                     *)
+HasUsed(g, o) == OneUseAPlan /\ g \in overrides[o].usedBy
+
+(* The overrides that an enactment of g brings without naming them.        *)
+Offered(g) ==
+    {o \in DOMAIN overrides :
+        /\ EnactmentsBring
+        /\ OnlyMarked => overrides[o].forEnactors
+        /\ OverrideExpires => ~overrides[o].expired
+        /\ OverrideUses => overrides[o].uses > 0 \/ HasUsed(g, o)}
+
+LiftedFor(g) == UNION {LiftedBy(o) : o \in Offered(g)}
+
+(* The one that is used at e: the oldest of those that g has used already, *)
+(* or else the oldest.                                                     *)
+Taken(g, e) ==
+    LET all  == {o \in Offered(g) : e \in LiftedBy(o)}
+        used == {o \in all : HasUsed(g, o)}
+        best == IF used # {} THEN used ELSE all
+    IN  CHOOSE o \in best : \A other \in best : o <= other
+
+(* An override for enactors loses one use for each plan that needs it.     *)
+UsedByPlan(g, o) ==
+    IF ~OverrideConsumed \/ HasUsed(g, o) THEN overrides[o]
+    ELSE [overrides[o] EXCEPT
+             !.uses = @ - 1,
+             !.usedBy = IF overrides[o].forEnactors THEN (@ \cap Sealed) \cup {g} ELSE @]
+
+(* What an enactment of g at es uses.  The caller has named the overrides  *)
+(* `named`, which lift the guards at `lifted`; they are used first.        *)
+UseForPlan(g, es, named, lifted) ==
+    IF DOMAIN overrides = {} THEN UNCHANGED overrides
+    ELSE LET needing == {e \in es : /\ AcceptsLifting(g, e, lifted \cup LiftedFor(g))
+                                    /\ ~Accepts(g, e)}
+             used    == (IF needing \cap lifted # {} THEN named ELSE {})
+                        \cup {Taken(g, e) : e \in needing \ lifted}
+         IN  overrides' = [o \in DOMAIN overrides |->
+                              IF o \in used THEN UsedByPlan(g, o) ELSE overrides[o]]
+
 EnactPlan(g, es, mode) ==
-    /\ EnactLifting(g, es, mode, {})
-    /\ UNCHANGED overrides
+    /\ EnactLifting(g, es, mode, LiftedFor(g))
+    /\ UseForPlan(g, es, {}, {})
 
 (* What e keeps of generation g.                                           *)
 KeptOf(e, g) == {Kept(e)[i] : i \in {i \in DOMAIN Kept(e) : Kept(e)[i].generation = g}}
@@ -316,11 +366,17 @@ SetHistoryLimit(limit) ==
 (* Overrides.  One lifts the guards at the endpoints it names, and with    *)
 (* ZoneItself among them it lets the zone be deleted.                      *)
 
-GrantOverride(at, uses) ==
+Grant(at, uses, forEnactors) ==
     /\ lastOverride' = lastOverride + 1
     /\ overrides' = overrides @@
-          (lastOverride' :> [at |-> at, uses |-> uses, expired |-> FALSE])
+          (lastOverride' :> [at |-> at, uses |-> uses, expired |-> FALSE,
+                             forEnactors |-> forEnactors, usedBy |-> {}])
     /\ UNCHANGED <<liveVars, frozen, limitVars, outerVars>>
+
+GrantOverride(at, uses) == Grant(at, uses, FALSE)
+
+(* Every enactment brings this one by itself.                              *)
+GrantForEnactors(at, uses) == Grant(at, uses, TRUE)
 
 RevokeOverride(o) ==
     /\ o \in DOMAIN overrides
@@ -339,8 +395,6 @@ InForce(o) ==
     /\ OverrideUses => overrides[o].uses > 0
     /\ OverrideExpires => ~overrides[o].expired
 
-LiftedBy(o) == IF OverrideScope THEN overrides[o].at ELSE EndpointsAndZone
-
 (* It is used once however many endpoints need it, and not at all where no *)
 (* guard stood in the way.                                                 *)
 Use(o, needed) ==
@@ -349,8 +403,8 @@ Use(o, needed) ==
 
 EnactPlanBringing(g, es, mode, o) ==
     /\ InForce(o)
-    /\ EnactLifting(g, es, mode, LiftedBy(o))
-    /\ Use(o, \E e \in es : AcceptsLifting(g, e, LiftedBy(o)) /\ ~Accepts(g, e))
+    /\ EnactLifting(g, es, mode, LiftedBy(o) \cup LiftedFor(g))
+    /\ UseForPlan(g, es, {o}, LiftedBy(o))
 
 RollBackBringing(e, to, o) ==
     /\ InForce(o)

@@ -24,8 +24,10 @@ AnyZone == zone \in [exists : BOOLEAN, floor : 0..lastGeneration]
 
 AnyHistory == UNION {[1..n -> Lives] : n \in 0..HistoryLength}
 
+(* No action and no promise of this module reads changedBy.                *)
 AnyEndpoints ==
-    endpoints \in UNION {[es -> [live : Lives, history : AnyHistory]] : es \in SUBSET Endpoints}
+    endpoints \in UNION {[es -> [live : Lives, history : AnyHistory, changedBy : {0}]]
+                         : es \in SUBSET Endpoints}
 
 AnyHighest == highest \in [Endpoints -> 0..MaxGeneration]
 

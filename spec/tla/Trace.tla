@@ -111,7 +111,9 @@ Begun(row) ==
       [] row.do = "KnownOverride" ->
            /\ overrides' = (row.o :> [at      |-> row.lifts,
                                       uses    |-> row.uses,
-                                      expired |-> row.expired]) @@ overrides
+                                      expired |-> row.expired,
+                                      forEnactors |-> row.forEnactors,
+                                      usedBy  |-> row.usedBy]) @@ overrides
            /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars,
                           focus, views>>
       [] row.do = "KnownTarget" ->
@@ -169,7 +171,8 @@ TraceNothingAnswers ==
 (* The actions by name.                                                    *)
 
 Named(row) ==
-    (IF row.all THEN Covers(row.g) ELSE row.es) \ row.beyond
+    (IF "wanted" \in DOMAIN row THEN Wanting(row.g)
+     ELSE IF row.all THEN Covers(row.g) ELSE row.es) \ row.beyond
 
 Act(row) ==
     CASE row.do = "OpenPlan"         -> OpenPlan
@@ -197,6 +200,7 @@ Act(row) ==
       [] row.do = "SetGuards"        -> SetGuards(row.s, row.least)
       [] row.do = "SetHistoryLimit"  -> SetHistoryLimit(row.limit)
       [] row.do = "GrantOverride"    -> GrantOverride(row.lifts, row.uses)
+      [] row.do = "GrantForEnactors" -> GrantForEnactors(row.lifts, row.uses)
       [] row.do = "RevokeOverride"   -> RevokeOverride(row.o)
       [] row.do = "OverrideRunsOut"  -> OverrideRunsOut(row.o)
       [] row.do = "CreateZone"       -> CreateZone
@@ -230,6 +234,7 @@ WhyNot(row) ==
       [] row.do = "SetGuards"        -> WhyNotSetGuards(row.s, row.least)
       [] row.do = "SetHistoryLimit"  -> WhyNotSetHistoryLimit(row.limit)
       [] row.do = "GrantOverride"    -> {}
+      [] row.do = "GrantForEnactors" -> {}
       [] row.do = "RevokeOverride"   -> WhyNotRevokeOverride(row.o)
       [] row.do = "OverrideRunsOut"  -> WhyNotOverrideRunsOut(row.o)
       [] row.do = "CreateZone"       -> WhyNotCreateZone
@@ -311,7 +316,11 @@ AsLogged(row) ==
     /\ frozen' = frozen \cup row.freezes
     /\ overrides' = [o \in DOMAIN overrides |->
           IF o \in DOMAIN row.left
-          THEN [overrides[o] EXCEPT !.uses = row.left[o]] ELSE overrides[o]]
+          THEN [overrides[o] EXCEPT
+                   !.uses = row.left[o],
+                   !.usedBy = IF overrides[o].forEnactors /\ row.gen \in Sealed
+                              THEN @ \cup {row.gen} ELSE @]
+          ELSE overrides[o]]
     /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
 
 (* CreateZone has drawn a generation: its apex goes live with it.          *)

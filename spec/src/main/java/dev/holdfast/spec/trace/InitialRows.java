@@ -124,13 +124,12 @@ final class InitialRows {
       int number = endpoints.number(endpoint.text("owner"));
       live.put(
           number,
-          "[live |-> %s, history |-> %s]"
+          "[live |-> %s, history |-> %s, changedBy |-> %d]"
               .formatted(
                   entry(number, endpoint),
                   Tla.sequence(
-                      endpoint.list("history").stream()
-                          .map(past -> entry(number, past))
-                          .toList())));
+                      endpoint.list("history").stream().map(past -> entry(number, past)).toList()),
+                  endpoint.number("changed_by", endpoint.number("generation"))));
     }
     row.withValues("guards", guards).withValues("endpoints", live);
   }
@@ -148,6 +147,9 @@ final class InitialRows {
         operations.override(object.texts("rules"), object.texts("endpoints"), expiresAt);
     boolean expired = !start.instant("at").isBefore(expiresAt);
     known.overrides.put(id, override);
+    if (object.has("used_by")) {
+      known.forEnactors.add(id);
+    }
     if (expired) {
       known.runOut.add(id);
     }
@@ -156,7 +158,10 @@ final class InitialRows {
             .with("o", id)
             .withSet("lifts", override.lifts(), OperationRows.others(override))
             .with("uses", object.number("uses_left"))
-            .withFlag("expired", expired));
+            .withFlag("expired", expired)
+            .withFlag("forEnactors", object.has("used_by"))
+            .with(
+                "usedBy", Tla.set(object.has("used_by") ? object.numbers("used_by") : List.of())));
   }
 
   private void target(Fields object) {

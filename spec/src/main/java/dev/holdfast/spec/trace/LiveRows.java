@@ -84,7 +84,7 @@ final class LiveRows {
       rows.addNothing(event, Translation.refusedBy(refusing.unspecified().get()));
     } else if (canSee(event, named)) {
       Optional<Long> override = exactOverride(event);
-      if (!neededNone(event) && override.isEmpty()) {
+      if (!neededNone(event) && override.isEmpty() || isOfferedInexactOverride()) {
         beyond(event, OVERRIDES);
         return;
       }
@@ -96,6 +96,9 @@ final class LiveRows {
               .withFlag("all", all)
               .withSet("es", all ? List.of() : named)
               .withSet("beyond", event.accepted() ? refusing.beside() : Set.of());
+      if (event.arguments().has("wanted_only")) {
+        row.withFlag("wanted", true);
+      }
       if (event.after().has("plan")) {
         row.with("status", Tla.string(event.after().fields("plan").text("status")));
       }
@@ -103,6 +106,13 @@ final class LiveRows {
         row.with("o", override.orElseThrow());
       }
     }
+  }
+
+  /// Whether an override for enactors may lift other guards than it does in the specification.
+  private boolean isOfferedInexactOverride() {
+    return known.forEnactors.stream()
+        .filter(id -> known.overrides.containsKey(id) && !known.runOut.contains(id))
+        .anyMatch(id -> !known.overrides.get(id).exact());
   }
 
   private List<Integer> contents(long generation) {

@@ -159,7 +159,15 @@ final class OperationRows {
             event.arguments().texts("endpoints"),
             granted.instant("expires_at"));
     known.overrides.put(granted.number("override"), override);
-    rows.add(event, "GrantOverride", true, RefusalReasons.of(event, endpoints, List.of()))
+    boolean forEnactors = event.arguments().has("for_enactors");
+    if (forEnactors) {
+      known.forEnactors.add(granted.number("override"));
+    }
+    rows.add(
+            event,
+            forEnactors ? "GrantForEnactors" : "GrantOverride",
+            true,
+            RefusalReasons.of(event, endpoints, List.of()))
         .withSet("lifts", override.lifts(), others(override))
         .with("uses", event.arguments().number("uses"));
   }

@@ -56,6 +56,7 @@ final class TraceContext {
   final Map<String, Zone> zones = new TreeMap<>();
   final Map<Long, Plan> plans = new TreeMap<>();
   final Map<Long, Override> overrides = new TreeMap<>();
+  final Set<Long> forEnactors = new TreeSet<>();
   final Set<Long> runOut = new TreeSet<>();
   final Map<String, Map<Long, Instant>> claims = new TreeMap<>();
   Set<String> focus = Set.of();

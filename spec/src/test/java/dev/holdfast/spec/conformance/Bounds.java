@@ -53,6 +53,6 @@ public record Bounds(
   /// Whether `command` would draw a number in `state` that the model does not have.
   boolean areLeftBy(SpecCommand command, SpecState state) {
     return command.draws() && state.lastGeneration() == generations
-        || command.action().equals("GrantOverride") && state.overrides().last() == overrides;
+        || command.action().startsWith("Grant") && state.overrides().last() == overrides;
   }
 }

@@ -18,6 +18,20 @@ final class HistoryMutations {
 
   static List<Mutation> all() {
     return List.of(
+        Mutation.ofHistory(
+            "a roll-back of a plan that takes what the plan restated",
+            "RollBackPlan",
+            edit(
+                "protocol/PlanChanges.java",
+                "if (author(state, endpoint) == generation) {",
+                "if (author(state, endpoint) == generation || endpoint.live().generation() == generation) {")),
+        Mutation.ofHistory(
+            "a roll-back of a plan that misses what was restated later",
+            "RollBackPlan",
+            edit(
+                "protocol/PlanChanges.java",
+                "if (author(state, endpoint) == generation) {",
+                "if (author(state, endpoint) == generation && endpoint.live().generation() == generation) {")),
         Mutation.of(
             "what was live is not remembered",
             "PutRecordSets",
@@ -64,8 +78,8 @@ final class HistoryMutations {
             "RollBackAll",
             edit(
                 "protocol/RollBackTransition.java",
-                "            Command.Mode.ATOMIC);",
-                "            Command.Mode.INDEPENDENT);"),
+                "                Command.Mode.ATOMIC)",
+                "                Command.Mode.INDEPENDENT)"),
             edit(
                 "protocol/RollBackTransition.java",
                 "if (written.refused()) {",

@@ -16,14 +16,14 @@ final class OverrideMutations {
             "DeleteAll",
             edit(
                 "guard/GuardOverride.java",
-                "return hasEnd() && rules.contains(rule) && endpoints.contains(endpoint);",
-                "return endpoints.contains(endpoint);")),
+                "return hasEnd() && rules.contains(rule) && names(endpoint);",
+                "return names(endpoint);")),
         Mutation.of(
             "an override that lifts guards at endpoints it does not name",
             "DeleteAll",
             edit(
                 "guard/GuardOverride.java",
-                "return hasEnd() && rules.contains(rule) && endpoints.contains(endpoint);",
+                "return hasEnd() && rules.contains(rule) && names(endpoint);",
                 "return rules.contains(rule);")),
         Mutation.of(
             "an override that has run out still lifts",
@@ -44,8 +44,29 @@ final class OverrideMutations {
             edit("protocol/OverrideUse.java", "if (used.isEmpty()) {", "if (brought.isEmpty()) {"),
             edit(
                 "protocol/OverrideUse.java",
-                "if (used.contains(override.id())) {",
-                "if (override.id() > 2) {")),
+                "for (long id : used) {",
+                "for (long id : brought.stream().map(one -> one.id()).filter(one -> one > 2).toList()) {")),
+        Mutation.in(
+            Mutation.OVERRIDES,
+            "an override for enactors that no enactment brings",
+            "",
+            edit(
+                "guard/GuardOverride.java",
+                "return forEnactors && !isExpired(now)",
+                "return id < 0 && !isExpired(now)")),
+        Mutation.in(
+            Mutation.OVERRIDES,
+            "an override for a person that enactments bring",
+            "",
+            edit(
+                "guard/GuardOverride.java",
+                "return forEnactors && !isExpired(now)",
+                "return id > 4 && !isExpired(now)")),
+        Mutation.in(
+            Mutation.OVERRIDES,
+            "a plan that takes a use and is not remembered",
+            "",
+            edit("guard/GuardOverride.java", "granted, true, users);", "granted, true, plans);")),
         Mutation.in(
             Mutation.OVERRIDES,
             "an override that is used up and still lifts",

@@ -97,15 +97,15 @@ final class PlanMutations {
             "EnactPlan",
             edit(
                 "protocol/Enactment.java",
-                "            command.mode());",
-                "            Command.Mode.INDEPENDENT);")),
+                "                command.mode())",
+                "                Command.Mode.INDEPENDENT)")),
         Mutation.of(
             "an independent plan held up by one endpoint",
             "EnactPlan",
             edit(
                 "protocol/Enactment.java",
-                "            command.mode());",
-                "            Command.Mode.ATOMIC);")),
+                "                command.mode())",
+                "                Command.Mode.ATOMIC)")),
         Mutation.of(
             "a plan enacted whatever was reviewed",
             "EnactPlan",

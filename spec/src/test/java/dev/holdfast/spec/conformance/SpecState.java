@@ -48,7 +48,8 @@ public record SpecState(
   public record Plan(Status status, SortedMap<String, Integer> content) {}
 
   /// @param history newest first
-  public record Endpoint(Live live, List<Live> history) {}
+  /// @param changedBy the generation that gave it its contents; 0 if it never had any
+  public record Endpoint(Live live, List<Live> history, int changedBy) {}
 
   public record Live(int generation, int content) {
     @Override
@@ -73,10 +74,21 @@ public record SpecState(
   /// An override.
   ///
   /// @param at the endpoints where it lifts guards, and [#ZONE] if it permits deleting the zone
-  public record Permission(SortedSet<String> at, int uses, boolean expired) {
+  /// @param usedBy the plans that have taken a use of an override for enactors
+  public record Permission(
+      SortedSet<String> at,
+      int uses,
+      boolean expired,
+      boolean forEnactors,
+      SortedSet<Integer> usedBy) {
     @Override
     public String toString() {
-      return "at %s, %d uses%s".formatted(String.join(" and ", at), uses, expired ? ", over" : "");
+      return "at %s, %d uses%s%s"
+          .formatted(
+              String.join(" and ", at),
+              uses,
+              expired ? ", over" : "",
+              forEnactors ? ", for enactors, used by " + usedBy : "");
     }
   }
 
@@ -101,10 +113,11 @@ public record SpecState(
     plans.forEach((g, plan) -> text.append("\nplan %d: %s".formatted(g, words(plan))));
     endpoints.forEach((name, endpoint) ->
         text.append(
-            "\n%s: live %s; before that %s"
+            "\n%s: live %s, changed by %d; before that %s"
                 .formatted(
                     name,
                     endpoint.live,
+                    endpoint.changedBy,
                     endpoint.history.isEmpty() ? "nothing" : endpoint.history)));
     return text + besides();
   }

@@ -155,11 +155,10 @@ final class Specification {
     for (int i = 0; i < arguments.size(); i++) {
       bound = bound.cons(refusals.getParams()[i], arguments.get(i));
     }
-    // GrantOverrideWithin is GrantOverride, bounded for the model.
+    // An action that ends in Within is the one of the store, bounded for the model.
     SpecCommand command =
         new SpecCommand(
-            name.equals("GrantOverrideWithin") ? "GrantOverride" : name,
-            arguments.stream().map(TlcValues::argument).toList());
+            name.replaceFirst("Within$", ""), arguments.stream().map(TlcValues::argument).toList());
     return new Entry(command, action, refusals, bound);
   }
 

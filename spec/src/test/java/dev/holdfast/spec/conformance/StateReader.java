@@ -54,7 +54,9 @@ final class StateReader {
     return new SpecState.Permission(
         set(field(override, "at"), TlcValues::name),
         number(field(override, "uses")),
-        truth(field(override, "expired")));
+        truth(field(override, "expired")),
+        truth(field(override, "forEnactors")),
+        set(field(override, "usedBy"), TlcValues::number));
   }
 
   /// In the specification, claims are pairs of target and generation.
@@ -83,7 +85,8 @@ final class StateReader {
   private static SpecState.Endpoint endpoint(IValue endpoint) {
     return new SpecState.Endpoint(
         live(field(endpoint, "live")),
-        Arrays.stream(sequence(field(endpoint, "history"))).map(StateReader::live).toList());
+        Arrays.stream(sequence(field(endpoint, "history"))).map(StateReader::live).toList(),
+        number(field(endpoint, "changedBy")));
   }
 
   private static SpecState.Live live(IValue live) {

@@ -91,13 +91,14 @@ final class RandomRun {
   }
 
   private Command enact() {
+    boolean all = random.nextBoolean();
     return new Command.EnactPlan(
         generation(),
-        random.nextBoolean()
-            ? new Command.Scope.All()
-            : new Command.Scope.Named(List.of(name(), name())),
+        all ? new Command.Scope.All() : new Command.Scope.Named(List.of(name(), name())),
         random.nextBoolean() ? Command.Mode.ATOMIC : Command.Mode.INDEPENDENT,
-        overrides());
+        overrides(),
+        Optional.empty(),
+        all && random.nextBoolean());
   }
 
   private Command rollBack() {
@@ -119,7 +120,8 @@ final class RandomRun {
             List.of("never-empty", "min-addresses", "zone-not-empty"),
             List.of(name(), name(), name()),
             Duration.ofMinutes(10),
-            1 + random.nextInt(2));
+            1 + random.nextInt(2),
+            random.nextBoolean());
   }
 
   private Command operate() {

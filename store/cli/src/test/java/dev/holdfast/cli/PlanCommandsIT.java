@@ -64,6 +64,64 @@ class PlanCommandsIT {
   }
 
   @Test
+  void theRollBackOfAPlanLeavesWhatItRestatedAndWhatWasChangedAgain() throws IOException {
+    String file =
+        "www: {type: A, value: 192.0.2.%d}\ndb: {type: A, value: 192.0.2.%d}\napi: {type: A, value: 192.0.2.%d}";
+    plan(file.formatted(1, 50, 10));
+    LiveNodes.done("plan", "enact", submit());
+    plan(file.formatted(1, 51, 10));
+    LiveNodes.done("plan", "enact", submit());
+    plan(file.formatted(66, 51, 66));
+    String wrong = submit();
+    LiveNodes.done("plan", "enact", wrong);
+    plan(file.formatted(66, 51, 11));
+    LiveNodes.done("plan", "enact", submit());
+
+    assertThat(LiveNodes.done("plan", "rollback", "--plan", wrong).lines())
+        .endsWith(
+            "Restored: www." + zone,
+            "Not restored, because they were changed again after the plan: api." + zone);
+    assertThat(LiveNodes.done("records", "get", "db." + zone).out()).contains("192.0.2.51");
+    assertThat(LiveNodes.done("freezes").out())
+        .contains("www." + zone)
+        .doesNotContain("db." + zone);
+    assertThat(LiveNodes.run("plan", "rollback", "--plan", wrong).err())
+        .contains("no endpoint has records that this plan changed");
+  }
+
+  @Test
+  void anOverrideForEnactorsRetiresANameWithoutBeingNamed() throws IOException {
+    plan("old: {type: A, value: 192.0.2.1}");
+    LiveNodes.done("plan", "enact", submit());
+    plan("old: []");
+    String retiring = submit();
+    String[] grant = {
+      "override",
+      "grant",
+      "--rule",
+      "never-empty",
+      "--at",
+      "old." + zone,
+      "--for",
+      "10m",
+      "--reason",
+      "retired",
+      "--for-enactors"
+    };
+
+    assertThat(LiveNodes.done(grant).out())
+        .contains("Enactors use it by themselves, for at most 1 plan.");
+    assertThat(LiveNodes.done("plan", "diff", retiring).out())
+        .contains("would go live at 1 endpoint");
+    LiveNodes.done("plan", "enact", retiring);
+
+    assertThat(LiveNodes.done("override", "list").out())
+        .contains("enactors, used by plan " + retiring);
+    assertThat(LiveNodes.done("override", "list", "--output", "json").out())
+        .contains("\"for_enactors\": true");
+  }
+
+  @Test
   void aRefusedEndpointStopsTheOthersOnlyIfAtomic() throws IOException {
     plan("kept: {type: A, value: 192.0.2.1}");
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");

@@ -8,4 +8,16 @@ import java.time.Instant;
 /// @param reason the caller's words; may be empty
 /// @param at the leader's stamp of the log entry
 /// @param revision the store's revision after the command
-public record Change(String author, String reason, Instant at, long revision) {}
+/// @param generation under which the command made new contents live. It stays when later plans
+///   restate those contents. 0 if the command made none live, and before format version 6
+public record Change(String author, String reason, Instant at, long revision, long generation) {
+
+  public Change(String author, String reason, Instant at, long revision) {
+    this(author, reason, at, revision, 0);
+  }
+
+  /// This change as one that makes contents live under a generation.
+  public Change under(long live) {
+    return new Change(author, reason, at, revision, live);
+  }
+}

@@ -3,7 +3,10 @@ package dev.holdfast.guard;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /// A recorded permission to break named guards at named endpoints, a few times and until an
 /// instant.
@@ -17,13 +20,18 @@ import java.util.List;
 /// @param endpoints the owner names it covers, in canonical order; no wildcards, no "all"
 /// @param usesLeft how many more changes may use it
 /// @param granted who granted it, when, and why
+/// @param forEnactors whether every enactment of a plan brings it without naming it
+/// @param plans of an override for enactors, the sealed plans that have taken a use. Further slices
+///   of these plans take none
 public record GuardOverride(
     long id,
     List<String> rules,
     List<DomainName> endpoints,
     Instant expiresAt,
     int usesLeft,
-    Change granted) {
+    Change granted,
+    boolean forEnactors,
+    List<Long> plans) {
 
   /// When an override without an end expires.
   public static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
@@ -31,10 +39,31 @@ public record GuardOverride(
   public GuardOverride {
     rules = rules.stream().sorted().distinct().toList();
     endpoints = endpoints.stream().sorted().distinct().toList();
+    plans = List.copyOf(plans);
+  }
+
+  /// An override that only the changes use that name it.
+  public GuardOverride(
+      long id,
+      List<String> rules,
+      List<DomainName> endpoints,
+      Instant expiresAt,
+      int usesLeft,
+      Change granted) {
+    this(id, rules, endpoints, expiresAt, usesLeft, granted, false, List.of());
   }
 
   public boolean lifts(String rule, DomainName endpoint) {
-    return hasEnd() && rules.contains(rule) && endpoints.contains(endpoint);
+    return hasEnd() && rules.contains(rule) && names(endpoint);
+  }
+
+  private boolean names(DomainName endpoint) {
+    return Collections.binarySearch(endpoints, endpoint) >= 0;
+  }
+
+  /// Whether an enactment of the plan of `generation` brings this override without naming it.
+  public boolean isOfferedTo(long generation, Instant now) {
+    return forEnactors && !isExpired(now) && (usesLeft > 0 || plans.contains(generation));
   }
 
   /// Whether it permits that the DHCP lease at `endpoint` ends.
@@ -56,6 +85,22 @@ public record GuardOverride(
   public GuardOverride usedOnce() {
     return !hasEnd()
         ? this
-        : new GuardOverride(id, rules, endpoints, expiresAt, usesLeft - 1, granted);
+        : new GuardOverride(
+            id, rules, endpoints, expiresAt, usesLeft - 1, granted, forEnactors, plans);
+  }
+
+  /// This override after an enactment of the plan of `generation` has needed it.
+  ///
+  /// @param isSealed which plans can still be enacted; the others are forgotten
+  public GuardOverride usedBy(long generation, LongPredicate isSealed) {
+    if (!forEnactors || !hasEnd()) {
+      return usedOnce();
+    }
+    if (plans.contains(generation)) {
+      return this;
+    }
+    List<Long> users =
+        Stream.concat(plans.stream().filter(isSealed::test), Stream.of(generation)).toList();
+    return new GuardOverride(id, rules, endpoints, expiresAt, usesLeft - 1, granted, true, users);
   }
 }

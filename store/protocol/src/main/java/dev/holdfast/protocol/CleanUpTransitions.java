@@ -183,8 +183,7 @@ final class CleanUpTransitions {
   }
 
   /// Whether an enactor still has this plan to make live at `owner`.
-  private static boolean isWanted(
-      Coverage coverage, Plan.Sealed plan, DomainName owner, long live) {
+  static boolean isWanted(Coverage coverage, Plan.Sealed plan, DomainName owner, long live) {
     return live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner);
   }
 

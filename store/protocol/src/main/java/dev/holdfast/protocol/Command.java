@@ -83,10 +83,23 @@ public sealed interface Command {
   /// @param overrides ids of the overrides this change uses
   /// @param reviewed digest of what a person reviewed, see [ReviewDigest]; the change is refused if
   ///   the plan or the live state has changed since
+  /// @param wantedOnly whether to leave out the endpoints at which something newer is live, and
+  ///   those that a newer sealed plan names
   @Stored(4)
   record EnactPlan(
-      long generation, Scope scope, Mode mode, List<Long> overrides, Optional<Digest> reviewed)
+      long generation,
+      Scope scope,
+      Mode mode,
+      List<Long> overrides,
+      Optional<Digest> reviewed,
+      boolean wantedOnly)
       implements Command {
+
+    /// Enacts the plan at all endpoints of `scope`.
+    public EnactPlan(
+        long generation, Scope scope, Mode mode, List<Long> overrides, Optional<Digest> reviewed) {
+      this(generation, scope, mode, overrides, reviewed, false);
+    }
 
     /// Enacts what nobody reviewed.
     public EnactPlan(long generation, Scope scope, Mode mode, List<Long> overrides) {

@@ -79,6 +79,7 @@ final class CommandTable {
       case Command.OpenPlan open when open.stated().isPresent() -> Formats.RECONCILING;
       case Command.ReportBackends report when report.isPart() || !report.removed().isEmpty() ->
           Formats.RECONCILING;
+      case Command.EnactPlan enact when enact.wantedOnly() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
           Formats.ZONE_RULES;
@@ -218,7 +219,10 @@ final class CommandTable {
       case Command.OpenPlan _ -> few();
       case Command.StageRecordSets stage -> few(plan(stage.generation()), "chunk " + stage.chunk());
       case Command.SealPlan seal -> few(plan(seal.generation()));
-      case Command.EnactPlan enact -> few(plan(enact.generation()), scope(enact.scope()));
+      case Command.EnactPlan enact ->
+          few(
+              plan(enact.generation()),
+              enact.wantedOnly() ? "what is left of it" : scope(enact.scope()));
       case Command.RollBack back -> selection(back.selection());
       case Command.PutRecordSets put ->
           few(put.puts(), one -> one.owner() + " " + one.recordSet().type());

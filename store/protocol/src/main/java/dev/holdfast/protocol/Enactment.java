@@ -1,11 +1,15 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.NameLookup;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// EnactPlan.
 final class Enactment {
@@ -35,13 +39,21 @@ final class Enactment {
                 state,
                 plan.generation(),
                 change,
-                OverrideUse.of(state, command.overrides()),
+                OverrideUse.ofEnactment(state, command.overrides(), plan.generation()),
                 command.mode())
             .by(Provenances.Writer.of(plan.origin()));
+    Predicate<DomainName> isMeant = command.wantedOnly() ? wanted(state, plan) : _ -> true;
     switch (command.scope()) {
-      case Command.Scope.All() -> plan.contents().endpoints().forEach(writer::propose);
+      case Command.Scope.All() ->
+          plan.contents()
+              .endpoints()
+              .forEach((owner, contents) -> {
+                if (isMeant.test(owner)) {
+                  writer.propose(owner, contents);
+                }
+              });
       case Command.Scope.Named(var endpoints) ->
-          endpoints.forEach(owner -> proposeFrom(plan, owner, writer));
+          endpoints.stream().filter(isMeant).forEach(owner -> proposeFrom(plan, owner, writer));
     }
     WriteResult written = writer.conclude();
     if (written.refused()) {
@@ -52,6 +64,14 @@ final class Enactment {
         new Outcome.PlanEnacted(
             plan.generation(), written.enacted(), written.alreadyLive(), written.refusals()),
         written.events());
+  }
+
+  /// Selects the endpoints that wait for the plan, and that no newer plan names.
+  private static Predicate<DomainName> wanted(State state, Plan.Sealed plan) {
+    NameLookup names = new NameLookup(state.zones());
+    Coverage coverage = new Coverage(state.plans(), List.of(plan));
+    return owner ->
+        CleanUpTransitions.isWanted(coverage, plan, owner, names.at(owner).generation());
   }
 
   private static Optional<Refusal> notAsReviewed(

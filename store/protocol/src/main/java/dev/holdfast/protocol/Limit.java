@@ -81,6 +81,10 @@ public enum Limit {
   /// Overrides that are neither used up nor expired.
   OVERRIDES(Rule.TOO_MANY_OVERRIDES, 10_000, "overrides in force", WayOn.REVOKE_OVERRIDE),
 
+  /// Names in the overrides for enactors that have not expired.
+  NAMES_FOR_ENACTORS(
+      Rule.TOO_MANY_OVERRIDES, 100_000, "names in overrides for enactors", WayOn.REVOKE_OVERRIDE),
+
   /// Roles granted, to all principals together.
   GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted", WayOn.REVOKE_ROLE),
 

@@ -33,6 +33,10 @@ final class LiveWriter {
   private final State state;
   private final long generation;
   private final Change change;
+
+  /// The same for the endpoints that get new contents.
+  private final Change changing;
+
   private final OverrideUse overrides;
   private final Command.Mode mode;
   private final List<Refusal> refusals = new ArrayList<>();
@@ -61,6 +65,7 @@ final class LiveWriter {
     this.state = state;
     this.generation = generation;
     this.change = change;
+    this.changing = state.isReconciling() ? change.under(generation) : change;
     this.overrides = overrides;
     this.mode = mode;
     this.draft = state.zones();
@@ -132,7 +137,7 @@ final class LiveWriter {
         return;
       }
     }
-    write(withProvenance(found.enact(new Live(generation, contents, change))));
+    write(withProvenance(found.enact(new Live(generation, contents, changing))));
   }
 
   private EndpointUpdate withProvenance(EndpointUpdate update) {

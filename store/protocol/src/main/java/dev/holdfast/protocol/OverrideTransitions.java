@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
+import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -34,6 +35,16 @@ final class OverrideTransitions {
             "%d already".formatted(granted.size()));
       }
     }
+    long names = command.forEnactors() ? namesForEnactors(state) + command.endpoints().size() : 0;
+    if (names > state.most(Limit.NAMES_FOR_ENACTORS)) {
+      return Transition.refused(
+          state,
+          Rule.TOO_MANY_OVERRIDES,
+          "the override",
+          "at most %d names in overrides for enactors"
+              .formatted(state.most(Limit.NAMES_FOR_ENACTORS)),
+          "%d with this one".formatted(names));
+    }
     long id = state.lastOverride() + 1;
     GuardOverride override =
         new GuardOverride(
@@ -44,10 +55,19 @@ final class OverrideTransitions {
                 ? GuardOverride.NO_END
                 : state.clock().plus(command.validFor()),
             command.uses(),
-            change);
+            change,
+            command.forEnactors(),
+            List.of());
     return Transition.of(
         state.with(state.counters().drawingOverride()).withOverrides(granted.plus(id, override)),
         new Outcome.OverrideGranted(id));
+  }
+
+  private static long namesForEnactors(State state) {
+    return state.overrides().values().stream()
+        .filter(override -> override.forEnactors() && !override.isExpired(state.clock()))
+        .mapToLong(override -> override.endpoints().size())
+        .sum();
   }
 
   static Transition revokeOverride(State state, Command.RevokeOverride command) {

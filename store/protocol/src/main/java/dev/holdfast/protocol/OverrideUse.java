@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
-/// The overrides that a command names, and which of them it needed. A command uses an override at
+/// The overrides that a command brings, and which of them it needed. A command uses an override at
 /// most once, however many endpoints need it, and not at all if no guard refuses.
 final class OverrideUse {
 
@@ -24,16 +24,23 @@ final class OverrideUse {
   private static final Set<String> OF_REMOVALS = Set.of(MaxRemoval.RULE, Velocity.RULE);
 
   private final List<GuardOverride> brought;
-  private final SortedSet<Long> used;
+
+  /// Present for the enactment of a plan.
+  private final Optional<OfferedOverrides> offered;
+
+  private final SortedSet<Long> used = new TreeSet<>();
   private final boolean hasZoneRules;
 
   /// Rules that need no override.
   private final Set<String> free;
 
   private OverrideUse(
-      List<GuardOverride> brought, SortedSet<Long> used, boolean hasZoneRules, Set<String> free) {
+      List<GuardOverride> brought,
+      Optional<OfferedOverrides> offered,
+      boolean hasZoneRules,
+      Set<String> free) {
     this.brought = brought;
-    this.used = used;
+    this.offered = offered;
     this.hasZoneRules = hasZoneRules;
     this.free = free;
   }
@@ -42,18 +49,27 @@ final class OverrideUse {
   static OverrideUse of(State state, List<Long> ids) {
     List<GuardOverride> brought =
         ids.isEmpty() ? List.of() : ids.stream().distinct().map(state.overrides()::get).toList();
-    return new OverrideUse(brought, new TreeSet<>(), state.hasZoneRules(), Set.of());
+    return new OverrideUse(brought, Optional.empty(), state.hasZoneRules(), Set.of());
+  }
+
+  /// The same for the enactment of a plan, which also brings the overrides for enactors.
+  static OverrideUse ofEnactment(State state, List<Long> ids, long generation) {
+    OverrideUse use = of(state, ids);
+    Optional<OfferedOverrides> offered = Optional.of(new OfferedOverrides(state, generation));
+    return new OverrideUse(use.brought, offered, use.hasZoneRules, use.free);
   }
 
   /// The same for a roll-back.
   static OverrideUse ofRollBack(State state, List<Long> ids) {
     OverrideUse use = of(state, ids);
-    return state.hasZoneRules() ? new OverrideUse(use.brought, use.used, true, OF_REMOVALS) : use;
+    return state.hasZoneRules()
+        ? new OverrideUse(use.brought, use.offered, true, OF_REMOVALS)
+        : use;
   }
 
-  /// A copy for a check that may fail: see [#adopt].
+  /// The same overrides, not yet used, for a check that may fail: see [#adopt].
   OverrideUse fork() {
-    return new OverrideUse(brought, new TreeSet<>(used), hasZoneRules, free);
+    return new OverrideUse(brought, offered, hasZoneRules, free);
   }
 
   /// Takes over the uses of a check that passed.
@@ -113,7 +129,9 @@ final class OverrideUse {
         return true;
       }
     }
-    return false;
+    Optional<GuardOverride> found = offered.flatMap(all -> all.lifting(rule, endpoint, isLease));
+    found.ifPresent(override -> used.add(override.id()));
+    return found.isPresent();
   }
 
   /// `state` with one use taken from each override that was needed. A used-up one stays on the
@@ -123,10 +141,9 @@ final class OverrideUse {
       return state;
     }
     TreePMap<Long, GuardOverride> left = state.overrides();
-    for (GuardOverride override : brought) {
-      if (used.contains(override.id())) {
-        left = left.plus(override.id(), override.usedOnce());
-      }
+    for (long id : used) {
+      GuardOverride override = left.get(id);
+      left = left.plus(id, offered.map(all -> all.used(override)).orElseGet(override::usedOnce));
     }
     return state.withOverrides(left);
   }

@@ -33,18 +33,22 @@ final class RollBackTransition {
           rollBack(state, endpoints, command, change);
       case Command.Selection.LiveFrom(long generation) ->
           isKnownCleaned(state, generation)
-              ? rollBack(state, liveInZones(state, generation), command, change)
+              ? rollBack(state, liveFrom(state, generation), command, change)
               : switch (PlanLookup.sealed(state, generation)) {
                 case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
-                    rollBack(state, liveFrom(state, plan), command, change);
+                    rollBack(state, liveFrom(state, plan.generation()), command, change);
                 case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
                     Transition.of(state, Outcome.Refused.because(refusal));
               };
     };
   }
 
-  /// The endpoints at which a plan is live; none where no such plan is known.
+  /// The endpoints that the roll-back of a plan restores; none where no such plan is known. Before
+  /// format version 6 these are all at which the plan is live, whether it changed them or not.
   static List<DomainName> liveFrom(State state, long generation) {
+    if (state.isReconciling()) {
+      return PlanChanges.of(state, generation).current();
+    }
     if (isKnownCleaned(state, generation)) {
       return liveInZones(state, generation);
     }
@@ -91,7 +95,9 @@ final class RollBackTransition {
           state,
           Rule.NOT_LIVE,
           "the roll-back",
-          "at least 1 endpoint that is live from the plan",
+          state.isReconciling()
+              ? "at least 1 endpoint that the plan changed and nothing has changed since"
+              : "at least 1 endpoint that is live from the plan",
           "none");
     }
     State drawn = state.drawingGeneration();

@@ -139,12 +139,18 @@ final class ScriptCommand {
 
   private Command enact() {
     Command.Scope scope =
-        words.get(1).equals("all")
+        words.get(1).equals("all") || words.get(1).equals("wanted")
             ? new Command.Scope.All()
             : new Command.Scope.Named(names(words.get(1)));
     Command.Mode mode =
         words.contains("independent") ? Command.Mode.INDEPENDENT : Command.Mode.ATOMIC;
-    return new Command.EnactPlan(number(0), scope, mode, List.copyOf(overrides));
+    return new Command.EnactPlan(
+        number(0),
+        scope,
+        mode,
+        List.copyOf(overrides),
+        Optional.empty(),
+        words.get(1).equals("wanted"));
   }
 
   private Command rollBack() {
@@ -213,7 +219,11 @@ final class ScriptCommand {
 
   private Command grant() {
     return new Command.GrantOverride(
-        List.of(words.get(0).split(",")), names(words.get(2)), duration(4), number(6));
+        List.of(words.get(0).split(",")),
+        names(words.get(2)),
+        duration(4),
+        number(6),
+        words.contains("enactors"));
   }
 
   private static RecordSet nameServer() {

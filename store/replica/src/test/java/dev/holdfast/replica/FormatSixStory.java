@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Backend;
@@ -10,6 +11,7 @@ import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Reply;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ final class FormatSixStory {
     planAndEdit();
     reports();
     backends();
+    overrideForEnactors();
   }
 
   private void planAndEdit() {
@@ -62,6 +65,24 @@ final class FormatSixStory {
         new Command.ReportBackends("planner-6", List.of(web, api), false, true, List.of()));
     submit.apply(
         new Command.ReportBackends("planner-6", List.of(mail), false, true, List.of("api")));
+  }
+
+  private void overrideForEnactors() {
+    DomainName retired = FormatStory.name("retired-by-plan");
+    Command.Put put = new Command.Put(retired, FormatStory.addresses(60, 84, 85));
+    submit.apply(new Command.PutRecordSets(List.of(put), List.of(), List.of()));
+    submit.apply(
+        new Command.GrantOverride(Guards.LIFTABLE, List.of(retired), Duration.ofDays(7), 2, true));
+    long plan = ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan()).outcome()).generation();
+    List<Command.Desired> endpoints = List.of(new Command.Desired(retired, RecordSets.NONE));
+    var staged =
+        (Outcome.RecordSetsStaged)
+            submit.apply(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
+    submit.apply(
+        new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
+    submit.apply(
+        new Command.EnactPlan(
+            plan, new Command.Scope.All(), Command.Mode.ATOMIC, List.of(), Optional.empty(), true));
   }
 
   private void reports() {

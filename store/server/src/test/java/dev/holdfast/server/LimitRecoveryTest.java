@@ -95,6 +95,12 @@ class LimitRecoveryTest {
             OVERRIDE,
             "OverrideService/RevokeOverride id: 1"),
         new Case(
+            Limit.NAMES_FOR_ENACTORS,
+            1,
+            List.of(OVERRIDE + " for_enactors: true"),
+            OVERRIDE + " for_enactors: true",
+            "OverrideService/RevokeOverride id: 1"),
+        new Case(
             Limit.GRANTS,
             1,
             List.of(grant("Grant", "ann")),

@@ -38,6 +38,23 @@ class PreviewRollBackTest {
   }
 
   @Test
+  void listsTheEndpointsThatTheRollBackOfAPlanThenRestoresAndLeaves() {
+    one.planner().enactAll(one.planner().seal(address("www.example.", "192.0.2.1")));
+    long plan =
+        one.planner()
+            .seal(address("api.example.", "192.0.2.3"), address("www.example.", "192.0.2.3"));
+    one.planner().enactAll(plan);
+    one.planner().enactAll(one.planner().seal(address("www.example.", "192.0.2.4")));
+    RollBackRequest request = RollBackRequest.newBuilder().setAllOfPlan(plan).build();
+
+    var scope = one.node().plans().previewRollBack(request).getScope();
+
+    assertThat(scope.getRestoredNamesList()).containsExactly("api.example.");
+    assertThat(scope.getChangedAgainNamesList()).containsExactly("www.example.");
+    assertThat(one.node().plans().rollBack(request).getScope()).isEqualTo(scope);
+  }
+
+  @Test
   void namesRulesThatWouldRefuse() {
     TestRequests.freeze(one.node(), "api.example.");
 

@@ -105,8 +105,11 @@ record Abstraction(State state, InitialState setting) {
     if (!endpoint.removals().equals(Removals.NONE)) {
       throw new Unrepresentable("addresses counted that no guard counts: " + endpoint.removals());
     }
+    long changedBy = endpoint.live().change().generation();
     return new SpecState.Endpoint(
-        live(endpoint.live()), endpoint.history().stream().map(Abstraction::live).toList());
+        live(endpoint.live()),
+        endpoint.history().stream().map(Abstraction::live).toList(),
+        changedBy == 0 ? 0 : Numbers.inSpec(changedBy));
   }
 
   private static SpecState.Live live(Live live) {

@@ -71,8 +71,14 @@ record Flaws(State state, InitialState setting) {
   private static Command bringing(long override, Command command) {
     List<Long> overrides = List.of(override);
     return switch (command) {
-      case Command.EnactPlan(long generation, var scope, var mode, var _, var reviewed) ->
-          new Command.EnactPlan(generation, scope, mode, overrides, reviewed);
+      case Command.EnactPlan(
+              long generation,
+              var scope,
+              var mode,
+              var _,
+              var reviewed,
+              boolean wantedOnly) ->
+          new Command.EnactPlan(generation, scope, mode, overrides, reviewed, wantedOnly);
       case Command.RollBack(var selection, var destination, var _, boolean freeze) ->
           new Command.RollBack(selection, destination, overrides, freeze);
       case Command.DeleteRecordSets(var deletions, var expectations, var _) ->

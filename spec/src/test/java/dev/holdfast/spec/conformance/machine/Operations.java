@@ -101,6 +101,7 @@ final class Operations {
         all.add(SpecCommand.of("GrantOverride", scope, uses));
       }
     }
+    all.add(SpecCommand.of("GrantForEnactors", bounds.endpoints(), 1));
     IntStream.rangeClosed(1, bounds.overrides())
         .forEach(override -> addBringing(override, bounds, all));
   }
@@ -156,9 +157,13 @@ final class Operations {
           new Command.SetGuards(
               Numbers.APEX, endpoint(command.name(0)), settings(command.number(1)));
       case "SetHistoryLimit" -> new Command.SetHistoryLimit(Numbers.APEX, command.number(0));
-      case "GrantOverride" ->
+      case "GrantOverride", "GrantForEnactors" ->
           new Command.GrantOverride(
-              InitialState.RULES, names(command.names(0)), InitialState.LASTING, command.number(1));
+              InitialState.RULES,
+              names(command.names(0)),
+              InitialState.LASTING,
+              command.number(1),
+              command.action().equals("GrantForEnactors"));
       case "RevokeOverride" -> new Command.RevokeOverride(InitialState.idOf(command.number(0)));
       default -> throw new IllegalArgumentException("no command of the machine: " + command);
     };

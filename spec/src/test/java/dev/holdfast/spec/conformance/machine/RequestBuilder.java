@@ -51,6 +51,7 @@ record RequestBuilder(State state, InitialState setting) {
 
   private static void addOfPlan(int generation, Bounds bounds, Set<SpecCommand> all) {
     all.add(SpecCommand.of("SealPlan", generation));
+    all.add(SpecCommand.of("EnactWanted", generation, "atomic"));
     all.add(SpecCommand.of("AbandonPlan", generation));
     for (SortedMap<String, Integer> chunk : chunks(generation, bounds)) {
       all.add(SpecCommand.of("StageRecordSets", generation, chunk));
@@ -112,6 +113,14 @@ record RequestBuilder(State state, InitialState setting) {
           enact(command.number(0), named(command.names(1)), command.name(2), overrides);
       case "EnactWholePlan" ->
           enact(command.number(0), new Command.Scope.All(), command.name(1), overrides);
+      case "EnactWanted" ->
+          new Command.EnactPlan(
+              Numbers.generation(command.number(0)),
+              new Command.Scope.All(),
+              Command.Mode.ATOMIC,
+              overrides,
+              Optional.empty(),
+              true);
       case "EnactPlanBringing" ->
           enact(command.number(0), named(command.names(1)), command.name(2), granted(command, 3));
       case "RollBack" -> rollBack(selected(command.name(0)), command.number(1), overrides, false);

@@ -75,6 +75,9 @@ record Safeguards(State state, InitialState setting) {
     for (DomainName owner : override.endpoints()) {
       at.add(owner.equals(Numbers.APEX) ? SpecState.ZONE : Numbers.endpoint(owner));
     }
-    return new SpecState.Permission(at, override.usesLeft(), override.isExpired(state.clock()));
+    SortedSet<Integer> usedBy = new TreeSet<>();
+    override.plans().forEach(plan -> usedBy.add(Numbers.inSpec(plan)));
+    return new SpecState.Permission(
+        at, override.usesLeft(), override.isExpired(state.clock()), override.forEnactors(), usedBy);
   }
 }

@@ -116,7 +116,9 @@ record StateBuilder(SpecState seen, InitialState setting) {
               Operations.names(permission.at()),
               expiresAt,
               permission.uses(),
-              CHANGE);
+              CHANGE,
+              permission.forEnactors(),
+              permission.usedBy().stream().map(Numbers::generation).toList());
       overrides = overrides.plus(id, override);
     }
     return overrides;
@@ -141,7 +143,14 @@ record StateBuilder(SpecState seen, InitialState setting) {
 
   private static Endpoint endpoint(SpecState.Endpoint seen) {
     List<Live> history = seen.history().stream().map(StateBuilder::live).toList();
-    return new Endpoint(live(seen.live()), history, Removals.NONE, Provenance.UNKNOWN);
+    Live live = live(seen.live());
+    Change change =
+        seen.changedBy() == 0 ? CHANGE : CHANGE.under(Numbers.generation(seen.changedBy()));
+    return new Endpoint(
+        new Live(live.generation(), live.contents(), change),
+        history,
+        Removals.NONE,
+        Provenance.UNKNOWN);
   }
 
   private static Live live(SpecState.Live seen) {

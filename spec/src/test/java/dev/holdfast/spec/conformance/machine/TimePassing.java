@@ -42,7 +42,9 @@ final class TimePassing {
                         override.endpoints(),
                         Numbers.BEGINNING,
                         override.usesLeft(),
-                        override.granted())));
+                        override.granted(),
+                        override.forEnactors(),
+                        override.plans())));
   }
 
   private static State expire(State state, String name, long generation) {

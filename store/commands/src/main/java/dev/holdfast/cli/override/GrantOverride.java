@@ -5,6 +5,7 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.guard.Guards;
@@ -24,12 +25,14 @@ import picocli.CommandLine.Option;
     name = "grant",
     description = {
       "Permits changes to break the given guards at the given endpoints, for a limited time.",
-      "Pass the printed id to the change with --override. No override permits an older plan to"
+      "Pass the printed id to the change with --override, or grant it --for-enactors. No override permits an older plan to"
           + " replace a newer one."
     },
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
           + " 'retired'",
+      "  holdfast override grant --rule never-empty --at old.eu.example. --for 1h --reason 'retired'"
+          + " --for-enactors",
       "  holdfast override grant --rule zone-not-empty --at eu.example. --for 1h --reason 'moved"
           + " out'",
       "  holdfast override grant --rule never-empty --at dhcp.example. --for ever --reason 'leases"
@@ -69,9 +72,16 @@ final class GrantOverride extends ClusterCommand {
   @Option(
       names = "--uses",
       paramLabel = "N",
-      defaultValue = "1",
-      description = "How many changes may use it. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How many changes may use it. All slices of a plan count as one change of an override for"
+              + " enactors. Default: 1, or with --for-enactors one for each name.")
   private int uses;
+
+  @Option(
+      names = "--for-enactors",
+      description =
+          "Let every enactment of a plan use it, without --override. Enactors use no other overrides.")
+  private boolean forEnactors;
 
   @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "The reason.")
   private String reason;
@@ -109,7 +119,8 @@ final class GrantOverride extends ClusterCommand {
             .setHeader(ChangeOptions.header(reason, requestId))
             .addAllRules(rules)
             .addAllEndpoints(names)
-            .setUses(uses);
+            .setUses(uses)
+            .setForEnactors(forEnactors);
     if (isWithoutEnd()) {
       request.setWithoutEnd(true);
     } else {
@@ -121,6 +132,17 @@ final class GrantOverride extends ClusterCommand {
   }
 
   private String text(GrantedOverride granted) {
+    if (forEnactors && !granted.getForEnactors() && granted.getRulesCount() > 0) {
+      return "Override %d is granted, but not for enactors: the node is of an earlier release. Use it with --override %d."
+          .formatted(granted.getId(), granted.getId());
+    }
+    if (forEnactors && !isWithoutEnd()) {
+      return "Override %d is granted until %s. Enactors use it by themselves, for at most %s."
+          .formatted(
+              granted.getId(),
+              Times.print(granted.getExpiresAt()),
+              Texts.counted(granted.getUsesLeft(), "plan"));
+    }
     if (isWithoutEnd()) {
       return "Override %d lets DHCP leases end at and below %s until it is revoked. DNS updates use it; other changes name it with --override %d."
           .formatted(granted.getId(), String.join(", ", names), granted.getId());

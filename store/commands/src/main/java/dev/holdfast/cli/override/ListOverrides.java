@@ -10,6 +10,7 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.ListOverridesResponse;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /// Lists permissions in force.
@@ -31,7 +32,7 @@ final class ListOverrides extends ClusterCommand {
     if (overrides.isEmpty()) {
       return "No override is in force.";
     }
-    Table table = Table.of("ID", "RULES", "AT", "UNTIL", "USES LEFT", "BY", "REASON");
+    Table table = Table.of("ID", "RULES", "AT", "UNTIL", "USES LEFT", "FOR", "BY", "REASON");
     overrides.forEach(granted ->
         table.row(
             granted.getId(),
@@ -39,9 +40,19 @@ final class ListOverrides extends ClusterCommand {
             String.join(",", granted.getEndpointsList()),
             hasEnd(granted) ? Times.print(granted.getExpiresAt()) : "revoked",
             hasEnd(granted) ? Integer.toString(granted.getUsesLeft()) : "any",
+            users(granted),
             granted.getGrantedBy(),
             granted.getReason()));
     return table.toString();
+  }
+
+  private static String users(GrantedOverride granted) {
+    if (!granted.getForEnactors()) {
+      return "--override";
+    }
+    return granted.getUsedByPlansList().stream()
+        .map(plan -> ", used by plan " + plan)
+        .collect(Collectors.joining("", "enactors", ""));
   }
 
   private static boolean hasEnd(GrantedOverride granted) {

@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.PlanRollBackScope;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ final class RollBack extends ClusterCommand {
     @Option(
         names = "--plan",
         paramLabel = "GEN",
-        description = "Roll back every endpoint where this plan is live.")
+        description =
+            "Roll back the endpoints that this plan changed, except those that were changed again.")
     private Optional<Long> plan = Optional.empty();
   }
 
@@ -74,8 +76,31 @@ final class RollBack extends ClusterCommand {
     what.plan.ifPresent(request::setAllOfPlan);
     to.ifPresent(request::setToGeneration);
     RollBackResponse response = client.plans().rollBack(request.build());
-    console.show(response, () -> text(response));
+    console.show(response, () -> text(response) + names(response.getScope()));
     return ExitCode.DONE;
+  }
+
+  private static String names(PlanRollBackScope scope) {
+    return line("Restored", scope.getRestoredNamesList(), scope.getRestoredCount())
+        + line(
+            "Not restored, because they were changed again after the plan",
+            scope.getChangedAgainNamesList(),
+            scope.getChangedAgainCount())
+        + line(
+            "Not restored, because an earlier release did not record which plan changed them; see 'holdfast records history NAME'",
+            scope.getUnknownNamesList(),
+            scope.getUnknownCount());
+  }
+
+  private static String line(String what, List<String> names, long count) {
+    if (count == 0) {
+      return "";
+    }
+    String more = count > names.size() ? " and %d more".formatted(count - names.size()) : "";
+    return "\n%s: %s"
+        .formatted(
+            what,
+            names.isEmpty() ? Texts.counted(count, "endpoint") : String.join(" ", names) + more);
   }
 
   private String text(RollBackResponse response) {

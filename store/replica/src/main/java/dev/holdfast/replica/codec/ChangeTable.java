@@ -45,7 +45,11 @@ final class ChangeTable implements Changes {
   private Change add(Change read) {
     Change change =
         new Change(
-            sharing.text(read.author()), sharing.text(read.reason()), read.at(), read.revision());
+            sharing.text(read.author()),
+            sharing.text(read.reason()),
+            read.at(),
+            read.revision(),
+            read.generation());
     places[place(change)] = change;
     return change;
   }

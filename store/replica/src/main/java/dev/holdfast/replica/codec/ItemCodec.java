@@ -102,6 +102,9 @@ final class ItemCodec {
         .number(live.generation())
         .contents(live.contents())
         .change(live.change());
+    if (live.change().generation() > 0) {
+      form.number(live.change().generation());
+    }
   }
 
   static void removals(ItemEncoder form, DomainName zone, DomainName owner, Removals removals) {

@@ -38,7 +38,7 @@ public enum Priority {
     return switch (command) {
       case Command.StageRecordSets _, Command.SealPlan _ -> true;
       case Command.ImportZone _, Command.AbandonPlan _ -> true;
-      case Command.EnactPlan(_, Command.Scope.Named(var endpoints), _, _, _) ->
+      case Command.EnactPlan(_, Command.Scope.Named(var endpoints), _, _, _, _) ->
           endpoints.size() > FEW_ENDPOINTS;
       case Command.EnactPlan _ -> true;
       default -> false;

@@ -78,6 +78,7 @@ final class CommandJson {
       String name = component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT);
       switch (argument(component)) {
         case Grant grant -> grant(grant);
+        case Boolean isSet when isSet -> json.name(name).value(true);
         case Number number -> json.name(name).value(number);
         case Duration time -> json.name(name + "_ms").value(time.toMillis());
         case String text -> json.name(name).value(text);
@@ -133,6 +134,9 @@ final class CommandJson {
     json.name("mode").value(enact.mode().name().toLowerCase(Locale.ROOT));
     if (enact.scope() instanceof Command.Scope.Named(var endpoints)) {
       owners(endpoints);
+    }
+    if (enact.wantedOnly()) {
+      json.name("wanted_only").value(true);
     }
     overrides(enact.overrides());
   }

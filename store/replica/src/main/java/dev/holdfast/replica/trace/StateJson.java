@@ -9,6 +9,7 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.PlanChanges;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
@@ -77,7 +78,7 @@ final class StateJson {
       json.endArray();
       json.name("endpoints").beginArray();
       for (Map.Entry<DomainName, Endpoint> entry : zone.endpoints().entrySet()) {
-        endpoint(entry.getKey(), entry.getValue());
+        endpoint(state, entry.getKey(), entry.getValue());
       }
       json.endArray();
       json.endObject();
@@ -91,10 +92,13 @@ final class StateJson {
     }
   }
 
-  private void endpoint(DomainName owner, Endpoint endpoint) throws IOException {
+  private void endpoint(State state, DomainName owner, Endpoint endpoint) throws IOException {
     json.beginObject();
     json.name("owner").value(owner.toString());
     ContentJson.live(json, owner, endpoint.live());
+    if (state.isReconciling()) {
+      json.name("changed_by").value(PlanChanges.author(state, endpoint));
+    }
     json.name("history").beginArray();
     for (Live past : endpoint.history()) {
       json.beginObject();
@@ -160,6 +164,13 @@ final class StateJson {
     CommandJson.names(json, override.endpoints());
     json.name("expires_at").value(override.expiresAt().toString());
     json.name("uses_left").value(override.usesLeft());
+    if (override.forEnactors()) {
+      json.name("used_by").beginArray();
+      for (long plan : override.plans()) {
+        json.value(plan);
+      }
+      json.endArray();
+    }
     json.endObject();
   }
 

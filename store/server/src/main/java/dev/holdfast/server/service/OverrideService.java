@@ -4,8 +4,10 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.server.config.NearestKey;
@@ -54,7 +56,7 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
             .setHeader(granted.header())
             .setOverride(
                 Optional.ofNullable(granted.after().overrides().get(id))
-                    .map(OverrideService::message)
+                    .map(override -> message(override, granted.after()))
                     .orElseGet(() -> GrantedOverride.newBuilder().setId(id).build()))
             .build());
     observer.onCompleted();
@@ -72,7 +74,7 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
         page.fill(
             older.descendingMap().values().iterator(),
             override -> Long.toString(override.id()),
-            OverrideService::listed);
+            override -> listed(override, moment.state()));
     observer.onNext(
         ListOverridesResponse.newBuilder()
             .setHeader(headers.of(moment))
@@ -83,8 +85,9 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
   }
 
   /// A used-up override stays in the state until it expires, for the sake of its refusals.
-  private static Optional<GrantedOverride> listed(GuardOverride override) {
-    return override.usesLeft() > 0 ? Optional.of(message(override)) : Optional.empty();
+  private static Optional<GrantedOverride> listed(GuardOverride override, State state) {
+    return Optional.of(message(override, state))
+        .filter(message -> message.getUsesLeft() > 0 || message.getUsedByPlansCount() > 0);
   }
 
   @Override
@@ -108,6 +111,9 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
     if (request.getWithoutEnd() && !request.getRulesList().equals(List.of(NeverEmpty.RULE))) {
       throw Field.of("without_end").invalid("is for never-empty alone: it lets DHCP leases end");
     }
+    int uses = Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES);
+    // Planners may put each name into a plan of its own.
+    int usual = request.getForEnactors() ? request.getEndpointsCount() : 1;
     return new Command.GrantOverride(
         rules(request.getRulesList()),
         Names.readDistinct(Field.of("endpoints"), request.getEndpointsList(), 1),
@@ -118,7 +124,8 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
                 request.getExpiresIn(),
                 Limits.OVERRIDE_LIFE_MIN,
                 Limits.OVERRIDE_LIFE_MAX),
-        Math.max(1, Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES)));
+        uses == 0 ? usual : uses,
+        request.getForEnactors());
   }
 
   private static List<String> rules(List<String> rules) {
@@ -147,13 +154,18 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
     return new Command.RevokeOverride(Field.of("id").number(request.getId(), 1, Long.MAX_VALUE));
   }
 
-  private static GrantedOverride message(GuardOverride override) {
+  private static GrantedOverride message(GuardOverride override, State state) {
     return GrantedOverride.newBuilder()
         .setId(override.id())
         .addAllRules(override.rules())
         .addAllEndpoints(override.endpoints().stream().map(DomainName::toString).toList())
         .setExpiresAt(Times.message(override.expiresAt()))
         .setUsesLeft(override.usesLeft())
+        .setForEnactors(override.forEnactors())
+        .addAllUsedByPlans(
+            override.plans().stream()
+                .filter(plan -> state.plans().find(plan).orElse(null) instanceof Plan.Sealed)
+                .toList())
         .setGrantedBy(override.granted().author())
         .setReason(override.granted().reason())
         .setGrantedAt(Times.message(override.granted().at()))

@@ -18,7 +18,8 @@ import java.util.Set;
 /// The messages of a watch of plans.
 ///
 /// @param generation the plan that is watched; all plans where it is absent
-record PlanEventMessages(OptionalLong generation)
+/// @param withRules whether changes of freezes, guards and overrides are sent too
+record PlanEventMessages(OptionalLong generation, boolean withRules)
     implements WatchStarter.EventMessages<WatchPlansResponse> {
 
   private static final int CURRENT_PLANS_PER_MESSAGE = 100;
@@ -27,7 +28,8 @@ record PlanEventMessages(OptionalLong generation)
     return new PlanEventMessages(
         request.getGeneration() == 0
             ? OptionalLong.empty()
-            : OptionalLong.of(request.getGeneration()));
+            : OptionalLong.of(request.getGeneration()),
+        request.getWithRuleChanges() && request.getGeneration() == 0);
   }
 
   @Override
@@ -68,6 +70,10 @@ record PlanEventMessages(OptionalLong generation)
 
   @Override
   public Iterator<WatchPlansResponse> change(Change change) {
+    if (withRules && change.rules()) {
+      return List.of(bookmark(change.revision()).toBuilder().setRulesChanged(true).build())
+          .iterator();
+    }
     List<PlanEvent> events =
         change.plans().stream().filter(event -> isMeant(event.getPlan().getGeneration())).toList();
     return events.isEmpty()

@@ -128,9 +128,13 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
 
   @Override
   public void rollBack(RollBackRequest request, StreamObserver<RollBackResponse> observer) {
-    var back = changes.make(request, PlanRequests.rollBack(request), Outcome.RolledBack.class);
+    Command.RollBack command = PlanRequests.rollBack(request);
+    var back = changes.make(request, command, Outcome.RolledBack.class);
+    RollBackResponse.Builder response = RollBackResponse.newBuilder();
+    RollBackPreviews.scope(command, back.outcome().generation(), back.after())
+        .ifPresent(response::setScope);
     observer.onNext(
-        RollBackResponse.newBuilder()
+        response
             .setHeader(back.header())
             .setGeneration(back.outcome().generation())
             .setRolledBackCount(back.outcome().endpoints())

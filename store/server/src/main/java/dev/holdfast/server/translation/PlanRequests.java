@@ -58,7 +58,8 @@ public final class PlanRequests {
         scope(request),
         mode(request.getMode()),
         Field.overrides(request.getOverrideIdsList()),
-        reviewed(request.getReviewedDigest()));
+        reviewed(request.getReviewedDigest()),
+        request.getWantedOnly());
   }
 
   private static Optional<Digest> reviewed(ByteString digest) {
@@ -88,6 +89,9 @@ public final class PlanRequests {
           request.getAllEndpoints()
               ? "is given beside all_endpoints; give one of them"
               : "is empty; name the endpoints, or set all_endpoints");
+    }
+    if (request.getWantedOnly() && !request.getAllEndpoints()) {
+      throw Field.of("wanted_only").invalid("is set without all_endpoints; set both");
     }
     return request.getAllEndpoints()
         ? new Command.Scope.All()

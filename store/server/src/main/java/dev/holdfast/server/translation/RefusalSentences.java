@@ -102,6 +102,11 @@ final class RefusalSentences {
           rule(
               Rule.NOT_LIVE,
               "There is nothing to roll back",
+              where(
+                      ".* that the plan changed .*",
+                      ".*",
+                      "no endpoint has records that this plan changed")
+                  .then("'holdfast records history NAME' shows what changed a name"),
               always("the plan is live at no endpoint")),
           rule(
               Rule.FROZEN,
@@ -158,7 +163,13 @@ final class RefusalSentences {
           limit(Rule.TOO_MANY_CHECKS, tooMany("{1} would report {3} health checks")),
           limit(Rule.TOO_MANY_PLANNERS, tooMany("{3} planners would report backends")),
           limit(Rule.TOO_MANY_PLANNER_REPORTS, tooMany("the reports of planners would have {3}")),
-          limit(Rule.TOO_MANY_OVERRIDES, tooMany("{3} overrides are in force")),
+          limit(
+              Rule.TOO_MANY_OVERRIDES,
+              where(
+                  "at most (\\d+) names .*",
+                  "(\\d+) .*",
+                  "the overrides for enactors would have {3} names; the limit is {2}"),
+              tooMany("{3} overrides are in force")),
           limit(Rule.TOO_MANY_GRANTS, tooMany("{3} roles are granted")),
           limit(Rule.TOO_MANY_TOKENS, tooMany("there are {3} tokens")),
           limit(Rule.PLAN_SIZE, tooMany("{1} would have {3} endpoints")),

@@ -99,6 +99,11 @@ public final class RefusalText {
     return TypeText.withMnemonics(why + text + name);
   }
 
+  /// The name at which an override lifts the guard that refused.
+  static String placeOfOverride(Refusal refusal) {
+    return cause(refusal).subject();
+  }
+
   /// The refusal at the endpoint that loses something, if that is not the one that is changed.
   private static Refusal cause(Refusal refusal) {
     Matcher affected = AFFECTED.matcher(refusal.limit());

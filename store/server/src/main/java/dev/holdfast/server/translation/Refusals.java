@@ -2,6 +2,7 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
@@ -68,7 +69,8 @@ public final class Refusals {
       dev.holdfast.protocol.Refusal refusal, Command command, State after) {
     Refusal message = message(refusal, after);
     Refusal.Builder detailed =
-        message.toBuilder().setMessage(message.getMessage() + left(command, after));
+        message.toBuilder()
+            .setMessage(message.getMessage() + left(command, after) + nextSteps(refusal, command));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
           .setOfferedGeneration(offered(command))
@@ -95,6 +97,23 @@ public final class Refusals {
             && after.plans().find(stage.generation()).orElse(null) instanceof Plan.Open open
         ? ". Plan %d holds %d chunks".formatted(open.generation(), open.chunks())
         : "";
+  }
+
+  /// The next steps that depend on the command.
+  private static String nextSteps(dev.holdfast.protocol.Refusal refusal, Command command) {
+    return switch (command) {
+      case Command.EnactPlan enact
+          when Guards.LIFTABLE.contains(refusal.rule())
+              && !refusal.rule().equals(Guards.SIGNED_ZONE) ->
+          (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
+                  + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
+                  + " enact %d --override ID' afterwards")
+              .formatted(refusal.rule(), RefusalText.placeOfOverride(refusal), enact.generation());
+      case Command.RollBack(Command.Selection.LiveFrom _, Command.Destination.Previous _, _, _)
+          when refusal.rule().equals(Rule.NOT_IN_HISTORY) ->
+          " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
+      default -> "";
+    };
   }
 
   /// The generation that a command offered. The others draw a new one, which is never too late.

@@ -1,9 +1,11 @@
 package dev.holdfast.server.watch;
 
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.Event;
+import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.PlanMessages;
@@ -22,8 +24,9 @@ import java.util.stream.Stream;
 /// @param endpoints those that were given new contents
 /// @param gone those that answered until their zone was deleted
 /// @param plans what became of plans
+/// @param rules whether freezes or guards have changed, or an override for enactors was granted
 public record Change(
-    long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans) {
+    long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
 
   /// An endpoint counts once more for each so many octets of contents.
   private static final int OCTETS_PER_ENTRY = 1 << 10;
@@ -56,7 +59,34 @@ public record Change(
       }
     }
     enacted(step, endpoints).ifPresent(plans::add);
-    return new Change(step.after().revision(), endpoints, gone, plans);
+    return new Change(step.after().revision(), endpoints, gone, plans, changesRules(step));
+  }
+
+  /// The commands that change rules have no events.
+  private static boolean changesRules(Replica.Step step) {
+    State before = step.before();
+    State after = step.after();
+    if (!step.events().isEmpty()) {
+      return false;
+    }
+    if (after.lastOverride() != before.lastOverride()) {
+      GuardOverride granted = after.overrides().get(after.lastOverride());
+      return granted != null && granted.forEnactors();
+    }
+    List<DomainName> guarded = new ArrayList<>();
+    before
+        .zones()
+        .byName()
+        .differences(
+            after.zones().byName(),
+            (apex, was, is) -> {
+              if (was.isPresent()
+                  && is.isPresent()
+                  && was.get().settings() != is.get().settings()) {
+                guarded.add(apex);
+              }
+            });
+    return before.freezes() != after.freezes() || !guarded.isEmpty();
   }
 
   private static PlanEvent.Kind kind(Plan plan) {
@@ -86,11 +116,14 @@ public record Change(
   }
 
   boolean isEmpty() {
-    return endpoints.isEmpty() && gone.isEmpty() && plans.isEmpty();
+    return endpoints.isEmpty() && gone.isEmpty() && plans.isEmpty() && !rules;
   }
 
   /// The size of the change, for the limit on kept changes.
   long entries() {
-    return endpoints.stream().mapToLong(Enacted::entries).sum() + gone.size() + plans.size();
+    return endpoints.stream().mapToLong(Enacted::entries).sum()
+        + gone.size()
+        + plans.size()
+        + (rules ? 1 : 0);
   }
 }

@@ -62,6 +62,9 @@ final class WatchIndex {
     if (!change.endpoints().isEmpty() || !change.gone().isEmpty()) {
       add(EVERYTHING, found);
     }
+    if (change.rules()) {
+      add(EVERY_PLAN, found);
+    }
     change.endpoints().forEach(it -> endpoint(it.zone(), it.owner(), found));
     change.gone().forEach(it -> endpoint(it.zone(), it.owner(), found));
     change.plans().forEach(it -> plan(it.getPlan().getGeneration(), found));
