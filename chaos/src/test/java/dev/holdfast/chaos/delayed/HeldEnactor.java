@@ -151,8 +151,13 @@ final class HeldEnactor implements AutoCloseable {
     }
 
     @Override
-    public EnactmentOutcome enactWhole(long wanted) {
-      return store.enactWhole(wanted);
+    public EnactmentOutcome enactTogether(long wanted, List<String> endpoints) {
+      return store.enactTogether(wanted, endpoints);
+    }
+
+    @Override
+    public boolean isFailOver(long wanted) {
+      return store.isFailOver(wanted);
     }
   }
 }

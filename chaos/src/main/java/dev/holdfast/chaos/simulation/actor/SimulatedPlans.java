@@ -4,6 +4,7 @@ import dev.holdfast.agents.enactor.EnactmentOutcome;
 import dev.holdfast.agents.enactor.PlanGoneException;
 import dev.holdfast.agents.enactor.SealedPlans;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
@@ -32,6 +33,11 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
 
   private static List<Long> newestFirst(State state) {
     return state.plans().sealedNewestFirst().stream().map(Plan.Sealed::generation).toList();
+  }
+
+  @Override
+  public boolean isFailOver(long generation) {
+    return sealed(client.read(), generation).origin().source() == PlanOrigin.Source.HEALTH;
   }
 
   /// A page for each endpoint of the plan, so that others act between them.
@@ -103,8 +109,11 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
   }
 
   @Override
-  public EnactmentOutcome enactWhole(long generation) {
-    return enact(generation, new Command.Scope.All(), Command.Mode.ATOMIC);
+  public EnactmentOutcome enactTogether(long generation, List<String> endpoints) {
+    return enact(
+        generation,
+        new Command.Scope.Named(endpoints.stream().map(DomainName::of).toList()),
+        Command.Mode.ATOMIC);
   }
 
   private EnactmentOutcome enact(long generation, Command.Scope scope, Command.Mode mode) {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.enactor;
 
+import dev.holdfast.protocol.Rule;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
 import java.util.List;
@@ -21,6 +22,22 @@ public sealed interface EnactmentOutcome {
   default boolean isForNumber() {
     return this instanceof Refused refused
         && refused.refusals().stream().allMatch(one -> one.getRule().equals(TOO_MANY));
+  }
+
+  /// The zones for whose limit on changed endpoints the call was refused.
+  default List<String> crowdedZones() {
+    return this instanceof Refused refused
+        ? refused.refusals().stream()
+            .filter(one -> one.getRule().equals(TOO_MANY))
+            .map(Refusal::getSubject)
+            .toList()
+        : List.of();
+  }
+
+  /// Whether it was refused because something newer is live at one of its endpoints.
+  default boolean isOvertaken() {
+    return this instanceof Refused refused
+        && refused.refusals().stream().anyMatch(one -> one.getRule().equals(Rule.STALE_GENERATION));
   }
 
   /// The guard that judges how many of a zone's endpoints one change touches.

@@ -15,8 +15,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a pass whenever a plan has been sealed, and at intervals: an endpoint may have become due
-/// because its zone was created or an override was granted.
+/// Runs a pass whenever a plan has been sealed, after an unfreeze, a change of guards or a new
+/// override for enactors, and at intervals: an endpoint may have become due because its zone was
+/// created or an alarm has ended.
 ///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
 /// and nothing else.
@@ -55,7 +56,13 @@ public final class Enactor {
 
   private void follow() throws InterruptedException {
     try (Watch<WatchPlansResponse> watch =
-        client.plans().watch(WatchPlansRequest.newBuilder().setCurrentFirst(true).build())) {
+        client
+            .plans()
+            .watch(
+                WatchPlansRequest.newBuilder()
+                    .setCurrentFirst(true)
+                    .setWithRuleChanges(true)
+                    .build())) {
       work(new PlanNews(watch));
     } catch (HistoryGoneException _) {
       // What was missed shows in the plans that are sealed now.
@@ -69,7 +76,8 @@ public final class Enactor {
     while (!news.isOver()) {
       Duration longest = done ? untilRecheck() : backoff.next();
       boolean isNew = news.await(longest);
-      done = tryPass(news, !done || !isNew || untilRecheck().isNegative());
+      done =
+          tryPass(news, news.takeRulesChanged() || !done || !isNew || untilRecheck().isNegative());
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.holdfast.agents.enactor;
 
+import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.client.OverLimitException;
+import dev.holdfast.client.ThrottledException;
 import dev.holdfast.v1.CleanUpResponse;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,8 +19,12 @@ import org.slf4j.LoggerFactory;
 /// it, or a refusal has been logged. Then it requests a clean-up if there may be something to
 /// clean.
 ///
-/// A pass that fails half-way needs no repair; the next one completes it. Enactors share a plan:
-/// each writes its slices in another order, and leaves out those that are live by then.
+/// An atomic enactor writes what is left of each plan in one step. It writes a fail-over endpoint
+/// by endpoint all the same, so that one refused name does not keep dead backends at others.
+///
+/// A plan that the enactor may not read or that the store has no room for holds up no other plan. A
+/// pass that fails half-way needs no repair; the next one completes it. Enactors share a plan: each
+/// writes its slices in another order, and leaves out those that are live by then.
 public final class EnactorPass {
 
   private static final Logger log = LoggerFactory.getLogger(EnactorPass.class);
@@ -40,6 +47,14 @@ public final class EnactorPass {
 
   /// The plans of which every endpoint has been written or refused once.
   private final Set<Long> tried = new HashSet<>();
+
+  /// The endpoints of the plans whose atomic write was refused.
+  private final Map<Long, Set<String>> refusedTogether = new HashMap<>();
+
+  /// The plans whose last walk ended with an error.
+  private final Set<Long> failed = new HashSet<>();
+
+  private boolean mayCleanUp = true;
 
   /// Whether plans have been walked since the last clean-up.
   private boolean hasWorked;
@@ -85,13 +100,19 @@ public final class EnactorPass {
       return last;
     }
     retain(generations);
-    for (int i = 0; i < (options.atomic() ? 1 : generations.size()); i++) {
+    boolean progressed = false;
+    for (int i = 0; i < generations.size(); i++) {
       long generation = generations.get(i);
       if (!walked.contains(generation)) {
+        boolean isRetry = tried.contains(generation) || failed.contains(generation);
+        if (progressed && isRetry && news.getAsBoolean()) {
+          return last;
+        }
         if (!bringForward(generations.subList(0, i), generation, news)) {
           return last;
         }
         walked.add(generation);
+        progressed = true;
       }
     }
     long newest = generations.getFirst();
@@ -110,6 +131,8 @@ public final class EnactorPass {
     begun.keySet().retainAll(generations);
     walked.retainAll(generations);
     tried.retainAll(generations);
+    failed.retainAll(generations);
+    refusedTogether.keySet().retainAll(generations);
     waiting.keySet().retainAll(generations);
   }
 
@@ -117,6 +140,7 @@ public final class EnactorPass {
   /// @return whether it has walked the whole plan
   private boolean bringForward(List<Long> newer, long generation, BooleanSupplier news)
       throws InterruptedException {
+    boolean failedBefore = failed.remove(generation);
     try {
       if (begun.containsKey(generation)) {
         leaveTo(newer, begun.get(generation));
@@ -127,6 +151,13 @@ public final class EnactorPass {
       log.info("Skipped plan {}: newer plans have replaced it. {}", generation, gone.getMessage());
       begun.remove(generation);
       pace.reached(new EnactorStep.Overtaken(generation));
+      return true;
+    } catch (NotPermittedException | OverLimitException | ThrottledException refused) {
+      if (!failedBefore) {
+        log.warn("Plan {} has to wait; other plans go on. {}", generation, refused.getMessage());
+      }
+      begun.remove(generation);
+      failed.add(generation);
       return true;
     }
   }
@@ -145,20 +176,30 @@ public final class EnactorPass {
     }
     List<String> endpoints = List.copyOf(read.names());
     if (options.atomic()) {
-      writeWhole(
-          generation, again ? plans.due(generation, endpoints) : new SealedPlans.Due(endpoints, 0));
-      return true;
+      retryPlansThatShare(endpoints, generation);
     }
     Set<String> theirs = endpoints.isEmpty() ? Set.of() : waiting(newer);
     List<String> own = endpoints.stream().filter(endpoint -> !theirs.contains(endpoint)).toList();
     if (own.isEmpty()) {
       return true;
     }
+    if (options.atomic() && !plans.isFailOver(generation)) {
+      return writeTogether(generation, own, again) || write(newer, generation, news);
+    }
     long newest = newer.isEmpty() ? generation : newer.getFirst();
     SlicedPlan plan = new SlicedPlan(own, options.sliceSize(), newest, again, order);
     pace.reached(new EnactorStep.TookPlan(generation, plan.endpoints()));
     begun.put(generation, plan);
     return writeSlices(newer, generation, news);
+  }
+
+  /// An older plan that was refused as a whole may pass without the endpoints of a newer one.
+  private void retryPlansThatShare(List<String> endpoints, long newer) {
+    refusedTogether.forEach((older, names) -> {
+      if (older < newer && endpoints.stream().anyMatch(names::contains)) {
+        walked.remove(older);
+      }
+    });
   }
 
   /// Leaves out what plans name that were sealed since this one was interrupted.
@@ -170,14 +211,21 @@ public final class EnactorPass {
   }
 
   /// The endpoints of newer plans, which older plans leave alone. Live ones are left out, because
-  /// the fence protects them.
+  /// the fence protects them. So are those of plans that this enactor cannot read or write.
   private Set<String> waiting(List<Long> generations) {
     Set<String> endpoints = new HashSet<>();
     for (long generation : generations) {
+      if (failed.contains(generation)) {
+        continue;
+      }
       WaitingEndpoints newer =
           waiting.computeIfAbsent(generation, _ -> new WaitingEndpoints(plans, generation));
-      newer.read(() -> false);
-      endpoints.addAll(newer.names());
+      try {
+        newer.read(() -> false);
+        endpoints.addAll(newer.names());
+      } catch (PlanGoneException | NotPermittedException unreadable) {
+        log.debug("Plan {} takes no endpoints from older ones.", generation, unreadable);
+      }
     }
     return endpoints;
   }
@@ -217,6 +265,9 @@ public final class EnactorPass {
     }
     pace.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
     EnactmentOutcome verdict = plans.enact(generation, names);
+    if (plan.separate(names, verdict.crowdedZones())) {
+      return;
+    }
     if (options.split() && verdict.isForNumber() && names.size() > 1) {
       plan.split();
     } else {
@@ -225,16 +276,33 @@ public final class EnactorPass {
     }
   }
 
-  private void writeWhole(long generation, SealedPlans.Due due) throws InterruptedException {
-    if (due.endpoints().isEmpty() || refusals.stands(generation, due.endpoints(), due.revision())) {
-      return;
+  /// @return false if one of the endpoints was replaced after it was read, so that the plan has to
+  ///   be read again
+  private boolean writeTogether(long generation, List<String> endpoints, boolean again)
+      throws InterruptedException {
+    if (again) {
+      SealedPlans.Due due = plans.due(generation, endpoints);
+      if (due.endpoints().isEmpty() || refusals.stands(generation, endpoints, due.revision())) {
+        return true;
+      }
     }
-    pace.reached(new EnactorStep.TookPlan(generation, due.endpoints().size()));
-    EnactmentLog verdicts = new EnactmentLog(generation, logged);
+    pace.reached(new EnactorStep.TookPlan(generation, endpoints.size()));
     pace.reached(new EnactorStep.BeforeWrite(generation, 1, 1));
-    conclude(generation, 1, due.endpoints(), plans.enactWhole(generation), verdicts);
-    tried.add(generation);
+    EnactmentOutcome verdict = plans.enactTogether(generation, endpoints);
+    EnactmentLog verdicts = new EnactmentLog(generation, logged);
+    conclude(generation, 1, endpoints, verdict, verdicts);
     verdicts.sum();
+    if (verdict instanceof EnactmentOutcome.Live) {
+      refusedTogether.remove(generation);
+    } else {
+      Set<String> names = Set.copyOf(endpoints);
+      boolean isRepeat = names.equals(refusedTogether.put(generation, names));
+      if (verdict.isOvertaken() && !isRepeat) {
+        return false;
+      }
+    }
+    tried.add(generation);
+    return true;
   }
 
   private void conclude(
@@ -257,13 +325,20 @@ public final class EnactorPass {
   }
 
   private void cleanUp(long newest) throws InterruptedException {
-    if (!plans.mayNeedCleanUp(options.keepPlans())) {
+    if (!mayCleanUp || !plans.mayNeedCleanUp(options.keepPlans())) {
       return;
     }
     pace.reached(new EnactorStep.BeforeCleanUp(newest));
-    CleanUpResponse response = plans.cleanUp(options.keepPlans());
-    if (response.getCleanedGenerationsCount() > 0) {
-      log.info("Clean-up deleted plans {}.", response.getCleanedGenerationsList());
+    try {
+      CleanUpResponse response = plans.cleanUp(options.keepPlans());
+      if (response.getCleanedGenerationsCount() > 0) {
+        log.info("Clean-up deleted plans {}.", response.getCleanedGenerationsList());
+      }
+    } catch (NotPermittedException refused) {
+      mayCleanUp = false;
+      log.info(
+          "This enactor leaves clean-up to others and to the store's limits until it is restarted. {}",
+          refused.getMessage());
     }
   }
 }

@@ -6,13 +6,15 @@ import dev.holdfast.v1.WatchPlansResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Whether a plan has been sealed since somebody last waited for one.
+/// Whether a plan has been sealed, or a rule has changed that may have refused one, since somebody
+/// last waited for that.
 final class PlanNews {
 
   private static final Duration MOMENT = Duration.ofMillis(1);
 
   private final Watch<WatchPlansResponse> watch;
   private boolean arrived;
+  private boolean rulesChanged;
   private long revision;
 
   PlanNews(Watch<WatchPlansResponse> watch) {
@@ -42,7 +44,7 @@ final class PlanNews {
   /// while a pass was under way are reported together.
   boolean await(Duration longest) throws InterruptedException {
     long until = System.nanoTime() + longest.toNanos();
-    while (!arrived && !watch.isClosed() && System.nanoTime() < until) {
+    while (!arrived && !rulesChanged && !watch.isClosed() && System.nanoTime() < until) {
       take(watch.next(Duration.ofNanos(Math.max(1, until - System.nanoTime()))));
     }
     takeAll();
@@ -51,12 +53,20 @@ final class PlanNews {
     return news;
   }
 
+  /// Whether freezes, guards or overrides have changed since this was last called.
+  boolean takeRulesChanged() {
+    boolean changed = rulesChanged;
+    rulesChanged = false;
+    return changed;
+  }
+
   private void takeAll() throws InterruptedException {
     while (take(watch.next(MOMENT))) {}
   }
 
   private boolean take(Optional<WatchPlansResponse> event) {
     event.ifPresent(response -> revision = response.getRevision());
+    rulesChanged |= event.filter(WatchPlansResponse::getRulesChanged).isPresent();
     arrived |=
         event.stream()
             .flatMap(response -> response.getEventsList().stream())

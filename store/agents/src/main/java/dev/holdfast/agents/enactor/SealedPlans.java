@@ -10,6 +10,9 @@ public interface SealedPlans {
   /// The generations of the plans that are sealed now, newest first.
   List<Long> newestFirst();
 
+  /// Whether a plan that [#newestFirst] has listed was made because the health of backends changed.
+  boolean isFailOver(long generation);
+
   /// One page of the endpoints that wait for the plan, in canonical order: each has something
   /// older, or nothing.
   ///
@@ -41,8 +44,10 @@ public interface SealedPlans {
   /// many of their zone's.
   EnactmentOutcome enact(long generation, List<String> endpoints);
 
-  /// Enacts the plan at all its endpoints or at none.
-  EnactmentOutcome enactWhole(long generation);
+  /// Enacts the plan at all of these endpoints or at none.
+  ///
+  /// @param endpoints those that wait for the plan and that no newer plan names
+  EnactmentOutcome enactTogether(long generation, List<String> endpoints);
 
   CleanUpResponse cleanUp(int keepNewest);
 }

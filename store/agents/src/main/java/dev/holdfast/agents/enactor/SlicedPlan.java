@@ -1,12 +1,17 @@
 package dev.holdfast.agents.enactor;
 
+import dev.holdfast.record.DomainName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// What an enactor still has to write of one plan, in slices. It is kept between passes, so that a
 /// plan that is interrupted by a newer one is continued and not read again.
@@ -78,6 +83,34 @@ final class SlicedPlan {
   /// Whether some slices were left to other enactors.
   boolean hasSkipped() {
     return skipped;
+  }
+
+  /// Replaces the next slice by one for each of `zones` and one for the other endpoints, which is
+  /// written first. The guard of a zone then holds up no other zone.
+  ///
+  /// @param endpoints what is left to write of the next slice
+  /// @return false if that would be a single slice, and nothing was changed
+  boolean separate(List<String> endpoints, List<String> zones) {
+    if (zones.isEmpty()) {
+      return false;
+    }
+    Set<DomainName> apexes = zones.stream().map(DomainName::of).collect(Collectors.toSet());
+    Map<Optional<DomainName>, List<String>> parts = new LinkedHashMap<>();
+    parts.put(Optional.empty(), new ArrayList<>());
+    for (String endpoint : endpoints) {
+      Optional<DomainName> zone = Optional.of(DomainName.ofEndpoint(endpoint).plain());
+      while (zone.isPresent() && !apexes.contains(zone.get())) {
+        zone = zone.get().parent();
+      }
+      parts.computeIfAbsent(zone, _ -> new ArrayList<>()).add(endpoint);
+    }
+    List<List<String>> slices = parts.values().stream().filter(part -> !part.isEmpty()).toList();
+    if (slices.size() < 2) {
+      return false;
+    }
+    left.removeFirst();
+    slices.reversed().forEach(left::addFirst);
+    return true;
   }
 
   /// Cuts all slices into halves of the next one's size.

@@ -19,6 +19,7 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
@@ -26,13 +27,18 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.v1.Verdict;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// [SealedPlans] that calls a cluster. Used by one enactor, since it keeps the revision for reads.
 public final class StoredPlans implements SealedPlans {
 
   private final HoldfastClient client;
+
+  /// The sealed plans as they were last listed, newest first.
+  private final Map<Long, Plan> sealed = new LinkedHashMap<>();
 
   /// The least revision of local reads; 0 while the leader confirms each read.
   private long revision;
@@ -70,13 +76,20 @@ public final class StoredPlans implements SealedPlans {
 
   @Override
   public List<Long> newestFirst() {
-    return in(PlanState.PLAN_STATE_SEALED);
+    sealed.clear();
+    in(PlanState.PLAN_STATE_SEALED).forEach(plan -> sealed.put(plan.getGeneration(), plan));
+    return List.copyOf(sealed.keySet());
   }
 
-  private List<Long> in(PlanState state) {
+  @Override
+  public boolean isFailOver(long generation) {
+    return sealed.get(generation).getSource() == PlanSource.PLAN_SOURCE_HEALTH;
+  }
+
+  private List<Plan> in(PlanState state) {
     ListPlansRequest request =
         ListPlansRequest.newBuilder().addStates(state).setRead(read()).build();
-    return client.plans().list(request).map(Plan::getGeneration).toList();
+    return client.plans().list(request).toList();
   }
 
   @Override
@@ -154,16 +167,22 @@ public final class StoredPlans implements SealedPlans {
     return verdict(request);
   }
 
+  /// A call lists a limited number of names. Above that, the store selects the same endpoints.
   @Override
-  public EnactmentOutcome enactWhole(long generation) {
-    EnactPlanRequest request =
+  public EnactmentOutcome enactTogether(long generation, List<String> endpoints) {
+    boolean isWhole = endpoints.size() == sealed.get(generation).getEndpointCount();
+    EnactPlanRequest.Builder request =
         EnactPlanRequest.newBuilder()
-            .setHeader(reason("plan " + generation + ", whole"))
+            .setHeader(
+                reason("plan " + generation + (isWhole ? ", whole" : ", what is left of it")))
             .setGeneration(generation)
-            .setAllEndpoints(true)
-            .setMode(EnactMode.ENACT_MODE_ATOMIC)
-            .build();
-    return verdict(request);
+            .setMode(EnactMode.ENACT_MODE_ATOMIC);
+    if (isWhole || endpoints.size() > Limits.NAMES_PER_CALL) {
+      request.setAllEndpoints(true).setWantedOnly(!isWhole);
+    } else {
+      request.addAllEndpoints(endpoints);
+    }
+    return verdict(request.build());
   }
 
   private EnactmentOutcome verdict(EnactPlanRequest request) {
@@ -172,6 +191,7 @@ public final class StoredPlans implements SealedPlans {
       wrote(response.getHeader());
       return new EnactmentOutcome.Live(response);
     } catch (RefusedException refused) {
+      refused.header().ifPresent(this::wrote);
       return new EnactmentOutcome.Refused(
           refused.refusals(),
           refused.totalCount(),

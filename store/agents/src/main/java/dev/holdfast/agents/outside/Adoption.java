@@ -36,7 +36,8 @@ public final class Adoption {
     DiffPlanResponse.Builder result = DiffPlanResponse.newBuilder();
     TargetZone held = target.read(zone);
     List<Difference> differences = Difference.between(held, store.readAfter(held));
-    Map<DomainName, Refusal> refusals = new TargetGuard(client, store).refusals(held, differences);
+    Map<DomainName, Refusal> refusals =
+        TargetGuard.ofPerson(client, store).refusals(held, differences);
     for (Difference difference : differences) {
       result.addEndpoints(
           message(difference, Optional.ofNullable(refusals.get(difference.owner()))));
@@ -101,7 +102,8 @@ public final class Adoption {
             .filter(difference -> difference.owner().equals(zone))
             .findFirst()
             .orElseThrow();
-    for (Refusal refusal : new TargetGuard(client, store).refusals(held, List.of(top)).values()) {
+    for (Refusal refusal :
+        TargetGuard.ofPerson(client, store).refusals(held, List.of(top)).values()) {
       throw TargetException.refused(target.toString(), zone, refusal.getMessage());
     }
     Target.Result result = target.write(zone, List.of(top.change()));

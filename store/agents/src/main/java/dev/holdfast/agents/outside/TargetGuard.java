@@ -34,7 +34,20 @@ final class TargetGuard {
   private final StoreReader store;
   private final GuardLimits limits;
 
-  TargetGuard(HoldfastClient client, StoreReader store) {
+  private final boolean isEnactor;
+
+  /// The guard of a command that a person runs, which uses any override.
+  static TargetGuard ofPerson(HoldfastClient client, StoreReader store) {
+    return new TargetGuard(client, store, false);
+  }
+
+  /// The guard of an enactor, which uses only the overrides that were granted for enactors.
+  static TargetGuard ofEnactor(HoldfastClient client, StoreReader store) {
+    return new TargetGuard(client, store, true);
+  }
+
+  private TargetGuard(HoldfastClient client, StoreReader store, boolean isEnactor) {
+    this.isEnactor = isEnactor;
     this.client = client;
     this.store = store;
     this.limits = new GuardLimits(client, store.zone());
@@ -122,14 +135,21 @@ final class TargetGuard {
   }
 
   /// @param place where an override has to be granted
-  private static Refusal refusal(
+  private Refusal refusal(
       String rule, DomainName owner, DomainName place, Guard.Violation violation) {
     String message =
         """
         the change of %s at the target would break %s (%s): %s. To allow it: \
-        holdfast override grant --rule %s --at %s --for 10m --reason TEXT\
+        holdfast override grant --rule %s --at %s --for 10m --reason TEXT%s\
         """
-            .formatted(owner, rule, violation.limit(), violation.figure(), rule, place);
+            .formatted(
+                owner,
+                rule,
+                violation.limit(),
+                violation.figure(),
+                rule,
+                place,
+                isEnactor ? " --for-enactors" : "");
     return Refusal.newBuilder()
         .setRule(rule)
         .setSubject(owner.toString())
@@ -159,6 +179,7 @@ final class TargetGuard {
     return client
         .overrides()
         .list()
+        .filter(granted -> granted.getForEnactors() || !isEnactor)
         .anyMatch(granted ->
             granted.getExpiresAt().getSeconds() > now
                 && granted.getRulesList().contains(rule)

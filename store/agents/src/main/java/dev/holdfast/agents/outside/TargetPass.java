@@ -158,7 +158,8 @@ public final class TargetPass {
     notices.addAll(held.unwritable(live));
     List<Difference> differences =
         Difference.between(changed.map(Map::keySet).map(held::only).orElse(held), live);
-    Map<DomainName, Refusal> refusals = new TargetGuard(client, store).refusals(held, differences);
+    Map<DomainName, Refusal> refusals =
+        TargetGuard.ofEnactor(client, store).refusals(held, differences);
     List<TargetChange> changes = new ArrayList<>();
     for (Difference difference : differences) {
       boolean edited = difference.kind() == Difference.Kind.EDITED;

@@ -5,6 +5,8 @@ import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.Soa;
@@ -63,6 +65,21 @@ public record LiveZone(HoldfastClient client, String name) {
             .map(entry -> planned(entry.getKey(), entry.getValue()))
             .toList();
     return client.plans().submit("a test", () -> endpoints).getGeneration();
+  }
+
+  /// The same as a planner does when the health of backends has changed.
+  public long sealFailOver(Map<String, List<String>> addresses) {
+    OpenPlanRequest request =
+        OpenPlanRequest.newBuilder().setSource(PlanSource.PLAN_SOURCE_HEALTH).build();
+    long generation = client.plans().open(request).getGeneration();
+    List<PlannedEndpoint> endpoints =
+        addresses.entrySet().stream()
+            .map(entry -> planned(entry.getKey(), entry.getValue()))
+            .toList();
+    return client
+        .plans()
+        .seal("a test", client.plans().stage(generation, endpoints))
+        .getGeneration();
   }
 
   private PlannedEndpoint planned(String label, List<String> addresses) {

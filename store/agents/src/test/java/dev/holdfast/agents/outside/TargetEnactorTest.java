@@ -108,6 +108,10 @@ class TargetEnactorTest {
   }
 
   private long grant(String rule, String place) {
+    return grant(rule, place, false);
+  }
+
+  private long grant(String rule, String place, boolean forEnactors) {
     return client
         .overrides()
         .grant(
@@ -115,6 +119,7 @@ class TargetEnactorTest {
                 .setHeader(RequestHeader.newBuilder().setReason("a test"))
                 .addRules(rule)
                 .addEndpoints(place)
+                .setForEnactors(forEnactors)
                 .setExpiresIn(com.google.protobuf.Duration.newBuilder().setSeconds(60))
                 .build())
         .getOverride()
@@ -266,6 +271,21 @@ class TargetEnactorTest {
         .contains("change of api.", "max-removal", "1 of 1");
     assertThat(changed).hasSize(2).allMatch(notice -> notice.contains("max-endpoints-changed"));
     assertThat(held("api")).isEqualTo(new Endpoint(0, Samples.address("192.0.2.99")));
+  }
+
+  @Test
+  void usesOnlyOverridesForEnactors() {
+    enact("api", "192.0.2.1");
+    guard(GuardSettings.newBuilder().setMaxRemovalPercent(50));
+    new Adoption(client, target, zone).adopt();
+
+    grant("max-removal", live.endpoint("api"), false);
+    assertThat(pass(true).notices()).anyMatch(notice -> notice.endsWith("--for-enactors"));
+    assertThat(held("api").contents()).isEqualTo(Samples.address("192.0.2.99"));
+
+    grant("max-removal", live.endpoint("api"), true);
+    pass(true);
+    assertThat(held("api").contents()).isEqualTo(Samples.address("192.0.2.1"));
   }
 
   private void guard(GuardSettings.Builder settings) {

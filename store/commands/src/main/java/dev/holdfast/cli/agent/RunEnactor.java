@@ -37,7 +37,8 @@ public final class RunEnactor extends ClusterCommand {
 
   @Option(
       names = "--atomic",
-      description = "Enact each plan completely or not at all. Default: each endpoint separately.")
+      description =
+          "Enact each plan completely or not at all, except fail-overs and the endpoints that newer plans name. Default: each endpoint separately.")
   private boolean atomic;
 
   @Option(
