@@ -7,15 +7,12 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -71,9 +68,6 @@ public final class HealthChecks implements AutoCloseable {
   private long added;
   private String trouble = "";
   private long troubleEndNanos = System.nanoTime();
-
-  /// Whether a backend has gone down or come up since [#awaitChange] returned last.
-  private boolean hasChanged;
 
   /// This planner's own result for a backend.
   ///
@@ -204,12 +198,6 @@ public final class HealthChecks implements AutoCloseable {
     this.listener = listener;
   }
 
-  /// Runs these checks from here on, and no others.
-  public synchronized void watch(Set<HealthCheck> checks) {
-    backends.keySet().stream().filter(it -> !checks.contains(it)).toList().forEach(this::stop);
-    start(checks.stream().filter(check -> !backends.containsKey(check)).toList());
-  }
-
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
   /// that are spread over the interval.
   synchronized void start(List<HealthCheck> checks) {
@@ -233,70 +221,18 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  /// Lets messages on backends name the first of these record sets that needs them.
-  public synchronized void name(Collection<PooledRecordSet> sets) {
-    sources.clear();
-    sets.forEach(set -> set.checks().forEach(check -> sources.putIfAbsent(check, set.source())));
-  }
-
-  private final Map<HealthCheck, String> sources = new HashMap<>();
-
   /// Lets messages on a backend begin with the place in the plan files that needs it.
   synchronized void name(HealthCheck check, String source) {
     backends.get(check).source = source;
   }
 
   private synchronized String named(Backend backend) {
-    return sources.getOrDefault(backend.check, backend.source) + ": " + backend.check;
+    return backend.source + ": " + backend.check;
   }
 
   /// Empty until the health of the backend is known.
   synchronized Optional<Result> result(HealthCheck check) {
     return Optional.ofNullable(backends.get(check)).flatMap(Backend::result);
-  }
-
-  /// Those of `checks` whose backends are down; empty until the health of each is known.
-  public synchronized Optional<Set<HealthCheck>> down(Collection<HealthCheck> checks) {
-    Set<HealthCheck> down = new HashSet<>();
-    for (HealthCheck check : checks) {
-      Optional<Result> result = result(check);
-      if (result.isEmpty()) {
-        return Optional.empty();
-      }
-      if (result.get().isDown()) {
-        down.add(check);
-      }
-    }
-    return Optional.of(down);
-  }
-
-  /// Waits until a backend goes down or comes up, but no longer than `longest`.
-  ///
-  /// @return whether one has since the last call
-  public synchronized boolean awaitChange(Duration longest) throws InterruptedException {
-    long end = System.nanoTime() + longest.toNanos();
-    while (!hasChanged && System.nanoTime() < end) {
-      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-    }
-    boolean changed = hasChanged;
-    hasChanged = false;
-    return changed;
-  }
-
-  /// The weights that backends have reported.
-  public synchronized Map<HealthCheck, Integer> weights() {
-    Map<HealthCheck, Integer> weights = new HashMap<>();
-    backends.forEach((check, backend) ->
-        backend.weight.weight().ifPresent(weight -> weights.put(check, weight)));
-    return weights;
-  }
-
-  /// Why the backends that are down went down.
-  public synchronized Map<HealthCheck, String> problems() {
-    Map<HealthCheck, String> problems = new HashMap<>();
-    backends.forEach((check, backend) ->
-        backend.result().filter(Result::isDown).ifPresent(it -> problems.put(check, it.problem())));
-    return problems;
   }
 
   /// Why checks do not run as often as they should.
@@ -389,8 +325,6 @@ public final class HealthChecks implements AutoCloseable {
       keepWeight(backend, sudden.getMessage());
     }
     if (backend.state.add(failure.isEmpty())) {
-      hasChanged = true;
-      notifyAll();
       backend.problem = failure.map(it -> it.isEmpty() ? "the check failed" : it).orElse("");
       if (failure.isPresent()) {
         if ((before.isEmpty() ? newlyDown : wentDown).allows()) {

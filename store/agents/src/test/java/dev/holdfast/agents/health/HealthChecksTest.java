@@ -17,9 +17,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,13 +36,13 @@ class HealthChecksTest {
   void followsBackendDownAndUp() throws IOException {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = check(backend.port());
-      assertThat(checks.down(Set.of(check))).isEmpty();
-      checks.watch(Set.of(check));
-      awaitDown(check, Set.of());
+      assertThat(checks.result(check)).isEmpty();
+      checks.start(List.of(check));
+      awaitDown(check, false);
       backend.answerWith(503);
-      awaitDown(check, Set.of(check));
+      awaitDown(check, true);
       backend.answerWith(200);
-      awaitDown(check, Set.of());
+      awaitDown(check, false);
     }
   }
 
@@ -55,7 +53,7 @@ class HealthChecksTest {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         HealthChecks slow = new HealthChecks(interval, interval)) {
       long start = System.nanoTime();
-      slow.watch(Set.of(check(backend.port())));
+      slow.start(List.of(check(backend.port())));
       await().atMost(Duration.ofSeconds(30)).until(() -> backend.requests().size() >= 2);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(interval.dividedBy(2));
     }
@@ -65,8 +63,8 @@ class HealthChecksTest {
   void takesSilentBackendAsDown() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
       HealthCheck check = check(silent.getLocalPort());
-      checks.watch(Set.of(check));
-      awaitDown(check, Set.of(check));
+      checks.start(List.of(check));
+      awaitDown(check, true);
     }
   }
 
@@ -74,10 +72,10 @@ class HealthChecksTest {
   void forgetsBackendThatIsNoLongerWatched() throws IOException {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = check(backend.port());
-      checks.watch(Set.of(check));
-      awaitDown(check, Set.of());
-      checks.watch(Set.of());
-      assertThat(checks.down(Set.of(check))).isEmpty();
+      checks.start(List.of(check));
+      awaitDown(check, false);
+      checks.stop(check);
+      assertThat(checks.result(check)).isEmpty();
     }
   }
 
@@ -86,19 +84,19 @@ class HealthChecksTest {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0)) {
       HealthCheck check = checkWithCapacity(backend.port());
       backend.answerWith("{\"free\": 40}");
-      checks.watch(Set.of(check));
-      awaitDown(check, Set.of());
-      assertThat(checks.weights()).containsExactly(Map.entry(check, 40));
+      checks.start(List.of(check));
+      awaitDown(check, false);
+      assertThat(checks.result(check)).contains(new HealthChecks.Result("", 40));
       for (String unusable : List.of("{\"free\": -1}", "{}", "x".repeat(100_000))) {
         backend.answerWith(unusable);
         awaitRequests(backend);
-        assertThat(checks.weights()).containsExactly(Map.entry(check, 40));
-        assertThat(checks.down(Set.of(check))).contains(Set.of());
+        assertThat(checks.result(check)).contains(new HealthChecks.Result("", 40));
       }
       backend.answerWith("{\"free\": 80}");
       await()
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(() -> assertThat(checks.weights()).containsExactly(Map.entry(check, 80)));
+          .untilAsserted(
+              () -> assertThat(checks.result(check)).contains(new HealthChecks.Result("", 80)));
     }
   }
 
@@ -158,11 +156,11 @@ class HealthChecksTest {
     await().atMost(Duration.ofSeconds(30)).until(() -> backend.requests().size() >= before + 5);
   }
 
-  private void awaitDown(HealthCheck check, Set<HealthCheck> expected) {
+  private void awaitDown(HealthCheck check, boolean expected) {
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> assertThat(checks.down(Set.of(check))).isEqualTo(Optional.of(expected)));
+        .untilAsserted(() ->
+            assertThat(checks.result(check).map(HealthChecks.Result::isDown)).contains(expected));
   }
 
   private static HealthCheck check(int port) {

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,10 +48,8 @@ class ManyBackendsTest {
         HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT)) {
       Set<HealthCheck> all = checks(ports(out));
       long start = System.nanoTime();
-      checks.watch(all);
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> checks.down(all).equals(Optional.of(Set.of())));
+      checks.start(List.copyOf(all));
+      await().atMost(Duration.ofMinutes(2)).until(() -> areUp(checks, all));
       long earlier = requests(servers);
       long before = processorTime();
       await()
@@ -68,10 +65,14 @@ class ManyBackendsTest {
           "%d checks: %d ms of processor time, %d MiB of heap%n", total - earlier, millis, heap);
       // Counted from the start: a late check moves into the next interval, but adds none.
       assertThat(total / intervals).isBetween(BACKENDS * 0.5, BACKENDS * 1.1);
-      assertThat(checks.down(all)).contains(Set.of());
+      assertThat(areUp(checks, all)).isTrue();
     } finally {
       servers.destroy();
     }
+  }
+
+  private static boolean areUp(HealthChecks checks, Set<HealthCheck> all) {
+    return all.stream().allMatch(it -> checks.result(it).filter(own -> !own.isDown()).isPresent());
   }
 
   private static long requests(Process servers) throws IOException {
