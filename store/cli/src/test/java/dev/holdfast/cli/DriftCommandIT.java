@@ -41,7 +41,7 @@ class DriftCommandIT {
     assertThat(LiveNodes.done("drift", ZONE, "--output", "json").out())
         .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");
     assertThat(LiveNodes.done("status").out())
-        .contains("DRIFT: ", "(changed by hand)", "See 'holdfast drift'.");
+        .contains("DRIFT: ", "changed by hand: 1, since", "see 'holdfast drift'.");
   }
 
   @Test

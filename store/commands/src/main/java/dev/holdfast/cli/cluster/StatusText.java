@@ -118,10 +118,11 @@ final class StatusText {
   }
 
   private static String drift(StatusResponse status) {
-    List<String> sentences = DriftText.inShort(status.getDrift());
-    return sentences.isEmpty()
+    List<String> lines = DriftText.inShort(status.getDrift());
+    return lines.isEmpty()
         ? ""
-        : "\nDRIFT: %s See 'holdfast drift'.".formatted(String.join(" ", sentences));
+        : "\n\nDRIFT: names may not be as their planners want; see 'holdfast drift'.\n  "
+            + String.join("\n  ", lines);
   }
 
   private static Optional<String> counted(long count, String noun) {

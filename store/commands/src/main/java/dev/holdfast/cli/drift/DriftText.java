@@ -17,47 +17,40 @@ import java.util.stream.Stream;
 
 /// Prints drift and planners.
 public final class DriftText {
-  /// Zones that a planner's row names. A silent planner's are all named below the table.
+  /// How many zones are named in a planner's row, and in the note on a silent planner.
   private static final int ZONES_IN_ROW = 3;
 
   private static final int ZONES_IN_NOTE = 50;
 
   private DriftText() {}
 
-  /// One sentence for each thing that needs attention; none if all is in order.
+  /// One line for each thing that needs attention; none if all is in order.
   public static List<String> inShort(DriftSummary summary) {
-    List<String> sentences = new ArrayList<>();
-    if (summary.getCausesCount() > 0) {
-      sentences.add(causes(summary));
-    }
+    List<String> lines = new ArrayList<>();
+    summary.getCausesList().forEach(drift -> lines.add(cause(drift)));
     if (summary.getUnlistedCount() > 0) {
-      sentences.add(
-          "Planners have left %s out of their reports, which are full."
-              .formatted(Texts.counted(summary.getUnlistedCount(), "drifting name")));
+      lines.add("left out of the planners' reports, which are full: " + summary.getUnlistedCount());
     }
     if (summary.getSilentPlannerCount() > 0) {
-      sentences.add(
-          "Stuck or gone: %d of %s."
-              .formatted(
-                  summary.getSilentPlannerCount(),
-                  Texts.counted(summary.getPlannerCount(), "planner")));
+      lines.add(
+          "planners that are stuck or gone: %d of %d"
+              .formatted(summary.getSilentPlannerCount(), summary.getPlannerCount()));
     }
     if (summary.getTroubledPlannerCount() > 0) {
-      sentences.add(
-          "In trouble: %d of %s."
-              .formatted(
-                  summary.getTroubledPlannerCount(),
-                  Texts.counted(summary.getPlannerCount(), "planner")));
+      lines.add(
+          "planners in trouble: %d of %d"
+              .formatted(summary.getTroubledPlannerCount(), summary.getPlannerCount()));
     }
-    return sentences;
+    return lines;
   }
 
-  private static String causes(DriftSummary summary) {
-    return summary.getCausesList().stream()
-        .map(one ->
-            "%d since %s (%s)"
-                .formatted(one.getCount(), Times.print(one.getSince()), why(one.getCause())))
-        .collect(Collectors.joining(", ", "Names that are not as planned: ", "."));
+  private static String cause(DriftCount drift) {
+    return "%s: %d, %ssince %s"
+        .formatted(
+            why(drift.getCause()),
+            drift.getCount(),
+            drift.getCount() == 1 ? "" : "the oldest ",
+            Times.print(drift.getSince()));
   }
 
   static long count(DriftSummary summary) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class DriftSurvey {
   /// A summary begins no further dry run after this many names, so that it stays cheap while a
   /// large plan is enacted.
-  static final int EXAMINED_NAMES = 2_000;
+  private static final int EXAMINED_NAMES = 2_000;
 
   /// All planners of one response together list this many zones by name.
   private static final int LISTED_ZONES = 10_000;
@@ -64,7 +64,9 @@ public final class DriftSurvey {
 
   /// @param planned the newest plan of a planner at the name
   /// @param newest the newest plan of anybody, which is the one that enactors write there
-  private record Planned(Key key, Instant since, Waiting planned, Waiting newest)
+  /// @param slice of `newest`
+  private record Planned(
+      Key key, Instant since, Waiting planned, Waiting newest, PlanTrials.Slice slice)
       implements Entry {}
 
   private record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
@@ -126,7 +128,7 @@ public final class DriftSurvey {
   /// @param plans all that wait at one name, the newest first
   private void addPlanned(List<Waiting> plans, List<Entry> found) {
     Waiting newest = plans.getFirst();
-    trials.add(newest);
+    PlanTrials.Slice slice = trials.add(newest);
     if (!isWanted(newest.name())) {
       return;
     }
@@ -142,7 +144,7 @@ public final class DriftSurvey {
       if (waiting.plan().origin().isPlanner()) {
         if (waiting.differs()) {
           Instant since = differsSince(plans.subList(i, plans.size()));
-          found.add(new Planned(new Key(waiting.owner(), false), since, waiting, newest));
+          found.add(new Planned(new Key(waiting.owner(), false), since, waiting, newest, slice));
         }
         return;
       }
@@ -250,7 +252,7 @@ public final class DriftSurvey {
   private void explain(Planned entry, DriftEntry.Builder message) {
     Plan.Sealed plan = entry.planned().plan();
     Waiting newest = entry.newest();
-    Optional<Refusal> refusal = trials.refusal(newest);
+    Optional<Refusal> refusal = entry.slice().refusal(newest.name());
     String why = refusal.map(found -> sentence(found, newest.name())).orElse("");
     String replaced =
         newest == entry.planned()
@@ -281,7 +283,7 @@ public final class DriftSurvey {
       case Planned planned ->
           obviousCause(planned.newest().name())
               .orElseGet(() ->
-                  trials.refusal(planned.newest()).isPresent()
+                  planned.slice().refusal(planned.newest().name()).isPresent()
                       ? DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD
                       : DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
     };
@@ -328,9 +330,8 @@ public final class DriftSurvey {
   private DriftCause affordableCause(Entry entry) {
     return entry instanceof Planned planned
             && trials.triedNames() >= EXAMINED_NAMES
-            && obviousCause(planned.newest().name()).isEmpty()
-            && !trials.hasTried(planned.newest())
-        ? DriftCause.DRIFT_CAUSE_NOT_EXAMINED
+            && !planned.slice().isTried()
+        ? obviousCause(planned.newest().name()).orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED)
         : cause(entry);
   }
 

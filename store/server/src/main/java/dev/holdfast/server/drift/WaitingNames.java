@@ -3,6 +3,7 @@ package dev.holdfast.server.drift;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ public final class WaitingNames {
   }
 
   /// @param apexes of the zones at that time
-  private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
+  private record Found(
+      Set<DomainName> apexes, Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration) {}
 
   private volatile Found previous = new Found(Set.of(), Map.of());
 
@@ -38,19 +40,18 @@ public final class WaitingNames {
     boolean hasSameZones = known.apexes() == state.zones().apexes();
     NameLookup lookup = new NameLookup(state.zones());
     List<Waiting> all = new ArrayList<>();
-    Map<Long, List<DomainName>> byGeneration = new HashMap<>();
+    Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration = new HashMap<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
-      var planned = plan.contents().endpoints();
-      Collection<DomainName> candidates =
+      Collection<Map.Entry<DomainName, RecordSets>> candidates =
           hasSameZones && known.byGeneration().containsKey(plan.generation())
               ? known.byGeneration().get(plan.generation())
-              : planned.keySet();
-      List<DomainName> left = new ArrayList<>();
-      for (DomainName owner : candidates) {
-        NameState name = lookup.at(owner);
+              : plan.contents().endpoints().entrySet();
+      List<Map.Entry<DomainName, RecordSets>> left = new ArrayList<>();
+      for (Map.Entry<DomainName, RecordSets> planned : candidates) {
+        NameState name = lookup.at(planned.getKey());
         if (name.generation() < plan.generation()) {
-          left.add(owner);
-          all.add(new Waiting(name, plan, !name.contents().equals(planned.get(owner))));
+          left.add(planned);
+          all.add(new Waiting(name, plan, !name.contents().equals(planned.getValue())));
         }
       }
       byGeneration.put(plan.generation(), left);

@@ -46,7 +46,7 @@ public final class DriftMessages {
               + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
               + " the plan by hand.";
       case DRIFT_CAUSE_FROZEN ->
-          "The plan goes live when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
+          "Enactors try again when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
               + " 'holdfast unfreeze' ends it.";
       case DRIFT_CAUSE_REFUSED_BY_GUARD ->
           "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"
