@@ -12,7 +12,8 @@ public record FilesVersion(long digest, long since) {
   /// Whether these are other files that a planner took in later. The digest decides a tie, so that
   /// two planners never undo each other's plans.
   public boolean isNewerThan(FilesVersion other) {
-    return digest != other.digest
+    return !equals(UNKNOWN)
+        && digest != other.digest
         && (since > other.since || since == other.since && digest > other.digest);
   }
 }

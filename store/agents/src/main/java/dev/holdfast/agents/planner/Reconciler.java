@@ -60,10 +60,13 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
   /// What is live at a name that has left the files stays, but no plan may still change it.
   private Verdict notInFiles(EndpointStatus name, Waiting plan) {
     if (!isOwn(plan.origin()) || isSame(name, plan.contents(), name.live())) {
-      return Verdict.AS_WANTED;
+      // If this plan is abandoned, an older one of this planner may come to light.
+      return await(plan);
     }
-    // A later plan is that of a planner that still has the older files and would only repeat it.
-    if (!files.lacks(name.owner()) || plan.openedAt() > files.version().since()) {
+    // Another planner with a later plan still has the older files, and would only repeat it.
+    if (!files.lacks(name.owner())
+        || plan.openedAt() > files.version().since()
+            && !plan.origin().planner().equals(known.planner())) {
       return await(plan);
     }
     return Verdict.of(
