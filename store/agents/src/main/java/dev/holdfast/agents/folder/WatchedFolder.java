@@ -162,9 +162,12 @@ public final class WatchedFolder implements AutoCloseable {
   }
 
   /// Whether the last look left a listing or a read unfinished. A caller that needs the files as
-  /// they are, however slow the machine is, looks again while this holds.
+  /// they are, however slow the machine is, looks again while this holds. The rolling scan does not
+  /// count, because it never ends.
   public boolean isReading() {
-    return listing.isPresent() || problem.isEmpty() && !running.isEmpty();
+    return listing.isPresent()
+        || problem.isEmpty()
+            && running.stream().anyMatch(check -> !check.isScan || due.contains(check.zone.name));
   }
 
   /// How many entries of YAML files have been parsed, for tests of the cost of a change.
@@ -293,7 +296,7 @@ public final class WatchedFolder implements AutoCloseable {
         // Each place also pays for its share of the other entries, which each round lists too.
         scanBudget -= Math.max(zone.files, Math.max(1.0, (double) entries / zones.size()));
         if (zone.check.isEmpty()) {
-          start(zone);
+          start(zone).isScan = true;
         }
       }
     }
@@ -516,6 +519,7 @@ public final class WatchedFolder implements AutoCloseable {
     private final Zone zone;
     private final WatchedZone watched;
     private final WatchedZone.State before;
+    private boolean isScan;
     private volatile Instant since = around.clock().instant();
     private volatile boolean hasStarted;
     private volatile boolean isLongRead;

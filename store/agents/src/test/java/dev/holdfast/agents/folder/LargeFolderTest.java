@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,6 +49,28 @@ class LargeFolderTest extends FolderFixture {
     });
     rename("z7.example.yaml", entry("www", 3));
     lookUntil(NAME, 3);
+  }
+
+  @Test
+  void theRollingScanDoesNotCountAsReading() throws Exception {
+    writeZones("", 1);
+    start();
+    lookUntilQuiet();
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    stamps =
+        file -> {
+          if (!file.equals(folder)) {
+            stamped.incrementAndGet();
+            end.join();
+          }
+          return FileStamp.of(file);
+        };
+    now = now.plusSeconds(1);
+    try {
+      lookUntil(_ -> stamped.get() > 0 && !watched.isReading());
+    } finally {
+      end.complete(null);
+    }
   }
 
   @Test
