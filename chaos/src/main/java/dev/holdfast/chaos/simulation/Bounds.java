@@ -18,7 +18,7 @@ final class Bounds {
     Rules rules = Rules.NEWEST;
     rules = lower(rules, Limit.OPEN_PLANS_OF_CALLER, 1, 3, chance);
     rules = lower(rules, Limit.OPEN_PLANS, 4, 8, chance);
-    rules = lower(rules, Limit.SEALED_PLANS, 12, 14, chance);
+    rules = lower(rules, Limit.SEALED_PLANS, 16, 18, chance);
     rules = lower(rules, Limit.STAGED_OCTETS_OF_CALLER, 2_000, 4_000, chance);
     rules = lower(rules, Limit.STAGED_OCTETS, 20_000, 30_000, chance);
     rules = lower(rules, Limit.RECORD_SETS, 2, 2, chance);

@@ -5,6 +5,7 @@ import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.chaos.simulation.judge.CommandListener;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Refusal;
@@ -84,6 +85,11 @@ final class CommandLog implements CommandListener {
   }
 
   private static String words(Step step, Request request, List<Refusal> refusals) {
+    if (step.reply().outcome() instanceof Outcome.PlannerReported
+        && request.command() instanceof Command.ReportPlanner report) {
+      return "reports the drift %s, and as resolved %s"
+          .formatted(report.drifts(), report.resolved());
+    }
     StringBuilder words = new StringBuilder(request.command().getClass().getSimpleName());
     step.state().audit().entries().get(step.state().audit().last()).subjects().stream()
         .findFirst()

@@ -1,6 +1,8 @@
 package dev.holdfast.chaos.simulation;
 
+import dev.holdfast.chaos.simulation.actor.Clearance;
 import dev.holdfast.chaos.simulation.actor.Environment;
+import dev.holdfast.chaos.simulation.actor.PlanSources;
 import dev.holdfast.chaos.simulation.actor.Process;
 import dev.holdfast.chaos.simulation.actor.ProcessBehaviour;
 import dev.holdfast.chaos.simulation.actor.RecoveryCheck;
@@ -17,6 +19,7 @@ import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.chaos.simulation.fault.Fault;
 import dev.holdfast.chaos.simulation.fault.Injector;
 import dev.holdfast.chaos.simulation.fault.Schedule;
+import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.judge.ReferenceReplica;
 import dev.holdfast.protocol.Rules;
@@ -29,6 +32,10 @@ final class Run {
 
   private static final int NODES = 3;
   private static final long CONVERGENCE_MICROS = 120_000_000;
+
+  /// Planners look at a name again every two seconds while a plan waits there.
+  private static final long REST_MICROS = 4_000_000;
+
   private static final long STARTING_MICROS = 5_000_000;
   private static final long ASKED_EVERY_MICROS = 16_000;
 
@@ -48,8 +55,14 @@ final class Run {
     this.story = new EventLog(timeline, logged);
     this.chance = new SeededRandom(schedule.seed());
     Rules rules = Bounds.draw(chance.fork("limits"));
+    ProcessBehaviour habits = new ProcessBehaviour(chance.fork("habits"));
+    PlanSources sources = new PlanSources(timeline, habits, chance.fork("sources"), tally);
     this.witness =
-        new ReferenceReplica(rules, SimulatedNames.all(), tally, new CommandLog(story, tally));
+        new ReferenceReplica(
+            rules,
+            SimulatedNames.all(),
+            tally,
+            List.of(new CommandLog(story, tally), sources.judge()));
     SeededRandom size = chance.fork("cluster");
     this.cluster =
         new Cluster(
@@ -62,9 +75,7 @@ final class Run {
             rules,
             size.below(4) == 0 ? 15 + size.below(30) : 60 + size.below(200),
             size);
-    this.environment =
-        new Environment(
-            timeline, cluster, witness, tally, story, new ProcessBehaviour(chance.fork("habits")));
+    this.environment = new Environment(timeline, cluster, witness, tally, story, habits, sources);
     this.processes = SimulatedProcesses.of(environment, chance.fork("processes"));
     this.injector = new Injector(timeline, cluster, processes, tally, story);
   }
@@ -125,7 +136,9 @@ final class Run {
         "a new plan is not live everywhere, with two nodes healed");
     rescuer.end();
     tally.count(CoverageGoal.CONVERGED);
-    story.log("judge", () -> "a new plan is live at both nodes; the third is healed too");
+    story.log("judge", () -> "a new plan is live at both nodes");
+    reconcile();
+    story.log("judge", () -> "the third node is healed too");
     left.start();
     join(left);
     await(
@@ -160,13 +173,15 @@ final class Run {
 
   // After the last fault.
 
-  /// Ends all faults except those of one node, which stays down. Only enactors continue.
+  /// Ends all faults except those of one node, which stays down. Only enactors and planners
+  /// continue.
   ///
   /// @return the node that stays down
   private Member healQuorum() {
     Member left = cluster.withoutVote().orElse(cluster.member(chance.fork("left").below(NODES)));
     story.log("judge", () -> "all faults end, but %s stays away".formatted(left.name()));
     injector.stop();
+    environment.sources().finish();
     cluster.network().heal();
     for (Member node : cluster.members()) {
       node.heal();
@@ -177,13 +192,50 @@ final class Run {
     left.kill();
     for (Process process : processes) {
       process.letGo();
-      if (!SimulatedProcesses.isEnactor(process)) {
+      if (!SimulatedProcesses.isAgent(process)) {
         process.end();
       } else if (schedule.absent().contains(process.name())) {
         process.start();
       }
     }
     return left;
+  }
+
+  /// The planners must come to rest twice: with the freezes, guards and limits that the run has
+  /// left, and without them.
+  private void reconcile() {
+    AsWantedOrListed judge = environment.sources().judge();
+    awaitRest(judge);
+    judge.countDrift(witness.state());
+    story.log("judge", () -> "all names are as wanted or listed; freezes and guards are lifted");
+    Clearance clearance = new Clearance();
+    SimulatedProcesses.clearer(environment, chance, clearance).start();
+    await(clearance::isDone, "freezes and guards are not lifted");
+    awaitRest(judge);
+  }
+
+  /// Waits until the judge has had no objection for a while, and no planner has opened a plan.
+  private void awaitRest(AsWantedOrListed judge) {
+    judge.forgetRefusals();
+    long until = timeline.nowMicros() + CONVERGENCE_MICROS;
+    long restsAt = timeline.nowMicros() + REST_MICROS;
+    long judged = -1;
+    long plans = judge.plansOpened();
+    Optional<String> objection = Optional.empty();
+    while (timeline.nowMicros() < restsAt) {
+      if (timeline.nowMicros() > until || !timeline.step()) {
+        throw new BreachException(
+            AsWantedOrListed.PROMISE, objection.orElse("the planners do not come to rest"));
+      }
+      if (judged != witness.last()) {
+        judged = witness.last();
+        objection = judge.objection(witness.state());
+      }
+      if (objection.isPresent() || plans != judge.plansOpened()) {
+        plans = judge.plansOpened();
+        restsAt = timeline.nowMicros() + REST_MICROS;
+      }
+    }
   }
 
   private void join(Member node) {

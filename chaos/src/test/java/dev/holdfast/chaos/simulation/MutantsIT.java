@@ -22,7 +22,9 @@ class MutantsIT {
   private static final long SEEDS = 200;
 
   static List<Mutation> mutations() {
-    return Stream.concat(Mutations.all().stream(), FoundFaults.all().stream()).toList();
+    return Stream.of(Mutations.all(), FoundFaults.all(), PlannerBugs.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   @ParameterizedTest

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
-/// Silences the enactors' logs: in a simulation they meet more refusals in a minute than in
-/// production in a year.
+/// Silences the logs of enactors and planners: in a simulation they meet more refusals in a minute
+/// than in production in a year.
 final class QuietAgents implements BeforeAllCallback, AfterAllCallback {
 
   private static final Logger AGENTS = (Logger) LoggerFactory.getLogger("dev.holdfast.agents");

@@ -15,4 +15,5 @@ public record Environment(
     ReferenceReplica witness,
     Tally tally,
     EventLog story,
-    ProcessBehaviour habits) {}
+    ProcessBehaviour habits,
+    PlanSources sources) {}

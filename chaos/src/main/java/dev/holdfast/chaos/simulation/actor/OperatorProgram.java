@@ -36,14 +36,18 @@ final class OperatorProgram implements Process.Program {
   private static void found(Process me, Client client) {
     for (DomainName zone :
         List.of(SimulatedNames.PLANNED, SimulatedNames.DIRECT, SimulatedNames.SPARE)) {
-      boolean made = false;
-      while (!made) {
-        try {
-          client.call(SimulatedNames.creation(zone), "");
-          made = true;
-        } catch (UnreachableException trouble) {
-          me.log(() -> "tries again to make zone " + zone);
-        }
+      create(me, client, zone);
+    }
+  }
+
+  /// Creates a zone, however long that takes.
+  static void create(Process me, Client client, DomainName zone) {
+    while (true) {
+      try {
+        client.call(SimulatedNames.creation(zone), "");
+        return;
+      } catch (UnreachableException trouble) {
+        me.log(() -> "tries again to make zone " + zone);
       }
     }
   }
@@ -53,7 +57,9 @@ final class OperatorProgram implements Process.Program {
     switch (chance.below(13)) {
       case 0, 1 -> freeze(me, client);
       case 2, 3 -> rollBack(client, chance);
-      case 4, 11 -> guards(client, chance);
+      case 4, 11 ->
+          client.call(
+              new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards(chance)), "");
       case 5 -> retire(client, chance);
       case 6, 7 -> remakeSpare(client, chance);
       case 12 -> importZone(client, chance);
@@ -93,7 +99,7 @@ final class OperatorProgram implements Process.Program {
     }
   }
 
-  private static void guards(Client client, SeededRandom chance) {
+  static GuardSettings guards(SeededRandom chance) {
     GuardSettings none = GuardSettings.NONE;
     Optional<VelocityLimit> velocity =
         chance.happens(0.5)
@@ -109,10 +115,7 @@ final class OperatorProgram implements Process.Program {
             none.ttlRange(),
             none.bothFamilies(),
             none.allowedNetworks());
-    client.call(
-        new Command.SetGuards(
-            SimulatedNames.PLANNED, Optional.empty(), chance.happens(0.4) ? none : settings),
-        "");
+    return chance.happens(0.4) ? none : settings;
   }
 
   /// Retires a name, which needs an override.
@@ -144,7 +147,7 @@ final class OperatorProgram implements Process.Program {
                 .orElse(List.of())),
         "to be imported anew");
     if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened
-        && SimulatedProposals.submit(
+        && SubmitterProgram.submit(
             client, opened.generation(), SimulatedNames.file(chance), chance)) {
       if (chance.happens(0.5)) {
         remakeSpare(client, chance);

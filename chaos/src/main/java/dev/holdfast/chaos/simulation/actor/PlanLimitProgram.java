@@ -34,7 +34,7 @@ final class PlanLimitProgram {
       Command.Desired desired =
           new Command.Desired(owner, SimulatedNames.contents(owner, me.chance()));
       if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened) {
-        SimulatedProposals.submit(client, opened.generation(), List.of(desired), me.chance());
+        SubmitterProgram.submit(client, opened.generation(), List.of(desired), me.chance());
       }
     }
     for (int i = 0; i < CALLERS * lowered(Limit.OPEN_PLANS_OF_CALLER); i++) {

@@ -1,120 +1,112 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.HealthResults;
-import dev.holdfast.agents.health.PoolHealth;
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.planner.Planner;
-import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
-import java.time.Duration;
+import dev.holdfast.agents.planner.PlannerStore;
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Timeline;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// Runs the product's planner on plan files. They are rewritten now and then, also while the
-/// planner reads them.
+/// Runs the product's planner, and restarts it now and then.
+///
+/// The product takes each kind of step in a thread of its own. Here a step may stall before any
+/// call to the store, and steps of other kinds may run in between.
 final class PlannerProgram implements Process.Program {
+  private static final long LONGEST_PAUSE_MICROS = 1_000_000;
+  private static final double RESTARTS = 0.03;
+  private static final double STALLS = 0.1;
+  private static final double INTERLEAVES = 0.15;
 
-  private static final double FILES_CHANGE = 0.6;
+  private enum Step {
+    FILES,
+    HEALTH,
+    REPORT
+  }
 
   @Override
   public void run(Process me) {
-    try (PlanFiles files = PlanFiles.create()) {
-      Planner planner =
+    PlanSources sources = me.environment().sources();
+    if (!sources.hasPlanner(me.name())) {
+      return;
+    }
+    Client client = new Client(me);
+    while (true) {
+      Life life = new Life(me, client);
+      do {
+        me.sleep(me.chance().between(10_000, LONGEST_PAUSE_MICROS));
+        for (Step step : Step.values()) {
+          life.take(step);
+        }
+        life.takenIn.ifPresent(files -> sources.judge().tookIn(me.name(), files));
+      } while (sources.isFinal() || !me.chance().happens(RESTARTS));
+      me.count(CoverageGoal.PLANNER_RESTARTED);
+      me.log(() -> "restarts");
+    }
+  }
+
+  /// A planner from one start to the next.
+  private static final class Life {
+    private final Process me;
+    private final PlanSources sources;
+    private final Planner planner;
+    private final Set<Step> running = EnumSet.noneOf(Step.class);
+
+    /// The number of the files with which a step has last succeeded.
+    private OptionalInt takenIn = OptionalInt.empty();
+
+    Life(Process me, Client client) {
+      this.me = me;
+      this.sources = me.environment().sources();
+      this.planner =
           new Planner(
               me.name(),
               "plans",
-              files::contents,
-              new NoBackends(),
-              new SimulatedProposals(me, new Client(me), files),
-              () -> Instant.EPOCH.plus(me.nowMicros(), ChronoUnit.MICROS));
-      while (true) {
-        me.sleep(me.chance().between(10_000, me.environment().habits().thinkMicros()));
-        if (me.chance().happens(FILES_CHANGE)) {
-          files.write(desired(me));
+              () -> sources.folder(me.name()),
+              new SimulatedHealth(me),
+              new SimulatedPlannerStore(me, client, this::beforeCall),
+              this::now);
+    }
+
+    /// Leaves out the times in which nothing happens. Otherwise the comparison of all names would
+    /// become due, and make up for a change that the planner has missed.
+    private Instant now() {
+      return Timeline.BEGINNING.plus(me.environment().timeline().elapsed());
+    }
+
+    private void beforeCall() {
+      if (me.chance().happens(STALLS)) {
+        me.sleep(me.chance().skewed(0, me.environment().habits().thinkMicros()));
+      }
+      if (me.chance().happens(INTERLEAVES)) {
+        take(me.chance().pick(List.of(Step.values())));
+      }
+    }
+
+    void take(Step step) {
+      // As in the product, the first report follows the first look at the files.
+      if (step == Step.REPORT && takenIn.isEmpty() || !running.add(step)) {
+        return;
+      }
+      try {
+        switch (step) {
+          case FILES -> {
+            int files = sources.delivered(me.name());
+            planner.followFiles();
+            takenIn = OptionalInt.of(files);
+          }
+          case HEALTH -> planner.followHealth();
+          case REPORT -> planner.report();
         }
-        look(me, planner);
+      } catch (UnreachableException | PlannerStore.NotAcceptedException trouble) {
+        me.log(() -> "tries again: " + trouble.getMessage());
+      } catch (InterruptedException impossible) {
+        throw new IllegalStateException("nobody interrupts a planner here", impossible);
+      } finally {
+        running.remove(step);
       }
     }
-  }
-
-  private static void look(Process me, Planner planner) {
-    try {
-      planner.followFiles();
-      planner.report();
-    } catch (UnreachableException trouble) {
-      me.log(() -> "could not propose its plan: " + trouble.getMessage());
-    } catch (InterruptedException impossible) {
-      throw new IllegalStateException("nothing interrupts a simulated planner", impossible);
-    }
-  }
-
-  /// The simulated files have no pools.
-  private static final class NoBackends implements PoolHealth, HealthResults {
-    @Override
-    public void check(SortedTable<DomainName, List<PooledRecordSet>> pools) {}
-
-    @Override
-    public void exchange(boolean confirm) {}
-
-    @Override
-    public Set<DomainName> takeChanged() {
-      return Set.of();
-    }
-
-    @Override
-    public HealthResults results() {
-      return this;
-    }
-
-    @Override
-    public void awaitChange(Duration longest) {}
-
-    @Override
-    public Optional<String> trouble() {
-      return Optional.empty();
-    }
-
-    @Override
-    public void close() {}
-
-    @Override
-    public boolean isKnown(HealthCheck check) {
-      return false;
-    }
-
-    @Override
-    public boolean isDown(HealthCheck check) {
-      return false;
-    }
-
-    @Override
-    public OptionalInt weight(HealthCheck check) {
-      return OptionalInt.empty();
-    }
-  }
-
-  /// Contents for most endpoints; some may be retired.
-  static List<Command.Desired> desired(Process me) {
-    SeededRandom chance = me.chance();
-    double naming = chance.happens(0.6) ? 1 : 0.3 + 0.7 * chance.fraction();
-    List<Command.Desired> desired = new ArrayList<>();
-    for (DomainName owner : SimulatedNames.ofPlans()) {
-      if (chance.happens(naming)) {
-        boolean retired = chance.happens(me.environment().habits().retiring());
-        desired.add(
-            new Command.Desired(
-                owner, retired ? RecordSets.NONE : SimulatedNames.contents(owner, chance)));
-      }
-    }
-    return desired;
   }
 }

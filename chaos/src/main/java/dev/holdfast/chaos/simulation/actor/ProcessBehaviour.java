@@ -34,7 +34,7 @@ public final class ProcessBehaviour {
     return retiring;
   }
 
-  /// The probability that a planner abandons its open plan.
+  /// The probability that a submitter leaves its plan open.
   double abandoning() {
     return abandoning;
   }

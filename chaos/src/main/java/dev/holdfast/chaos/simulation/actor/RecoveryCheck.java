@@ -57,7 +57,7 @@ public final class RecoveryCheck implements Process.Program {
           SimulatedNames.planned().stream()
               .map(owner -> new Command.Desired(owner, SimulatedNames.contents(owner, me.chance())))
               .toList();
-      if (SimulatedProposals.submit(client, opened.generation(), desired, me.chance())) {
+      if (SubmitterProgram.submit(client, opened.generation(), desired, me.chance())) {
         generation = opened.generation();
         return;
       }

@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 
 /// The names of a simulation and their possible contents.
 ///
-/// Planners publish the endpoints of one zone, two of them aliases. A second zone is written to
-/// directly. A third is deleted and created again.
+/// Submitters publish plans for one zone, which has an alias. A second zone is written to directly.
+/// A third is deleted and created again. The product's planners have a fourth.
 public final class SimulatedNames {
 
   static final DomainName PLANNED = DomainName.of("example.");
   static final DomainName DIRECT = DomainName.of("direct.test.");
   static final DomainName SPARE = DomainName.of("spare.test.");
+
+  static final DomainName RECONCILED = DomainName.of("files.test.");
 
   /// A zone that is imported as a whole, and deleted.
   static final DomainName IMPORTED = DomainName.of("import.test.");
@@ -39,6 +41,8 @@ public final class SimulatedNames {
   private static final DomainName ALIAS = DomainName.of("www.example.");
   static final List<DomainName> DIRECT_NAMES = names("d%d.direct.test.", 4);
   static final List<DomainName> SPARE_NAMES = names("x%d.spare.test.", 2);
+
+  static final List<DomainName> RECONCILED_NAMES = names("f%d.files.test.", 4);
 
   private static final List<Rdata> V4 =
       IntStream.range(0, ADDRESSES)
@@ -78,7 +82,9 @@ public final class SimulatedNames {
 
   /// All names.
   public static List<DomainName> all() {
-    return Stream.of(planned(), DIRECT_NAMES, SPARE_NAMES).flatMap(List::stream).toList();
+    return Stream.of(planned(), DIRECT_NAMES, SPARE_NAMES, RECONCILED_NAMES)
+        .flatMap(List::stream)
+        .toList();
   }
 
   /// Contents with at least one address, or an alias to a name with one.

@@ -20,6 +20,10 @@ public final class SimulatedProcesses {
           new Role("enactor-3", new EnactorProgram()),
           new Role("planner-1", new PlannerProgram()),
           new Role("planner-2", new PlannerProgram()),
+          new Role("author", new AuthorProgram()),
+          new Role("editor", new EditorProgram()),
+          new Role("submitter-1", new SubmitterProgram()),
+          new Role("submitter-2", new SubmitterProgram()),
           new Role("writer-1", new WriterProgram()),
           new Role("writer-2", new WriterProgram()),
           new Role("operator", new OperatorProgram()),
@@ -48,6 +52,11 @@ public final class SimulatedProcesses {
     return process.place() < FIRST_PLACE + ENACTORS;
   }
 
+  /// Whether it is an enactor or a planner. These go on after the faults have ended.
+  public static boolean isAgent(Process process) {
+    return isEnactor(process) || PlanSources.PLANNERS.contains(process.name());
+  }
+
   public static List<Process> of(Environment environment, SeededRandom chance) {
     List<Process> processes = new ArrayList<>();
     for (Role role : ROLES) {
@@ -67,5 +76,11 @@ public final class SimulatedProcesses {
       Environment environment, SeededRandom chance, RecoveryCheck rescue) {
     return new Process(
         environment, "rescuer", FIRST_PLACE + ROLES.size(), chance.fork("rescuer"), rescue);
+  }
+
+  /// The process that lifts what holds the planners back at the end.
+  public static Process clearer(Environment environment, SeededRandom chance, Clearance clearance) {
+    return new Process(
+        environment, "clearer", FIRST_PLACE + ROLES.size() + 1, chance.fork("clearer"), clearance);
   }
 }

@@ -3,5 +3,6 @@
 ///
 /// A [Process] may be paused at any step, delayed or killed.
 ///
-/// Invariant: its next action depends only on its own random numbers and the responses it received.
+/// Invariant: its next action depends only on its own random numbers, the responses it received,
+/// and the plan files and backends in [PlanSources].
 package dev.holdfast.chaos.simulation.actor;

@@ -9,7 +9,7 @@ import dev.holdfast.protocol.Step;
 import java.util.Set;
 
 /// The revision counts changes; a refusal changes nothing; every command is in the audit log once,
-/// refused ones included.
+/// refused ones included. Only the accepted reports of planners are not.
 final class AuditComplete implements Promise {
 
   private static final Set<String> OF_KNOWN_IDS =
@@ -38,7 +38,7 @@ final class AuditComplete implements Promise {
     if (step.reply().revision() != after.revision()) {
       throw broken("the reply to a request of %s has another revision", request);
     }
-    if (!isOfKnownId(step)) {
+    if (!isOfKnownId(step) && !(step.reply().outcome() instanceof Outcome.PlannerReported)) {
       judgeEntry(before, request, after, refused);
     }
   }

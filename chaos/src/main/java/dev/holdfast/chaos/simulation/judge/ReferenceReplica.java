@@ -44,17 +44,17 @@ public final class ReferenceReplica implements ClusterListener {
   private final StoreTime time = new StoreTime();
   private final DnsStaysAvailable outliving = new DnsStaysAvailable();
   private final Tally tally;
-  private final CommandListener listener;
+  private final List<CommandListener> listeners;
   private State state;
   private long acknowledged;
 
   /// @param rules at the start of the log
   /// @param names all names that are queried
   public ReferenceReplica(
-      Rules rules, List<DomainName> names, Tally tally, CommandListener listener) {
+      Rules rules, List<DomainName> names, Tally tally, List<CommandListener> listeners) {
     this.state = State.EMPTY.with(rules);
     this.tally = tally;
-    this.listener = listener;
+    this.listeners = listeners;
     this.neverEmpty = new NeverEmpty(names);
     this.promises =
         List.of(
@@ -110,7 +110,7 @@ public final class ReferenceReplica implements ClusterListener {
     for (Request request : entry.requests()) {
       State before = state;
       Step step = Protocol.apply(before, request, entry.stamp());
-      listener.carriedOut(before, request, step);
+      listeners.forEach(listener -> listener.carriedOut(before, request, step));
       promises.forEach(promise -> promise.judge(before, request, step));
       once(request, step);
       steps.add(step);

@@ -1,0 +1,45 @@
+package dev.holdfast.chaos.simulation.actor;
+
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.record.DomainName;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/// Edits and reverts the plan files, removes names from them, and lets backends fail and recover.
+/// It does not need the store, so it goes on during outages.
+final class AuthorProgram implements Process.Program {
+  @Override
+  public void run(Process me) {
+    long longestPause = me.chance().between(2_000_000, 12_000_000);
+    while (true) {
+      me.sleep(me.chance().skewed(10_000, 2 * longestPause));
+      act(me, me.environment().sources(), me.chance());
+    }
+  }
+
+  private static void act(Process me, PlanSources sources, SeededRandom chance) {
+    if (chance.happens(0.35)) {
+      sources.toggle(chance.below(PlanSources.FAILING));
+      me.count(CoverageGoal.HEALTH_CHANGED);
+      me.log(() -> "these backends are down: " + new TreeSet<>(sources.down()));
+      return;
+    }
+    boolean reverts = chance.happens(0.3);
+    SortedMap<DomainName, PlanSources.Entry> files =
+        sources.files(reverts ? 1 + chance.below(2) : 0);
+    if (reverts) {
+      me.count(CoverageGoal.FILES_REVERTED);
+    } else if (files.size() > 1 && chance.happens(0.25)) {
+      files.remove(chance.pick(List.copyOf(files.keySet())));
+      me.count(CoverageGoal.NAME_REMOVED);
+    } else {
+      do {
+        files.put(chance.pick(SimulatedNames.RECONCILED_NAMES), PlanSources.Entry.draw(chance));
+      } while (chance.happens(0.4));
+    }
+    sources.write(files);
+    me.log(() -> "writes the files: " + files);
+  }
+}

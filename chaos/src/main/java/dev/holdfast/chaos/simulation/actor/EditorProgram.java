@@ -1,0 +1,107 @@
+package dev.holdfast.chaos.simulation.actor;
+
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// An operator who gets in the planners' way: changes their names by hand, rolls them back,
+/// abandons their plans, and sets and lifts freezes and guards.
+final class EditorProgram implements Process.Program {
+  @Override
+  public void run(Process me) {
+    Client client = new Client(me);
+    OperatorProgram.create(me, client, SimulatedNames.RECONCILED);
+    long longestPause = me.chance().between(1_000_000, 8_000_000);
+    while (true) {
+      me.sleep(me.chance().between(10_000, longestPause));
+      try {
+        act(client, me.chance());
+      } catch (UnreachableException trouble) {
+        me.log(() -> "gives up: no node answered");
+      }
+    }
+  }
+
+  private static void act(Client client, SeededRandom chance) {
+    DomainName owner = chance.pick(SimulatedNames.RECONCILED_NAMES);
+    switch (chance.below(12)) {
+      case 0, 1, 2 -> put(client, owner, chance);
+      case 3 ->
+          client.call(
+              new Command.DeleteRecordSets(
+                  List.of(new Command.Deletion(owner, Optional.of(RecordType.TXT))),
+                  List.of(),
+                  List.of()),
+              "");
+      case 4 ->
+          client.call(
+              new Command.RollBack(
+                  new Command.Selection.Endpoints(List.of(owner)),
+                  new Command.Destination.Previous(),
+                  List.of(),
+                  chance.happens(0.3)),
+              "it was better before");
+      case 5 -> plan(client, owner, chance);
+      case 6, 7 -> abandon(client, chance);
+      case 8, 9 -> client.call(new Command.Freeze(chance.pick(held())), "looking into it");
+      case 10 -> setGuards(client, OperatorProgram.guards(chance));
+      default -> lift(client);
+    }
+  }
+
+  /// Contents that the files can have too, or others.
+  private static RecordSets contents(SeededRandom chance) {
+    return new PlanSources.Entry(true, chance.below(3), chance.below(3))
+        .contents(Set.of(chance.below(4)));
+  }
+
+  private static void put(Client client, DomainName owner, SeededRandom chance) {
+    Command.Put put = new Command.Put(owner, chance.pick(contents(chance).asList()));
+    client.call(new Command.PutRecordSets(List.of(put), List.of(), List.of()), "");
+  }
+
+  private static void plan(Client client, DomainName owner, SeededRandom chance) {
+    if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened opened) {
+      List<Command.Desired> desired = List.of(new Command.Desired(owner, contents(chance)));
+      SubmitterProgram.submit(client, opened.generation(), desired, chance);
+    }
+  }
+
+  private static void abandon(Client client, SeededRandom chance) {
+    List<Plan.Sealed> plans =
+        client.read().plans().sealedNewestFirst().stream()
+            .filter(plan -> plan.origin().isPlanner())
+            .limit(2)
+            .toList();
+    if (!plans.isEmpty()) {
+      client.call(new Command.AbandonPlan(chance.pick(plans).generation()), "it looks wrong");
+    }
+  }
+
+  private static List<Command.Held> held() {
+    List<Command.Held> held = new ArrayList<>();
+    held.add(new Command.Held.WholeZone(SimulatedNames.RECONCILED));
+    SimulatedNames.RECONCILED_NAMES.forEach(
+        owner -> held.add(new Command.Held.Endpoints(List.of(owner))));
+    return held;
+  }
+
+  private static void setGuards(Client client, GuardSettings guards) {
+    client.call(new Command.SetGuards(SimulatedNames.RECONCILED, Optional.empty(), guards), "");
+  }
+
+  /// Ends all freezes and guards of the zone.
+  static void lift(Client client) {
+    held().forEach(held -> client.call(new Command.Unfreeze(held), "seen enough"));
+    setGuards(client, GuardSettings.NONE);
+  }
+}

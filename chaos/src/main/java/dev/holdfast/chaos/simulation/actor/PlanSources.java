@@ -1,0 +1,217 @@
+package dev.holdfast.chaos.simulation.actor;
+
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.health.HealthCheck;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.engine.Tally;
+import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The plan files of the reconciled zone and the health of its backends. Each planner gets new
+/// files after a delay of its own. The judge learns each wish from here, and not from the planner's
+/// reading of the files.
+public final class PlanSources {
+  /// The names of the planners; some runs have only the first.
+  static final List<String> PLANNERS = List.of("planner-1", "planner-2");
+
+  /// Only backends with a smaller number fail, so that half of each pool is always healthy.
+  static final int FAILING = 2;
+
+  static final int TTL_SECONDS = 60;
+  private static final long LONGEST_DELAY_MICROS = 8_000_000;
+
+  /// The entry of one name: four addresses, two of which depend on `variant`, and a text. There are
+  /// few different entries, so that names often return to an earlier one.
+  ///
+  /// @param isPool whether the addresses follow the health of their backends
+  record Entry(boolean isPool, int variant, int text) {
+    static Entry draw(SeededRandom chance) {
+      return new Entry(chance.happens(0.6), chance.below(2), chance.below(2));
+    }
+
+    List<Integer> backends() {
+      return List.of(0, 1, 2 + 2 * variant, 3 + 2 * variant);
+    }
+
+    RecordSets contents(Set<Integer> down) {
+      List<Rdata> addresses =
+          backends().stream()
+              .filter(backend -> !(isPool && down.contains(backend)))
+              .map(backend -> Rdata.of(new byte[] {127, 9, 0, (byte) (backend + 1)}))
+              .toList();
+      Rdata digit = Rdata.of(new byte[] {1, (byte) ('0' + text)});
+      return RecordSets.of(
+          List.of(
+              new RecordSet(RecordType.A, TTL_SECONDS, addresses),
+              RecordSet.of(RecordType.TXT, TTL_SECONDS, digit)));
+    }
+
+    String yaml() {
+      String pool =
+          ", dynamic: {pools: {main: {values: [%s]}}, rules: [{pool: main}]}"
+              .formatted(addresses("{value: %s}"));
+      return "[{type: A, ttl: %d, values: [%s]%s}, {type: TXT, ttl: %d, value: '%d'}]"
+          .formatted(TTL_SECONDS, addresses("%s"), isPool ? pool : "", TTL_SECONDS, text);
+    }
+
+    private String addresses(String form) {
+      return backends().stream()
+          .map(backend -> form.formatted("127.9.0." + (backend + 1)))
+          .collect(Collectors.joining(", "));
+    }
+  }
+
+  private final Timeline timeline;
+  private final SeededRandom chance;
+  private final List<String> planners;
+  private final AsWantedOrListed judge;
+
+  /// All versions of the files, by their numbers.
+  private final List<SortedMap<DomainName, Entry>> versions = new ArrayList<>();
+
+  private final Map<SortedMap<DomainName, Entry>, FolderContents> parsed = new HashMap<>();
+  private final Map<DomainName, Integer> changedIn = new HashMap<>();
+  private final Map<String, Integer> delivered = new HashMap<>();
+  private final Set<Integer> down = new HashSet<>();
+  private boolean isFinal;
+
+  public PlanSources(Timeline timeline, ProcessBehaviour habits, SeededRandom chance, Tally tally) {
+    this.timeline = timeline;
+    this.chance = chance;
+    this.planners = PLANNERS.subList(0, chance.happens(0.6) ? 2 : 1);
+    this.judge =
+        new AsWantedOrListed(
+            SimulatedNames.RECONCILED,
+            SimulatedNames.RECONCILED_NAMES,
+            planners,
+            habits.isAtomic(),
+            tally);
+    SortedMap<DomainName, Entry> first = new TreeMap<>();
+    SimulatedNames.RECONCILED_NAMES.forEach(owner -> first.put(owner, Entry.draw(chance)));
+    write(first);
+  }
+
+  public AsWantedOrListed judge() {
+    return judge;
+  }
+
+  boolean hasPlanner(String name) {
+    return planners.contains(name);
+  }
+
+  /// A copy of the files as they were this many edits ago, or of the first ones.
+  SortedMap<DomainName, Entry> files(int editsAgo) {
+    return new TreeMap<>(versions.get(Math.max(0, versions.size() - 1 - editsAgo)));
+  }
+
+  /// Replaces the files.
+  void write(SortedMap<DomainName, Entry> files) {
+    int number = versions.size();
+    for (DomainName owner : SimulatedNames.RECONCILED_NAMES) {
+      if (number == 0 || !Objects.equals(files.get(owner), versions.getLast().get(owner))) {
+        changedIn.put(owner, number);
+      }
+    }
+    versions.add(files);
+    for (String planner : planners) {
+      timeline.after(
+          chance.skewed(0, LONGEST_DELAY_MICROS),
+          "files delivered",
+          () -> delivered.merge(planner, number, Math::max));
+    }
+    updateWishes();
+  }
+
+  /// Gives every planner the newest files. From here on planners do not restart, because a restart
+  /// would make up for a change that they have missed.
+  public void finish() {
+    planners.forEach(planner -> delivered.put(planner, versions.size() - 1));
+    isFinal = true;
+  }
+
+  boolean isFinal() {
+    return isFinal;
+  }
+
+  /// The number of the files in this planner's folder.
+  int delivered(String planner) {
+    return delivered.getOrDefault(planner, 0);
+  }
+
+  /// Lets a healthy backend fail, or a failed one recover.
+  void toggle(int backend) {
+    if (!down.remove(backend)) {
+      down.add(backend);
+    }
+    updateWishes();
+  }
+
+  Set<Integer> down() {
+    return Set.copyOf(down);
+  }
+
+  /// The number of the backend that this check is for.
+  static int backend(HealthCheck check) {
+    return check.address().getAddress()[3] - 1;
+  }
+
+  private void updateWishes() {
+    for (DomainName owner : SimulatedNames.RECONCILED_NAMES) {
+      List<Optional<RecordSets>> byFiles =
+          versions.stream()
+              .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(down)))
+              .toList();
+      judge.wishes(owner, byFiles, changedIn.get(owner));
+    }
+  }
+
+  /// The folder of this planner, read by the product's parser.
+  FolderContents folder(String planner) {
+    return parsed.computeIfAbsent(versions.get(delivered(planner)), PlanSources::parse);
+  }
+
+  private static FolderContents parse(SortedMap<DomainName, Entry> files) {
+    StringBuilder yaml = new StringBuilder();
+    files.forEach((owner, entry) ->
+        yaml.append(
+            "%s: %s\n".formatted(owner.toString().replaceFirst("\\..*", ""), entry.yaml())));
+    try {
+      Path folder = Files.createTempDirectory("holdfast-simulated-plans");
+      Path file = Files.writeString(folder.resolve(SimulatedNames.RECONCILED + "yaml"), yaml);
+      try {
+        return new FolderContents(
+            PlanFolder.read(folder),
+            SortedTable.<DomainName, FolderContents.Zone>empty()
+                .plus(SimulatedNames.RECONCILED, new FolderContents.Zone(true, Optional.empty())),
+            Optional.empty());
+      } finally {
+        Files.delete(file);
+        Files.delete(folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the plan files cannot be written and read", e);
+    }
+  }
+}

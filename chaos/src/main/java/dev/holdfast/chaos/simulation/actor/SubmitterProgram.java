@@ -1,0 +1,81 @@
+package dev.holdfast.chaos.simulation.actor;
+
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Submits plans for most names of two zones, like a deployment job. It is slow between opening a
+/// plan and writing it, and sometimes leaves the plan open.
+final class SubmitterProgram implements Process.Program {
+  private static final int CHUNK_MOST = 4;
+
+  @Override
+  public void run(Process me) {
+    Client client = new Client(me);
+    while (true) {
+      me.sleep(me.chance().between(10_000, me.environment().habits().thinkMicros()));
+      try {
+        if (client.call(new Command.OpenPlan(), "").outcome() instanceof Outcome.PlanOpened plan) {
+          write(me, client, plan.generation());
+        }
+      } catch (UnreachableException trouble) {
+        me.log(() -> "could not submit its plan: " + trouble.getMessage());
+      }
+    }
+  }
+
+  private static void write(Process me, Client client, long generation) {
+    ProcessBehaviour habits = me.environment().habits();
+    me.sleep(me.chance().skewed(0, 4 * habits.thinkMicros()));
+    if (me.chance().happens(habits.abandoning())) {
+      me.count(CoverageGoal.PLAN_ABANDONED);
+      me.log(() -> "leaves plan %d open".formatted(generation));
+    } else {
+      submit(client, generation, desired(me), me.chance());
+    }
+  }
+
+  /// Contents for most endpoints; some may be retired.
+  private static List<Command.Desired> desired(Process me) {
+    SeededRandom chance = me.chance();
+    double naming = chance.happens(0.6) ? 1 : 0.3 + 0.7 * chance.fraction();
+    List<Command.Desired> desired = new ArrayList<>();
+    for (DomainName owner : SimulatedNames.ofPlans()) {
+      if (chance.happens(naming)) {
+        boolean retired = chance.happens(me.environment().habits().retiring());
+        desired.add(
+            new Command.Desired(
+                owner, retired ? RecordSets.NONE : SimulatedNames.contents(owner, chance)));
+      }
+    }
+    return desired;
+  }
+
+  /// Stages and seals a plan; returns whether it is sealed.
+  static boolean submit(
+      Client client, long generation, List<Command.Desired> desired, SeededRandom chance) {
+    PlanContents contents = PlanContents.NONE;
+    for (Command.Desired one : desired) {
+      contents = contents.with(one.owner(), one.contents());
+    }
+    int chunk = 0;
+    for (int from = 0; from < desired.size(); chunk++) {
+      int to = Math.min(desired.size(), from + 1 + chance.below(CHUNK_MOST));
+      Command stage =
+          new Command.StageRecordSets(generation, chunk, List.copyOf(desired.subList(from, to)));
+      if (!(client.call(stage, "").outcome() instanceof Outcome.RecordSetsStaged)) {
+        return false;
+      }
+      from = to;
+    }
+    Command seal =
+        new Command.SealPlan(generation, contents.digest(), desired.size(), contents.recordSets());
+    return client.call(seal, "").outcome() instanceof Outcome.PlanSealed;
+  }
+}

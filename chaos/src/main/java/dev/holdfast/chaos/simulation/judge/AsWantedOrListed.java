@@ -1,0 +1,283 @@
+package dev.holdfast.chaos.simulation.judge;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.chaos.simulation.engine.Tally;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.Step;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.NameState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Judges the planners of one zone by the log and by what the files and the backends really say. It
+/// uses neither the planner's code nor the provenance that the store keeps.
+///
+/// - In the end every name is as wanted, or is listed as drift with a reason that is true.
+/// - Once a name has been at rest as wanted, planners do not change it until its wish changes. So a
+///   change by hand stays.
+public final class AsWantedOrListed implements CommandListener {
+  public static final String PROMISE = "as wanted or listed";
+
+  /// What a person has left of one record type.
+  ///
+  /// @param wishes all that planners may have asked for at that time. The edit may stay only while
+  ///   the wish is one of them
+  private record HandEdit(Optional<RecordSet> left, Set<RecordSets> wishes) {}
+
+  private static final class Name {
+    /// Empty while the files lack the name.
+    private Optional<RecordSets> wish = Optional.empty();
+
+    /// The number of the files that last changed its entry.
+    private int changedIn;
+
+    /// Whether it has been at rest as wanted since its wish last changed.
+    private boolean hasRested;
+
+    /// The wishes since it was last at rest.
+    private final Set<RecordSets> wishes = new HashSet<>();
+
+    private final Map<RecordType, HandEdit> edits = new HashMap<>();
+    private boolean isLastWriteByHand;
+  }
+
+  private static final List<RecordType> TYPES = List.of(RecordType.A, RecordType.TXT);
+
+  private final DomainName zone;
+  private final boolean isAtomic;
+  private final Tally tally;
+  private final SortedMap<DomainName, Name> names = new TreeMap<>();
+
+  /// By planner, the number of the newest files that it has taken in.
+  private final SortedMap<String, Integer> takenIn = new TreeMap<>();
+
+  private final Set<String> refused = new HashSet<>();
+  private long plansOpened;
+
+  /// @param isAtomic whether enactors make a plan live at all its names or at none
+  public AsWantedOrListed(
+      DomainName zone,
+      List<DomainName> owners,
+      List<String> planners,
+      boolean isAtomic,
+      Tally tally) {
+    this.zone = zone;
+    this.isAtomic = isAtomic;
+    this.tally = tally;
+    owners.forEach(owner -> names.put(owner, new Name()));
+    planners.forEach(planner -> takenIn.put(planner, 0));
+  }
+
+  /// The files or the health of backends have changed.
+  ///
+  /// @param byFiles what each version of the files asks for with the present health, in their order
+  /// @param changedIn the number of the files that last changed the name's entry
+  public void wishes(DomainName owner, List<Optional<RecordSets>> byFiles, int changedIn) {
+    Name name = names.get(owner);
+    name.hasRested &= name.wish.equals(byFiles.getLast()) && name.changedIn == changedIn;
+    name.wish = byFiles.getLast();
+    name.changedIn = changedIn;
+    byFiles
+        .subList(Collections.min(takenIn.values()), byFiles.size())
+        .forEach(wish -> wish.ifPresent(name.wishes::add));
+  }
+
+  /// No step of this planner works from older files any more.
+  public void tookIn(String planner, int files) {
+    takenIn.put(planner, files);
+  }
+
+  @Override
+  public void carriedOut(State before, Request request, Step step) {
+    if (takenIn.containsKey(request.caller())) {
+      ofPlanner(request, step);
+    }
+    names.forEach((owner, name) -> {
+      NameState was = before.zones().at(owner);
+      NameState is = step.state().zones().at(owner);
+      if (!name.hasRested && isAtRest(before, was, name)) {
+        name.hasRested = true;
+        name.edits.clear();
+        name.wishes.retainAll(Set.of(was.contents()));
+      }
+      if (was.zone().isPresent() && was.generation() != is.generation()) {
+        written(name, was, is, before, request.command());
+      }
+    });
+  }
+
+  private void ofPlanner(Request request, Step step) {
+    boolean isRefused = step.reply().outcome() instanceof Outcome.Refused;
+    switch (request.command()) {
+      case Command.OpenPlan _, Command.StageRecordSets _, Command.SealPlan _ when isRefused -> {
+        refused.add(request.caller());
+        tally.count(CoverageGoal.PROPOSAL_REFUSED);
+      }
+      case Command.OpenPlan _ -> plansOpened++;
+      default -> {}
+    }
+  }
+
+  private boolean isAtRest(State state, NameState live, Name name) {
+    return !name.isLastWriteByHand
+        && name.wish.equals(Optional.of(live.contents()))
+        && takenIn.values().stream().allMatch(files -> files >= name.changedIn)
+        && waiting(state, live).findAny().isEmpty()
+        && state.plans().open().stream()
+            .noneMatch(plan -> isOfPlanner(plan) && plan.generation() > live.generation());
+  }
+
+  private boolean isOfPlanner(Plan plan) {
+    return takenIn.containsKey(plan.opened().author());
+  }
+
+  /// The sealed plans that can still go live at this name, the newest first.
+  private static Stream<Plan.Sealed> waiting(State state, NameState live) {
+    return state.plans().sealedNewestFirst().stream()
+        .filter(plan -> plan.generation() > live.generation())
+        .filter(plan -> plan.contents().covers(live.owner()));
+  }
+
+  private void written(Name name, NameState was, NameState is, State before, Command command) {
+    name.isLastWriteByHand =
+        before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
+    if (name.isLastWriteByHand) {
+      for (RecordType type : TYPES) {
+        Optional<RecordSet> left = is.contents().find(type);
+        // A roll-back is meant for the whole name.
+        if (command instanceof Command.RollBack || !left.equals(was.contents().find(type))) {
+          name.edits.put(type, new HandEdit(left, Set.copyOf(name.wishes)));
+        }
+      }
+    } else if (name.hasRested && !was.contents().equals(is.contents())) {
+      throw new BreachException(
+          "hand edits stay",
+          "plan %d changes %s from %s to %s, although its file entry and health are the same"
+              .formatted(is.generation(), is.owner(), was.contents(), is.contents()));
+    }
+  }
+
+  /// From here on only new refusals are a reason for drift, so planners have to try again.
+  public void forgetRefusals() {
+    refused.clear();
+  }
+
+  /// How many plans the planners have opened.
+  public long plansOpened() {
+    return plansOpened;
+  }
+
+  /// What keeps this state from being an end state; empty if nothing does.
+  public Optional<String> objection(State state) {
+    for (DomainName owner : names.keySet()) {
+      for (String planner : takenIn.keySet()) {
+        NameState live = state.zones().at(owner);
+        Optional<Drift.Cause> listed = listed(state, planner, owner);
+        if (!isExplained(state, live, planner, listed)) {
+          return Optional.of(
+              "%s has %s and should have %s; waiting plans: %s; %s lists it as: %s"
+                  .formatted(
+                      owner,
+                      live.contents(),
+                      names.get(owner).wish.map(RecordSets::toString).orElse("no plan"),
+                      waiting(state, live).map(Plan.Sealed::generation).toList(),
+                      planner,
+                      listed.map(Drift.Cause::name).orElse("nothing")));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Drift.Cause> listed(State state, String planner, DomainName owner) {
+    return Optional.ofNullable(state.planners().byKey().get(new Reporter(planner, planner).key()))
+        .map(status -> status.names().get(owner))
+        .map(name -> name.drift().cause());
+  }
+
+  /// The store itself lists a name at which a plan waits, so the planner answers for what the name
+  /// has after that plan.
+  private boolean isExplained(
+      State state, NameState live, String planner, Optional<Drift.Cause> listed) {
+    Name name = names.get(live.owner());
+    RecordSets next =
+        waiting(state, live)
+            .filter(this::isOfPlanner)
+            .findFirst()
+            .map(plan -> plan.contents().endpoints().get(live.owner()))
+            .orElse(live.contents());
+    if (waiting(state, live).findAny().isPresent() && !isHeldBack(state, live)) {
+      return false;
+    }
+    if (name.wish.isEmpty()) {
+      return listed.isEmpty() && next.equals(live.contents());
+    }
+    if (listed.isEmpty()) {
+      return next.equals(name.wish.get());
+    }
+    return switch (listed.get()) {
+      case CHANGED_BY_HAND -> !next.equals(name.wish.get()) && differsByHand(next, name);
+      case REMOVAL_LIMITED -> !next.equals(name.wish.get()) && hasGuards(live);
+      case NOT_PROPOSED -> refused.contains(planner);
+      // In the end all planners have the same valid files, and results for all backends.
+      case NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR -> false;
+    };
+  }
+
+  private static boolean differsByHand(RecordSets contents, Name name) {
+    RecordSets wish = name.wish.orElseThrow();
+    return TYPES.stream()
+        .filter(type -> !contents.find(type).equals(wish.find(type)))
+        .allMatch(type ->
+            name.edits.get(type) instanceof HandEdit edit
+                && edit.left().equals(contents.find(type))
+                && edit.wishes().contains(wish));
+  }
+
+  /// Whether something can keep enactors from making a plan live here.
+  private boolean isHeldBack(State state, NameState live) {
+    Freezes freezes = state.freezes();
+    return live.zone().isEmpty()
+        || hasGuards(live)
+        || freezes.store().isPresent()
+        || freezes.zones().containsKey(zone)
+        || (isAtomic ? names.keySet() : Set.of(live.owner()))
+            .stream().anyMatch(freezes.endpoints()::containsKey);
+  }
+
+  private static boolean hasGuards(NameState live) {
+    return live.zone().filter(it -> !it.settings().guards().equals(GuardSettings.NONE)).isPresent();
+  }
+
+  /// Counts the kinds of drift in an end state.
+  public void countDrift(State state) {
+    for (DomainName owner : names.keySet()) {
+      if (waiting(state, state.zones().at(owner)).findAny().isPresent()) {
+        tally.count(CoverageGoal.DRIFT_HELD_BACK);
+      }
+      if (listed(state, takenIn.firstKey(), owner)
+          .equals(Optional.of(Drift.Cause.CHANGED_BY_HAND))) {
+        tally.count(CoverageGoal.DRIFT_BY_HAND);
+      }
+    }
+  }
+}
