@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +37,6 @@ public final class PlanFolder {
 
   private final Map<String, YamlEntries> entries = new HashMap<>();
 
-  /// Files that are not read.
-  private final Set<String> left = new HashSet<>();
-
   private PlanFolder(Map<String, YamlEntries> before) {
     this.before = before;
   }
@@ -50,43 +46,13 @@ public final class PlanFolder {
   /// @throws InvalidPlanException if something in them is not understood
   /// @throws IOException if they cannot be read
   public static PlannedContents read(Path place) throws IOException {
-    return read(place, new HashMap<>());
-  }
 
-  /// @param entries what YAML files had when they were read last; replaced by what they have
-  static PlannedContents read(Path place, Map<String, YamlEntries> entries) throws IOException {
     try {
-      PlanFolder folder = new PlanFolder(entries);
-      PlannedContents contents = folder.readAll(place);
-      entries.clear();
-      entries.putAll(folder.entries);
-      return contents;
+      return new PlanFolder(Map.of()).readAll(place);
     } catch (OutOfHeapException | OutOfMemoryError _) {
       throw new InvalidPlanException(
           List.of(new PlanProblem(place.toString(), 0, "", OutOfHeapException.reason())), 1);
     }
-  }
-
-  /// What the plan files say that have none of these problems.
-  public static PlannedContents readOthers(Path place, InvalidPlanException problems) {
-    Set<String> broken = new HashSet<>();
-    Optional<InvalidPlanException> more = Optional.of(problems);
-    while (more.isPresent()) {
-      List<String> files = more.get().problems().stream().map(PlanProblem::file).toList();
-      if (files.contains(place.toString()) || !broken.addAll(files)) {
-        return PlannedContents.NONE;
-      }
-      PlanFolder folder = new PlanFolder(new HashMap<>());
-      folder.left.addAll(broken);
-      try {
-        return folder.readAll(place);
-      } catch (InvalidPlanException others) {
-        more = Optional.of(others);
-      } catch (IOException _) {
-        return PlannedContents.NONE;
-      }
-    }
-    return PlannedContents.NONE;
   }
 
   /// Whether `file` has the name of a plan file. Others are read only if a zone file includes them,
@@ -194,9 +160,7 @@ public final class PlanFolder {
   }
 
   private void readFile(Path file) throws IOException {
-    if (left.contains(file.toString())) {
-      return;
-    }
+
     files.add(file.toString());
     PlanFileName name = PlanFileName.of(file).orElseThrow();
     try {
@@ -216,9 +180,7 @@ public final class PlanFolder {
     try {
       DomainName zone = SplitZone.zone(folder);
       for (Path file : SplitZone.files(folder)) {
-        if (left.contains(file.toString())) {
-          continue;
-        }
+
         files.add(file.toString());
         included.add(file);
         readYaml(file, zone);

@@ -364,6 +364,8 @@ public final class Planner {
     List<DomainName> missed =
         settled.stream()
             .filter(owner -> verdicts.get(owner).needsWork() && !changed.has(owner))
+            // The other thread may be about to plan a fail-over.
+            .filter(owner -> !verdicts.get(owner).proposes(Kind.HEALTH))
             .toList();
     if (isWatching && !missed.isEmpty()) {
       report.countMissed(missed.size());

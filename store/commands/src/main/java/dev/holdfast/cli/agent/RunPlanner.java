@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "planner",
     description = {
-      "Keeps the store as a folder of plan files and their health checks say, and proposes a plan wherever they differ. 'holdfast drift' lists the names at which it cannot.",
+      "Proposes a plan wherever the store differs from a folder of plan files and their health checks.",
+      "'holdfast drift' lists the names that stay different, and why.",
       "Runs until it is stopped. An invalid file changes nothing in its zone, and an empty or missing folder changes nothing at all.",
       "Write a plan file outside the folder, or under a name that starts with a dot, and rename it"
           + " into place."

@@ -162,7 +162,9 @@ final class RefusalSentences {
           limit(Rule.TOO_MANY_REPORTS, tooMany("targets would report {3} endpoints")),
           limit(Rule.TOO_MANY_CHECKS, tooMany("{1} would report {3} health checks")),
           limit(Rule.TOO_MANY_PLANNERS, tooMany("{3} planners would report backends")),
-          limit(Rule.TOO_MANY_PLANNER_REPORTS, tooMany("the reports of planners would have {3}")),
+          limit(
+              Rule.TOO_MANY_PLANNER_REPORTS,
+              tooMany("the reports of planners would hold {3} entries")),
           limit(
               Rule.TOO_MANY_OVERRIDES,
               where(
