@@ -29,7 +29,7 @@ groups:
         expr: holdfast_alarm > 0
         labels: {severity: page}
         annotations:
-          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused'
+          summary: 'Alarm {{ $labels.rule }}: if the member is a voter, changes that add data are refused, except fail-over'
           runbook: runbook.md#HoldfastAlarm
 
       - alert: HoldfastCopyDiffers
