@@ -92,7 +92,7 @@ public final class Adoption {
     if (!held.isAdopted()) {
       writeTop(held);
     }
-    TargetPass.Summary rest = new TargetPass(client, target, zone, true).run();
+    TargetPass.Summary rest = TargetPass.ofAdoption(client, target, zone).run();
     return new TargetPass.Summary(rest.written() + (held.isAdopted() ? 0 : 1), rest.notices());
   }
 

@@ -25,6 +25,7 @@ public final class TargetPass {
   private final Target target;
   private final DomainName zone;
   private final boolean repair;
+  private final boolean isAdoption;
   private final HoldfastClient client;
   private final StoreReader store;
   private final TargetReports reports;
@@ -35,6 +36,17 @@ public final class TargetPass {
   /// @param repair whether records that were changed by hand are put back; otherwise they stay
   ///   until the endpoint gets its next generation
   public TargetPass(HoldfastClient client, Target target, DomainName zone, boolean repair) {
+    this(client, target, zone, repair, false);
+  }
+
+  /// The pass that ends an adoption. A person runs it, so it may use any override.
+  static TargetPass ofAdoption(HoldfastClient client, Target target, DomainName zone) {
+    return new TargetPass(client, target, zone, true, true);
+  }
+
+  private TargetPass(
+      HoldfastClient client, Target target, DomainName zone, boolean repair, boolean isAdoption) {
+    this.isAdoption = isAdoption;
     this.target = target;
     this.zone = zone;
     this.repair = repair;
@@ -158,8 +170,9 @@ public final class TargetPass {
     notices.addAll(held.unwritable(live));
     List<Difference> differences =
         Difference.between(changed.map(Map::keySet).map(held::only).orElse(held), live);
-    Map<DomainName, Refusal> refusals =
-        TargetGuard.ofEnactor(client, store).refusals(held, differences);
+    TargetGuard guard =
+        isAdoption ? TargetGuard.ofPerson(client, store) : TargetGuard.ofEnactor(client, store);
+    Map<DomainName, Refusal> refusals = guard.refusals(held, differences);
     List<TargetChange> changes = new ArrayList<>();
     for (Difference difference : differences) {
       boolean edited = difference.kind() == Difference.Kind.EDITED;
