@@ -32,7 +32,8 @@ class LimitRecoveryTest {
       "soa { primary_name_server: 'ns1.example.' responsible_mailbox: 'admin.example.'"
           + " refresh_seconds: 3600 retry_seconds: 600 expire_seconds: 86400 minimum_seconds: 60"
           + " ttl_seconds: 60 }";
-  private static final String FORGET_PLANNER = "PlannerService/ForgetPlanner planner: 'one' caller: 'anonymous'";
+  private static final String FORGET_PLANNER =
+      "PlannerService/ForgetPlanner planner: 'one' caller: 'tester'";
   private static final String OVERRIDE =
       "OverrideService/GrantOverride header { reason: 'test' } rules: 'min-addresses' endpoints:"
           + " 'a.example.' expires_in { seconds: 60 }";
