@@ -8,6 +8,7 @@ import dev.holdfast.chaos.judge.log.RaftEntry;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Event;
+import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.State;
@@ -41,7 +42,9 @@ final class ModelStore {
   private final NavigableMap<Long, RaftEntry> entries = new TreeMap<>();
   private final NavigableMap<Long, State> states = new TreeMap<>();
   private final NavigableMap<Long, List<Endpoint>> changes = new TreeMap<>();
-  private State state = State.EMPTY;
+
+  /// No entry of its log raises the format, so a replay applies the oldest rules too.
+  private State state = State.begunIn(Formats.OLDEST);
 
   ModelStore() {
     append(ByteString.EMPTY);

@@ -118,7 +118,7 @@ class PlanCommandsIT {
     assertThat(LiveNodes.done("override", "list").out())
         .contains("enactors, used by plan " + retiring);
     assertThat(LiveNodes.done("override", "list", "--output", "json").out())
-        .contains("\"for_enactors\": true");
+        .contains("\"forEnactors\": true");
   }
 
   @Test
