@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The store tells planners whether an endpoint was changed by hand, and what they had asked for.
+/// The store records whether an endpoint was changed by hand, and what planners had asked for.
 class ProvenancesTest {
 
   private static final String WWW = "www.example.";

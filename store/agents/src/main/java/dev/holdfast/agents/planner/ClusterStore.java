@@ -204,7 +204,7 @@ public final class ClusterStore implements PlannerStore {
     accepted(() -> client.plans().abandon(generation, reason));
   }
 
-  /// Tells a refusal, which concerns one plan, from a failure of the store, which concerns all.
+  /// A refusal concerns only one plan, so it becomes another exception than a failure of the store.
   private static <T> T accepted(Supplier<T> call) {
     try {
       return call.get();
