@@ -3,7 +3,7 @@ package dev.holdfast.distribution;
 import static java.util.Comparator.naturalOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.verification.VerificationCommands;
+import dev.holdfast.verification.VerificationCommands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.chaos;
+package dev.holdfast.verification.chaos;
 
 import dev.holdfast.chaos.run.ChaosRun;
 import dev.holdfast.chaos.run.ImpossibleRunException;

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.proof;
+package dev.holdfast.verification.proof;
 
 import dev.holdfast.chaos.incident.IncidentOptions;
 import dev.holdfast.chaos.incident.IncidentRun;

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.proof;
+package dev.holdfast.verification.proof;
 
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.spec.trace.TraceCheck;

@@ -1,4 +1,4 @@
-package dev.holdfast.cli.comparison;
+package dev.holdfast.verification.benchmarks;
 
 import dev.holdfast.chaos.bench.Restarts;
 import dev.holdfast.chaos.cluster.ClusterException;

@@ -1,13 +1,13 @@
-package dev.holdfast.cli.verification;
+package dev.holdfast.verification;
 
 import dev.holdfast.cli.AddedCommands;
-import dev.holdfast.cli.chaos.ChaosCommands;
-import dev.holdfast.cli.comparison.AgainstEtcd;
-import dev.holdfast.cli.comparison.CompareDns;
-import dev.holdfast.cli.comparison.MeasureRegion;
-import dev.holdfast.cli.comparison.MeasureRestarts;
-import dev.holdfast.cli.proof.PlayIncident;
-import dev.holdfast.cli.proof.RunChecks;
+import dev.holdfast.verification.benchmarks.AgainstEtcd;
+import dev.holdfast.verification.benchmarks.CompareDns;
+import dev.holdfast.verification.benchmarks.MeasureRegion;
+import dev.holdfast.verification.benchmarks.MeasureRestarts;
+import dev.holdfast.verification.chaos.ChaosCommands;
+import dev.holdfast.verification.proof.PlayIncident;
+import dev.holdfast.verification.proof.RunChecks;
 import java.util.List;
 
 /// The commands that check Holdfast and compare it with other software.

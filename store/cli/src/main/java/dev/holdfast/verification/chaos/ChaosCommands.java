@@ -1,4 +1,4 @@
-package dev.holdfast.cli.chaos;
+package dev.holdfast.verification.chaos;
 
 import picocli.CommandLine.Command;
 

@@ -1,2 +1,2 @@
 /// Commands that inject faults and check the guarantees. They start the cluster they test.
-package dev.holdfast.cli.chaos;
+package dev.holdfast.verification.chaos;

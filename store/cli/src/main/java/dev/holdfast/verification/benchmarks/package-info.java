@@ -2,4 +2,4 @@
 /// bench`, which itself measures a cluster that runs.
 ///
 /// Invariant: what they print was measured in this run, of operations that were acknowledged.
-package dev.holdfast.cli.comparison;
+package dev.holdfast.verification.benchmarks;
