@@ -85,6 +85,7 @@ public final class Planner {
 
   private volatile FilesInForce files = FilesInForce.NONE;
   private volatile boolean hasNewZone;
+  private volatile boolean isWatching = true;
 
   /// Whether new files have neither led to a plan nor been logged as needing none.
   private volatile boolean isUnanswered;
@@ -99,7 +100,6 @@ public final class Planner {
   private final Deque<Long> earlierDigests = new ArrayDeque<>();
   private FilesDigest digest = FilesDigest.NONE;
   private boolean hasFoundOwnPlans;
-  private boolean isWatching = true;
 
   /// Whether the last plan was given up for newer files. The next one is not, so that files that
   /// change all the time are planned too.
@@ -187,9 +187,16 @@ public final class Planner {
   /// @return whether more may be waiting
   public boolean report() {
     return report.send(
-        Stream.of(files.folder().problem(), health.trouble())
+        Stream.of(files.folder().problem(), health.trouble(), watchTrouble())
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")));
+  }
+
+  private Optional<String> watchTrouble() {
+    return isWatching
+        ? Optional.empty()
+        : Optional.of(
+            "This planner cannot watch its names, so it notices changes by others late. Its log has the cause.");
   }
 
   private void takeInFiles() throws InterruptedException {

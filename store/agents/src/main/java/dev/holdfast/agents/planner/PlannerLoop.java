@@ -11,9 +11,10 @@ import dev.holdfast.client.HoldfastException;
 import dev.holdfast.contract.RepeatedWork;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,13 +29,19 @@ public final class PlannerLoop implements AutoCloseable {
 
   /// A planner with a step that takes longer stops reporting, so that it raises the same alert as
   /// one that is gone. A plan of a million names takes about a minute.
-  private static final Duration STUCK_AFTER = Duration.ofMinutes(3);
+  static final Duration STUCK_AFTER = Duration.ofMinutes(3);
+
+  /// The planner only measures intervals. With the machine's clock, a step back would suspend its
+  /// repairs and reports for as long as the step.
+  private static final InstantSource ELAPSED_TIME =
+      () -> Instant.EPOCH.plusNanos(System.nanoTime());
 
   private static final Logger log = LoggerFactory.getLogger(PlannerLoop.class);
 
   private final WatchedFolder folder;
   private final PoolHealth health;
   private final PlannerStore store;
+  private final InstantSource clock;
   private final Planner planner;
   private final Step files;
   private final Step failOver;
@@ -52,12 +59,30 @@ public final class PlannerLoop implements AutoCloseable {
       Duration interval,
       Duration settle,
       HealthChecks checks) {
+    this(
+        new ClusterStore(client),
+        name,
+        plans,
+        interval,
+        settle,
+        new ReportedHealth(checks, client, name),
+        ELAPSED_TIME);
+  }
+
+  PlannerLoop(
+      PlannerStore store,
+      String name,
+      Path plans,
+      Duration interval,
+      Duration settle,
+      PoolHealth health,
+      InstantSource clock) {
     this.folder = new WatchedFolder(plans, settle);
-    this.health = new ReportedHealth(checks, client, name);
-    this.store = new ClusterStore(client);
+    this.health = health;
+    this.store = store;
+    this.clock = clock;
     String folderName = String.valueOf(plans.getFileName());
-    this.planner =
-        new Planner(name, folderName, folder::look, health, store, InstantSource.system());
+    this.planner = new Planner(name, folderName, folder::look, health, store, clock);
     this.files =
         new Step(
             "Following the plan files", planner::followFiles, () -> folder.awaitChange(interval));
@@ -91,6 +116,13 @@ public final class PlannerLoop implements AutoCloseable {
     planner.report();
   }
 
+  /// The same as [#runOnce], but with the pauses and the handling of failures that [#run] has.
+  void takeSteps() throws InterruptedException {
+    for (Step step : List.of(files, failOver, reports)) {
+      step.take();
+    }
+  }
+
   private boolean report() {
     boolean wasStuck = isStuck;
     isStuck = files.isStuck() || failOver.isStuck();
@@ -118,7 +150,7 @@ public final class PlannerLoop implements AutoCloseable {
   }
 
   /// One step of the planner, with the pause after it.
-  private static final class Step {
+  private final class Step {
 
     private final String name;
     private final Work work;
@@ -126,7 +158,7 @@ public final class PlannerLoop implements AutoCloseable {
     private final Backoff backoff = new Backoff();
 
     /// When the work began that has not succeeded yet; empty during a pause.
-    private volatile OptionalLong begunNanos = OptionalLong.empty();
+    private volatile Optional<Instant> begun = Optional.empty();
 
     private volatile boolean hasSucceeded;
     private String trouble = "";
@@ -138,10 +170,10 @@ public final class PlannerLoop implements AutoCloseable {
     }
 
     void take() throws InterruptedException {
-      begunNanos = OptionalLong.of(begunNanos.orElseGet(System::nanoTime));
+      begun = begun.or(() -> Optional.of(clock.instant()));
       try {
         boolean hasMore = work.run();
-        begunNanos = OptionalLong.empty();
+        begun = Optional.empty();
         hasSucceeded = true;
         trouble = "";
         backoff.reset();
@@ -159,8 +191,7 @@ public final class PlannerLoop implements AutoCloseable {
     }
 
     boolean isStuck() {
-      return begunNanos.stream()
-          .anyMatch(begun -> System.nanoTime() - begun > STUCK_AFTER.toNanos());
+      return begun.filter(since -> clock.instant().isAfter(since.plus(STUCK_AFTER))).isPresent();
     }
   }
 }

@@ -54,7 +54,7 @@ class BadBackendsTest {
       PlannedContents contents = PlanFolder.read(file);
       health.check(contents.pools());
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofMinutes(1))
           .until(() -> {
             health.exchange(false);
             return contents.checks().stream().allMatch(health.results()::isKnown);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.health.PoolHealth;
+import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
@@ -14,11 +16,17 @@ import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannerResult;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +114,45 @@ class PlannerLoopTest {
     awaitAddresses("127.0.0.1", "127.0.0.2");
     assertThat(zone.live("www").orElseThrow().getRecordSets(0).getWeightsList())
         .containsExactly(100, 50);
+  }
+
+  @Test
+  void stopsReportingWhileAStepKeepsFailing() throws Exception {
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+    AtomicBoolean fails = new AtomicBoolean();
+    AtomicInteger reports = new AtomicInteger();
+    PlannerStore cluster = new ClusterStore(client);
+    InvocationHandler calls =
+        (_, method, arguments) -> {
+          if (fails.get() && method.getName().equals("changes")) {
+            throw new PlannerStore.NotAcceptedException("it fails in this test", false);
+          }
+          reports.addAndGet(method.getName().equals("report") ? 1 : 0);
+          return method.invoke(cluster, arguments);
+        };
+    var store =
+        (PlannerStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PlannerStore.class}, calls);
+    String name = "stuck@" + zone.name();
+    PoolHealth health = new ReportedHealth(new HealthChecks(OFTEN, PATIENCE), client, name);
+
+    try (var loop = new PlannerLoop(store, name, folder, OFTEN, Duration.ZERO, health, now::get)) {
+      loop.takeSteps();
+      fails.set(true);
+      loop.takeSteps();
+      now.set(now.get().plus(PlannerLoop.STUCK_AFTER));
+      loop.takeSteps();
+      assertThat(reports).as("the first report and its renewal").hasValue(2);
+
+      now.set(now.get().plus(PlannerLoop.STUCK_AFTER));
+      loop.takeSteps();
+      assertThat(reports).hasValue(2);
+
+      fails.set(false);
+      loop.takeSteps();
+      assertThat(reports).hasValue(3);
+    }
   }
 
   private void start(String name, Duration checkTimeout) {

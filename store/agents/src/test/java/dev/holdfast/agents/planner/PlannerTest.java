@@ -266,6 +266,22 @@ class PlannerTest {
     }
 
     @Test
+    void pollsAndReportsTroubleWhileItCannotWatch() throws Exception {
+      planner.cannotWatch = true;
+      planner.publish(a("www", ONE));
+      planner.runAfter(A_WHILE);
+      put("www", "A", FOUR);
+
+      planner.runAfter(A_WHILE);
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+      assertThat(planner.trouble).contains("cannot watch");
+
+      planner.cannotWatch = false;
+      planner.run();
+      assertThat(planner.trouble).isEmpty();
+    }
+
+    @Test
     void leavesTheApexOfAZoneThatIsCreatedAtOneOfItsDelegations() throws Exception {
       LiveZone child = new LiveZone(client, zone.endpoint("child"));
       planner.write("child: {type: NS, ttl: 60, value: ns.elsewhere.}\n");

@@ -61,6 +61,12 @@ final class SteppedPlanner implements AutoCloseable {
   /// Whether the changes in the store are lost on their way to the planner.
   boolean losesChanges;
 
+  /// Whether the store refuses the planner's watch.
+  boolean cannotWatch;
+
+  /// The trouble in its last report.
+  String trouble = "";
+
   int opened;
   int inspected;
   long missed;
@@ -269,7 +275,7 @@ final class SteppedPlanner implements AutoCloseable {
     @Override
     public Changes changes(PlannedContents planned, Set<DomainName> zones) {
       Changes changes = cluster.changes(planned, zones);
-      return losesChanges ? new Changes(Set.of(), true, true) : changes;
+      return losesChanges || cannotWatch ? new Changes(Set.of(), true, !cannotWatch) : changes;
     }
 
     @Override
@@ -285,6 +291,7 @@ final class SteppedPlanner implements AutoCloseable {
       report.resolved().forEach(owner -> drift.remove(label(owner)));
       report.drifts().forEach(one -> drift.put(label(one.owner()), one.drift().cause()));
       missed = report.summary().missed();
+      trouble = report.summary().trouble();
       return cluster.report(report);
     }
 
