@@ -29,7 +29,8 @@ public final class DriftMessages {
     return switch (cause) {
       case DRIFT_CAUSE_CHANGED_BY_HAND ->
           "To keep the change, write it into the name's entry in its plan file. To return to the"
-              + " file, run 'holdfast plan submit FILE --enact'.";
+              + " file, run 'holdfast plan submit FILE --enact'. That command ignores health checks, so it"
+              + " publishes all backends of the file's pools, also those that are down.";
       case DRIFT_CAUSE_NEWER_FILES ->
           "Give this planner the same plan files as the others, or stop it.";
       case DRIFT_CAUSE_HEALTH_UNKNOWN ->
