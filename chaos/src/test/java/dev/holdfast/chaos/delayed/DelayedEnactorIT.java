@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The fault of 19 October 2025 in every form: an enactor is held at any step of its pass, and
 /// released after any of several events. No answer may go back or be empty, the newest plan must be
 /// live and not be cleaned up, and late writes must be refused and audited.
-@Tag("long")
-@Tag("part-1")
+@Tag("thorough")
 class DelayedEnactorIT {
 
   @TempDir private static Path folder;

@@ -9,13 +9,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/// The fault of 19 October 2025 on real nodes, in the forms that differ most: no answer goes
-/// backward or empty, the newest plan is live, and late writes are refused and audited.
-/// [DelayedEnactorIT] has all the others.
-@Tag("thorough")
+/// The fault of 19 October 2025 on real nodes: no answer goes backward or empty, the newest plan is
+/// live, and late writes are refused and audited. [DelayedEnactorIT] has the other forms of this
+/// fault.
 class DelayedEnactorSampleIT {
 
   private static final int LOST_TURNS = 20;
@@ -36,24 +33,10 @@ class DelayedEnactorSampleIT {
     scene.close();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "AFTER_10_NEWER_PLANS, INDEPENDENT, BEFORE_ITS_SECOND_WRITE",
-    "AFTER_CLEAN_UP_OF_ITS_PLAN, ATOMIC, BEFORE_ITS_FIRST_WRITE"
-  })
-  void refusesLateWrites(Release release, Mode mode, Hold hold) throws Exception {
-    checks.holdOne(release, mode, hold);
-  }
-
-  @ParameterizedTest
-  @Tag("thorough")
-  @CsvSource({
-    "AFTER_ITS_OWN_CRASH_AND_RESTART, ATOMIC, INSIDE_CLEAN_UP",
-    "AFTER_A_LEADER_CHANGE, INDEPENDENT, HAVING_READ_THE_PLAN",
-    "AFTER_A_RESTORE_FROM_BACKUP, INDEPENDENT, BEFORE_ITS_FIRST_WRITE"
-  })
-  void refusesLateWritesAfterRestarts(Release release, Mode mode, Hold hold) throws Exception {
-    checks.holdOne(release, mode, hold);
+  @Test
+  void refusesTheWritesOfAnEnactorThatReturnsAfterItsPlanWasCleanedUp() throws Exception {
+    checks.holdOne(
+        Release.AFTER_CLEAN_UP_OF_ITS_PLAN, Mode.INDEPENDENT, Hold.BEFORE_ITS_FIRST_WRITE);
   }
 
   @Test

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A real cluster in its own namespaces keeps every promise under a few faults, and the report
 /// shows that they happened.
-@Tag("thorough")
 class ChaosRunIT {
 
   private static final List<String> FAULTS =
@@ -30,6 +29,8 @@ class ChaosRunIT {
   @TempDir private Path folder;
 
   @Test
+  @Tag("long")
+  @Tag("part-9")
   void everyCheckHoldsAndEachFaultHappened() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -72,6 +73,8 @@ class ChaosRunIT {
 
   /// It needs `named` on the PATH. Each fault ends only when the server has a newer plan.
   @Test
+  @Tag("long")
+  @Tag("part-9")
   void anotherDnsServerIsCurrentAfterEachOfItsFaults() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -96,7 +99,7 @@ class ChaosRunIT {
   /// The fault itself measures how long the node takes to be current again.
   @Test
   @Tag("long")
-  @Tag("part-2")
+  @Tag("part-10")
   void aNodeIsCurrentSoonAfterTwoMinutesOfLostPackets() throws Exception {
     RunOptions options =
         new RunOptions(

@@ -86,7 +86,7 @@ class SecondariesIT {
   /// secondary is away once, until the nodes have forgotten the changes since.
   @Test
   @Tag("long")
-  @Tag("part-3")
+  @Tag("part-11")
   void secondariesFollowForMinutes() throws Exception {
     Duration time = Duration.ofMinutes(Integer.getInteger("secondaries.minutes", 10));
     int rounds = SecondaryServer.Kind.values().length;
@@ -286,6 +286,7 @@ class SecondariesIT {
       long start = System.nanoTime();
       Serial serial = new Serial(client.zones().find(ZONE).orElseThrow().getSerial());
       await()
+          .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(2))
           .until(() ->
               observers.stream()

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// The six guarantees of a watch, checked on three watches that started at different nodes and
 /// continued after the leader was killed.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("thorough")
+@Tag("long")
+@Tag("part-4")
 class WatchPromisesIT {
 
   private static final Duration LONG = Duration.ofSeconds(60);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Simulations from the command line: their output, and that a seed repeats a run.
+@Tag("thorough")
 class ChaosCommandsTest {
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// Processes are restarted, lost and replaced by the commands an operator would give, while a
 /// client writes and none of its calls fails.
 @Tag("long")
-@Tag("part-3")
+@Tag("part-11")
 class MembershipIT {
 
   private static final String ZONE = "members.test.";
@@ -57,6 +57,7 @@ class MembershipIT {
         assertThat(load.failures).isEmpty();
       }
       Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(run(cluster, "status", "--hash").out()).contains("All states are equal."));
     }

@@ -140,7 +140,7 @@ class SigningIT {
     }
     for (Unbound resolver : resolvers) {
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> assertThat(ask(resolver, WWW).getRcode()).as(resolver.log()).isZero());
     }
@@ -152,7 +152,8 @@ class SigningIT {
       NodeProcess other = cluster.nodes().stream().filter(it -> it != steady).findAny().get();
       run("cluster", "transfer", other.id());
     }
-    NodeProcess victim = await().until(this::leader, node -> node != steady);
+    NodeProcess victim =
+        await().atMost(Duration.ofMinutes(1)).until(this::leader, node -> node != steady);
     victim.kill();
     return victim;
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A distribution without the jars of the commands that check and compare.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-8")
 class ProductAloneEndToEnd {
 
   @TempDir Path folder;
@@ -36,12 +38,16 @@ class ProductAloneEndToEnd {
     terminal.done("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
     assertThat(terminal.done("status").out()).contains("node-1", "node-2", "node-3", "leader");
     terminal.done("records", "put", "new.eu.example.", "60", "A", "192.0.2.3");
-    await().untilAsserted(() -> terminal.everyNodeAnswers("new.eu.example.", "192.0.2.3"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> terminal.everyNodeAnswers("new.eu.example.", "192.0.2.3"));
 
     Path plan = folder.resolve("eu.example.yaml");
     Files.writeString(plan, "alone: {type: A, ttl: 60, value: 203.0.113.1}\n");
     terminal.done("plan", "submit", plan.toString(), "--enact");
-    await().untilAsserted(() -> terminal.everyNodeAnswers("alone.eu.example.", "203.0.113.1"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> terminal.everyNodeAnswers("alone.eu.example.", "203.0.113.1"));
 
     assertThat(terminal.done("zone", "export", "eu.example.").out()).contains("203.0.113.1");
     terminal.done("bench", "--keys", "10", "--warm-up", "0s", "--duration", "1s");

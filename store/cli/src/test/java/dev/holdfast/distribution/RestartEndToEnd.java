@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `up` in a folder that holds the data of an earlier `up`.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-8")
 class RestartEndToEnd {
 
   @TempDir Path folder;

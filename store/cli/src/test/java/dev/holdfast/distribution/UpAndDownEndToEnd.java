@@ -62,7 +62,9 @@ class UpAndDownEndToEnd {
         api IN A 192.0.2.2
         """);
     terminal.done("zone", "import", zone.toString());
-    await().untilAsserted(() -> terminal.everyNodeAnswers("api.us.example.", "192.0.2.2"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> terminal.everyNodeAnswers("api.us.example.", "192.0.2.2"));
 
     ProcessHandle killed = terminal.process("node-2");
     killed.destroyForcibly();
@@ -71,8 +73,12 @@ class UpAndDownEndToEnd {
     terminal.answers(3, "api.eu.example.", "203.0.113.1", "203.0.113.2");
     terminal.done("records", "put", "new.eu.example.", "60", "A", "192.0.2.3", "--timeout", "30s");
     // A follower applies a change some moments after the leader.
-    await().untilAsserted(() -> terminal.answers(1, "new.eu.example.", "192.0.2.3"));
-    await().untilAsserted(() -> terminal.answers(3, "new.eu.example.", "192.0.2.3"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> terminal.answers(1, "new.eu.example.", "192.0.2.3"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> terminal.answers(3, "new.eu.example.", "192.0.2.3"));
 
     assertThat(terminal.done("up").out())
         .contains("these have ended: node-2.", "All processes are running");

@@ -20,8 +20,8 @@ record ScheduledTest() implements Rule {
   private static final Path PAGE = Path.of("CONTRIBUTING.md");
   private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!thorough\"|part-)([^\"]*)\"\\)");
   private static final Pattern LONG =
-      Pattern.compile("@Tag\\(\"long\"\\)\\s+@Tag\\(\"part-([1-6])\"\\)");
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| part ([1-6]) \\|(.*)\\|$");
+      Pattern.compile("@Tag\\(\"long\"\\)\\s+@Tag\\(\"part-([1-9]|1[0-2])\"\\)");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| part (\\d+) \\|(.*)\\|$");
   private static final Pattern QUOTED = Pattern.compile("`(\\w+)`");
 
   /// A test class and its part.

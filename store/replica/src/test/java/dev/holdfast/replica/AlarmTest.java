@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// While one member is short of disk or memory, the store refuses requests that add data.
 /// Fail-over, deletions, roll-backs and clean-up still work.
+@Tag("thorough")
 class AlarmTest {
 
   private static final ReplicaConfig.Safeguards NO_DISK =

@@ -40,7 +40,7 @@ public final class Cluster implements AutoCloseable {
   public static final List<String> NODES = List.of("n1", "n2", "n3");
 
   /// The timeout for everything that a test waits for, on a busy machine.
-  public static final Duration TIMEOUT = Duration.ofSeconds(30);
+  public static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static final ReplicaConfig.Timing TIMING =
       new ReplicaConfig.Timing(

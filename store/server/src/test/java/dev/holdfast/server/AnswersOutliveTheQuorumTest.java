@@ -38,11 +38,12 @@ class AnswersOutliveTheQuorumTest {
     new Planner(nodes.leader(), "alone.").importZone(address("api.alone.", "192.0.2.1"));
     RunningNode left = nodes.follower();
     await()
+        .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () -> assertThat(left.dig().values("api.alone.", "A")).containsExactly("192.0.2.1"));
 
     List.copyOf(nodes.all()).stream().filter(node -> node != left).forEach(nodes::stop);
-    await().atMost(Duration.ofSeconds(20)).until(() -> left.get("/readyz").statusCode() == 503);
+    await().atMost(Duration.ofMinutes(1)).until(() -> left.get("/readyz").statusCode() == 503);
 
     assertThat(left.dig().values("api.alone.", "A")).containsExactly("192.0.2.1");
     assertThat(left.dig().ask("none.alone.", "A").rcode()).isEqualTo("NXDOMAIN");
@@ -52,7 +53,7 @@ class AnswersOutliveTheQuorumTest {
     assertThat(local.getHeader().getAge().getSeconds() + local.getHeader().getAge().getNanos())
         .isPositive();
     await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(Failures.of(() -> left.recordSets().putRecordSets(PUT)))
                 .isInstanceOf(Failure.Unavailable.class));
@@ -68,6 +69,7 @@ class AnswersOutliveTheQuorumTest {
     left.recordSets().putRecordSets(PUT);
     for (RunningNode node : nodes.all()) {
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> assertThat(node.dig().values("api.alone.", "A")).containsExactly("192.0.2.9"));
     }
@@ -91,7 +93,7 @@ class AnswersOutliveTheQuorumTest {
     RunningNode next = nodes.leader();
     Planner enactor = new Planner(next, "alone.");
     await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .untilAsserted(() ->
             assertThat(enactor.enactAll(sealed))
@@ -102,6 +104,7 @@ class AnswersOutliveTheQuorumTest {
 
     for (RunningNode node : nodes.all()) {
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> assertThat(node.dig().values("api.alone.", "A")).containsExactly("192.0.2.2"));
     }

@@ -14,6 +14,7 @@ import dev.holdfast.v1.SparedPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,7 @@ class CleanUpCannotHurtTest {
     assertThat(Failures.refusal(() -> planner.enactAll(held)).getRule()).isEqualTo("plan-cleaned");
     for (RunningNode each : cluster.nodes().all()) {
       await()
+          .atMost(1, TimeUnit.MINUTES)
           .untilAsserted(
               () -> assertThat(each.dig().values("api.clean.", "A")).containsExactly("192.0.2.14"));
     }

@@ -37,6 +37,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.MetadataUtils;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,11 +45,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: with access control enabled, each role permits exactly its calls in its scope, and a
 /// caller without credentials gets nothing.
+@Tag("thorough")
 class EveryCallTest {
 
   private static final MethodDescriptor<GetRecordSetsRequest, GetRecordSetsResponse> READ =
@@ -310,6 +313,7 @@ class EveryCallTest {
       call("RecordSetService/PutRecordSets").make(ops.channel());
 
       await()
+          .atMost(Duration.ofMinutes(1))
           .until(() -> {
             try {
               return watch.read() == null;

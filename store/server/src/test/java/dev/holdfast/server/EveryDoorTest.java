@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.Name;
@@ -39,6 +40,7 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /// Goal: the console, DNS updates and transfers allow exactly what gRPC does, as [EveryCall] and
 /// the page made of it say.
+@Tag("thorough")
 class EveryDoorTest {
 
   private static final PageTable DOCUMENTED =

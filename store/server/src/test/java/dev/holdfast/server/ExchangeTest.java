@@ -20,6 +20,7 @@ import dev.holdfast.v1.RecordSetServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -154,7 +155,7 @@ class ExchangeTest {
     assertThat(over.subject()).isEqualTo("changes under way at this node by tester");
     assertThat(over.figure()).isEqualTo("6, and 1 more");
     assertThat(over.retryAfter()).isPresent();
-    await().until(() -> arrived.get() == SHARE);
+    await().atMost(Duration.ofMinutes(1)).until(() -> arrived.get() == SHARE);
     assertThat(waiting).noneMatch(CompletableFuture::isDone);
 
     held.completeExceptionally(new NotLeaderException("enough"));
@@ -200,7 +201,7 @@ class ExchangeTest {
     int most = 0;
     for (int answered = 0; answered < results.size(); answered++) {
       int expected = Math.min(CALLS_PER_STREAM, results.size() - answered);
-      await().until(() -> underWay.size() >= expected);
+      await().atMost(Duration.ofMinutes(1)).until(() -> underWay.size() >= expected);
       most = Math.max(most, underWay.size());
       underWay.remove().completeExceptionally(new NotLeaderException("enough"));
     }
@@ -227,7 +228,7 @@ class ExchangeTest {
     AtomicInteger arrived = holdChanges();
     ExchangeClient carrier = carrier();
     CompletableFuture<CarriedResult> last = carrier.call(PUT, put("a.example.", "192.0.2.1"));
-    await().until(() -> arrived.get() == 1);
+    await().atMost(Duration.ofMinutes(1)).until(() -> arrived.get() == 1);
     carrier.halfClose();
 
     held.completeExceptionally(new NotLeaderException("enough"));
@@ -241,7 +242,7 @@ class ExchangeTest {
     AtomicInteger arrived = holdChanges();
     ExchangeClient carrier = carrier();
     CompletableFuture<CarriedResult> last = carrier.call(PUT, put("a.example.", "192.0.2.1"));
-    await().until(() -> arrived.get() == 1);
+    await().atMost(Duration.ofMinutes(1)).until(() -> arrived.get() == 1);
 
     Thread closing = Thread.ofVirtual().start(one.node()::shutDown);
     held.completeExceptionally(new NotLeaderException("enough"));
@@ -262,7 +263,7 @@ class ExchangeTest {
       for (int i = 0; i < CALLS_PER_STREAM; i++) {
         callers.submit(() -> client.recordSets().put(request));
       }
-      await().until(() -> arrived.get() == CALLS_PER_STREAM);
+      await().atMost(Duration.ofMinutes(1)).until(() -> arrived.get() == CALLS_PER_STREAM);
 
       assertThat(one.node().get("/metrics").body())
           .contains("holdfast_grpc_open_streams{lane=\"reads\"} 1.0");

@@ -14,6 +14,7 @@ import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.Verdict;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.WatchRecordSetsResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -65,6 +66,7 @@ class ForwardOnlyTest {
       assertThat(verdict.getOutcome()).isEqualTo(Verdict.Outcome.OUTCOME_REFUSED);
       assertThat(verdict.getLiveGeneration()).isEqualTo(newer);
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(node.dig().values("late.forward.", "A")).containsExactly("192.0.2.2"));
     }

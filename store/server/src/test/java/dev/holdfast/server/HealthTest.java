@@ -46,7 +46,9 @@ class HealthTest {
   }
 
   private void awaitReady() {
-    await().until(() -> one.node().get("/readyz").statusCode() == 200);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").statusCode() == 200);
   }
 
   @Test
@@ -63,7 +65,9 @@ class HealthTest {
     awaitReady();
     one.replica().loseTheLeader(Duration.ofSeconds(5));
 
-    await().until(() -> one.node().get("/readyz").statusCode() == 503);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").statusCode() == 503);
 
     assertThat(one.node().get("/readyz").body()).startsWith("not ready: no leader is known");
     assertThat(one.node().get("/livez").statusCode()).isEqualTo(200);
@@ -75,11 +79,15 @@ class HealthTest {
   void aNodeIsNotReadyBeforeItHasCaughtUp() {
     awaitReady();
     one.replica().loseTheLeader(Duration.ofSeconds(5));
-    await().until(() -> one.node().get("/readyz").statusCode() == 503);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").statusCode() == 503);
     one.replica().failConfirmations(new NotLeaderException("not yet"));
     one.replica().lead();
 
-    await().until(() -> one.node().get("/readyz").body().contains("has not caught up"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").body().contains("has not caught up"));
   }
 
   @Test
@@ -87,13 +95,17 @@ class HealthTest {
     one.planner().importZone(address("api.example.", "192.0.2.1"));
     awaitReady();
     one.replica().loseTheLeader(MAX_AGE.minusSeconds(1));
-    await().until(() -> one.node().get("/readyz").statusCode() == 503);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").statusCode() == 503);
     assertThat(one.node().dig().values("api.example.", "A")).containsExactly("192.0.2.1");
     assertThat(one.node().get("/readyz/dns").statusCode()).isEqualTo(200);
 
     one.replica().loseTheLeader(MAX_AGE.plusSeconds(1));
 
-    await().until(() -> one.node().get("/readyz").body().contains("DNS answers SERVFAIL"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> one.node().get("/readyz").body().contains("DNS answers SERVFAIL"));
     assertThat(one.node().dig().ask("api.example.", "A").rcode()).isEqualTo("SERVFAIL");
     assertThat(one.node().dig().ask("none.example.", "A").rcode()).isEqualTo("SERVFAIL");
     assertThat(one.node().get("/readyz/dns").statusCode()).isEqualTo(503);

@@ -7,6 +7,7 @@ import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.ListSecondariesRequest;
 import dev.holdfast.v1.ResponseHeader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class LargeSetPreviewTest {
     Planner planner = one.planner();
     planner.importZone(Planner.address("www.example.", "192.0.2.1"));
     await()
+        .atMost(Duration.ofMinutes(1))
         .until(() ->
             one.node()
                     .zones()

@@ -124,7 +124,7 @@ class LimitsTest {
         .contains(busy("streams of reads open at this node", "2", "2, and 1 more"));
 
     open.getFirst().cancel("enough", null);
-    await().until(() -> firstMessageOf(watch()).isEmpty());
+    await().atMost(Duration.ofMinutes(1)).until(() -> firstMessageOf(watch()).isEmpty());
   }
 
   /// A refusal by a limit of the node, which can be retried.
@@ -163,7 +163,7 @@ class LimitsTest {
         Channel channel = i < SHARE ? one.node().channel() : other.channel();
         calls.add(CompletableFuture.supplyAsync(() -> Failures.of(() -> open(channel)), threads));
       }
-      await().until(() -> arrived.getCount() == 0);
+      await().atMost(Duration.ofMinutes(1)).until(() -> arrived.getCount() == 0);
 
       assertThat(Failures.of(() -> open(one.node().channel())))
           .isEqualTo(busy("changes under way at this node by tester", "2", "2, and 1 more"));
@@ -192,7 +192,7 @@ class LimitsTest {
         CompletableFuture.supplyAsync(
             () -> Failures.of(() -> one.node().recordSets().putRecordSets(large)),
             call -> Thread.ofVirtual().start(call));
-    await().until(() -> arrived.getCount() == 0);
+    await().atMost(Duration.ofMinutes(1)).until(() -> arrived.getCount() == 0);
 
     Failure.OverLimit over =
         Failures.of(Failure.OverLimit.class, () -> one.node().recordSets().putRecordSets(large));

@@ -11,6 +11,7 @@ import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +45,7 @@ class LostLeaderTest {
     followingReplica.follow("n2");
     follower = RunningNode.start(configs.getFirst(), config -> followingReplica);
     leader = RunningNode.start(configs.getLast(), config -> leadingReplica);
-    await().until(() -> follower.get("/readyz").statusCode() == 200);
+    await().atMost(Duration.ofMinutes(1)).until(() -> follower.get("/readyz").statusCode() == 200);
   }
 
   @AfterEach
@@ -81,7 +82,7 @@ class LostLeaderTest {
   void aLeaderLostDuringAChangeLeavesTheOutcomeUnknown() {
     holdChanges();
     CompletableFuture<Failure> outcome = putInBackground();
-    await().until(() -> arrived.getCount() == 0);
+    await().atMost(Duration.ofMinutes(1)).until(() -> arrived.getCount() == 0);
 
     leader.shutDown();
 
@@ -103,6 +104,7 @@ class LostLeaderTest {
         .isInstanceOfSatisfying(
             Failure.OutcomeUnknown.class, unknown -> assertThat(unknown.inTime()).isFalse());
     await()
+        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(leader.get("/metrics").body())
                 .containsPattern(

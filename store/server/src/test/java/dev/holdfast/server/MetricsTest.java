@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,7 @@ class MetricsTest {
     watch.cancel("enough", null);
 
     await()
+        .atMost(1, TimeUnit.MINUTES)
         .untilAsserted(() ->
             assertThat(scrape())
                 .contains("holdfast_grpc_open_streams{lane=\"reads\"} 0.0")

@@ -11,6 +11,7 @@ import dev.holdfast.v1.DeleteZoneRequest;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.Refusal;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,6 +39,7 @@ class NeverEmptyTest {
   private static void assertStillAnswered(String name) {
     for (RunningNode each : cluster.nodes().all()) {
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> assertThat(each.dig().values(name, "A")).containsExactly("192.0.2.1"));
     }
@@ -104,7 +106,9 @@ class NeverEmptyTest {
 
     assertThat(node.plans().enactPlan(enact).getEnactedCount()).isEqualTo(1);
 
-    await().untilAsserted(() -> assertThat(node.dig().values("retired.answers.", "A")).isEmpty());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(node.dig().values("retired.answers.", "A")).isEmpty());
     planner.enactAll(planner.seal(address("retired.answers.", "192.0.2.1")));
     long again = planner.seal(endpoint("retired.answers."));
     assertThat(

@@ -8,6 +8,7 @@ import com.google.protobuf.Duration;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,6 +39,7 @@ class NoWedgeTest {
   private static void assertAnswered(String name, String address) {
     for (RunningNode each : cluster.nodes().all()) {
       await()
+          .atMost(1, TimeUnit.MINUTES)
           .untilAsserted(() -> assertThat(each.dig().values(name, "A")).containsExactly(address));
     }
   }

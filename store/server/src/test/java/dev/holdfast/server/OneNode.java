@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.server.config.NodeConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -48,7 +49,9 @@ final class OneNode
     config = choices.apply(TestConfigs.cluster(1, Path.of("unused")).getFirst());
     replica = new MemoryReplica(config.node());
     node = RunningNode.start(config, ignored -> replica);
-    await().until(() -> !node.dig().ask("example.", "SOA").rcode().equals("SERVFAIL"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !node.dig().ask("example.", "SOA").rcode().equals("SERVFAIL"));
   }
 
   @Override

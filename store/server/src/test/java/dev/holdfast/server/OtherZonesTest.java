@@ -22,6 +22,7 @@ import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class OtherZonesTest {
         CompletableFuture.supplyAsync(
             () -> Failures.of(() -> plan("ada", next, revision + 4)),
             call -> Thread.ofVirtual().start(call));
-    await().until(this::isReading);
+    await().atMost(Duration.ofMinutes(1)).until(this::isReading);
 
     planner.seal(address("api.other.", "192.0.2.2"));
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.record.Digest;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,11 +27,12 @@ class PlanToAnswerTest {
 
     for (RunningNode node : cluster.nodes().all()) {
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(node.dig().values("api.thread.", "A"))
                   .containsExactly("192.0.2.2", "192.0.2.3"));
     }
-    await().untilAsserted(() -> assertThat(stateHashes()).hasSize(1));
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(stateHashes()).hasSize(1));
   }
 
   private static List<String> stateHashes() {

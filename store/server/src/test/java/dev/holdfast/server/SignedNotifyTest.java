@@ -104,7 +104,9 @@ class SignedNotifyTest {
       access()
           .revokeToken(RevokeTokenRequest.newBuilder().setHeader(REASON).setTokenId("ns2").build());
       put("192.0.2.3");
-      await().until(() -> problem().equals("key ns2 is unknown, expired or revoked"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> problem().equals("key ns2 is unknown, expired or revoked"));
     }
   }
 

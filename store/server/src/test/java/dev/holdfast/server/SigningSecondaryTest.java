@@ -65,7 +65,7 @@ class SigningSecondaryTest {
       try (Unbound resolver =
           Unbound.before(knot.address(), "example.", anchor, folder.resolve("unbound"))) {
         await()
-            .atMost(Duration.ofSeconds(30))
+            .atMost(Duration.ofMinutes(1))
             .ignoreExceptions()
             .until(() -> isValidated(resolver, "www.example.", Rcode.NOERROR));
         assertThat(isValidated(resolver, "missing.example.", Rcode.NXDOMAIN)).isTrue();

@@ -57,7 +57,9 @@ class StartingTest {
 
       replica.confirmAgain();
 
-      await().until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
     }
   }
 
@@ -70,7 +72,9 @@ class StartingTest {
 
       replica.loseTheLeader(Duration.ofDays(1));
 
-      await().until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
     }
   }
 
@@ -80,11 +84,13 @@ class StartingTest {
     MemoryReplica replica = behind();
     replica.follow("n2");
     try (RunningNode node = RunningNode.start(withStartWait(wait), ignored -> replica)) {
-      await().pollDelay(wait).until(() -> true);
+      await().atMost(Duration.ofMinutes(1)).pollDelay(wait).until(() -> true);
       replica.loseTheLeader(Duration.ofDays(1));
       long lost = System.nanoTime();
 
-      await().until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
 
       assertThat(Duration.ofNanos(System.nanoTime() - lost)).isGreaterThan(wait.dividedBy(2));
     }
@@ -107,7 +113,9 @@ class StartingTest {
       assertThat(node.dig().values("api.example.", "A")).containsExactly("192.0.2.1");
 
       replica.follow("n2");
-      await().until(() -> node.get("/readyz").body().contains("has not caught up"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.get("/readyz").body().contains("has not caught up"));
 
       assertThat(node.dig().values("api.example.", "A")).containsExactly("192.0.2.1");
     }

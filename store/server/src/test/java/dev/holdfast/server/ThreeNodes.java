@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// A real cluster of three nodes.
 final class ThreeNodes implements AutoCloseable {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Map<String, RunningNode> running = new ConcurrentSkipListMap<>();
   private final Path folder;

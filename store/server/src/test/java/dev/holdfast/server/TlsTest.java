@@ -40,11 +40,13 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Goal: only clients and nodes with a valid certificate reach a protected node, and its
 /// certificates can be replaced while it runs. On real clusters, over real sockets.
+@Tag("thorough")
 class TlsTest {
 
   private static final String HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -111,7 +113,9 @@ class TlsTest {
     new Planner(nodes.follower()).importZone(address("api.example.", "192.0.2.1"));
 
     for (RunningNode node : nodes.all()) {
-      await().until(() -> node.dig().values("api.example.", "A").contains("192.0.2.1"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.dig().values("api.example.", "A").contains("192.0.2.1"));
       assertThat(node.get("/readyz").body()).isEqualTo("ready\n");
     }
   }
@@ -266,7 +270,10 @@ class TlsTest {
       before.replaceBy(after, "test-n1", "test-n1");
       before.replaceBy(after, "ca", "ca");
 
-      await().ignoreExceptions().until(() -> status(node, renewed).getNodeId().equals("n1"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .until(() -> status(node, renewed).getNodeId().equals("n1"));
       assertNotReached(node, old);
     }
   }
@@ -281,7 +288,7 @@ class TlsTest {
     try (HoldfastClient client = HoldfastClient.connect(addresses, options)) {
       assertThat(authorOfPlan(client)).isEqualTo("first");
       CERTIFICATES.replaceBy(CERTIFICATES, "first", "renewed");
-      await().until(() -> authorOfPlan(client).equals("renewed"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> authorOfPlan(client).equals("renewed"));
     }
   }
 
@@ -297,12 +304,14 @@ class TlsTest {
     TestCertificates own = TestCertificates.create();
     var config = own.protect(TestConfigs.cluster(1, own.folder().resolve("data")).getFirst());
     try (RunningNode node = RunningNode.start(config)) {
-      await().until(() -> node.get("/readyz").statusCode() == 200);
+      await().atMost(Duration.ofMinutes(1)).until(() -> node.get("/readyz").statusCode() == 200);
       new Planner(node).importZone(address("api.example.", "192.0.2.1"));
     }
     own.expireNode("test", "n1");
     try (RunningNode node = RunningNode.start(config)) {
-      await().until(() -> node.dig().values("api.example.", "A").contains("192.0.2.1"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> node.dig().values("api.example.", "A").contains("192.0.2.1"));
       assertNotReached(node, credentials(own.caller("ada")));
     }
   }

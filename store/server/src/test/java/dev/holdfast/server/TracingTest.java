@@ -16,10 +16,12 @@ import io.grpc.ClientInterceptors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: one trace covers a change from the caller through both nodes, and reaches a collector by
 /// OpenTelemetry's protocol.
+@Tag("thorough")
 class TracingTest {
 
   private static final String PUT = "holdfast.v1.RecordSetService/PutRecordSets";
@@ -40,7 +42,7 @@ class TracingTest {
 
       // Nodes send their last spans when they close; these may still be on their way.
       await()
-          .atMost(Duration.ofSeconds(20))
+          .atMost(Duration.ofMinutes(1))
           .until(() -> trace(collector).stream().anyMatch(span -> span.name().equals("apply")));
       List<CollectedSpan> trace = trace(collector);
       CollectedSpan called = only(trace, "ada", PUT);

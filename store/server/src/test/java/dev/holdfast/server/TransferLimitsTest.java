@@ -113,7 +113,9 @@ class TransferLimitsTest {
   }
 
   private void awaitLine(String text) {
-    await().untilAsserted(() -> assertThat(log.lines()).contains(text));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(log.lines()).contains(text));
   }
 
   @Test

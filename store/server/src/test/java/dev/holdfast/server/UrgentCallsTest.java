@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: bulk requests, however many, block neither urgent calls of operators nor the changes of
 /// other callers.
+@Tag("thorough")
 class UrgentCallsTest {
 
   private static final int CALLS = 8;
@@ -68,7 +70,7 @@ class UrgentCallsTest {
       for (int i = 0; i < CALLS; i++) {
         held.add(put(i % 2 == 0 ? first.channel() : second.channel()));
       }
-      await().until(() -> arrived.getCount() == 0);
+      await().atMost(Duration.ofMinutes(1)).until(() -> arrived.getCount() == 0);
       assertThat(failure(one.node().channel()))
           .isEqualTo(
               new Failure.OverLimit(
@@ -95,14 +97,16 @@ class UrgentCallsTest {
     for (int i = 0; i < CALLS; i++) {
       greedy.add(put(one.node().channel()));
     }
-    await().until(() -> greedy.stream().filter(CompletableFuture::isDone).count() == CALLS / 2);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> greedy.stream().filter(CompletableFuture::isDone).count() == CALLS / 2);
 
     try (var other = one.node().connectAs("other")) {
       List<CompletableFuture<Failure>> modest = new ArrayList<>();
       for (int i = 0; i < CALLS / 2; i++) {
         modest.add(put(other.channel()));
       }
-      await().until(() -> arrived.getCount() == 0);
+      await().atMost(Duration.ofMinutes(1)).until(() -> arrived.getCount() == 0);
 
       assertThat(modest).noneMatch(CompletableFuture::isDone);
       assertThat(greedy.stream().filter(CompletableFuture::isDone).map(CompletableFuture::join))

@@ -22,10 +22,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a node keeps deleted values only while a watch may still send them.
+@Tag("thorough")
 class WatchMemoryTest {
 
   private static final int REMEMBERED = 20;

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: weights are stored with their addresses, returned with them, and determine the DNS
 /// answers.
+@Tag("thorough")
 class WeightsTest {
 
   private static final String API = "api.example.";

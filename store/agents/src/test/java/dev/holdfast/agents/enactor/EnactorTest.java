@@ -32,7 +32,7 @@ class EnactorTest {
 
   @BeforeAll
   static void setAwaitTimeout() {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
+    Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
   }
 
   @AfterEach

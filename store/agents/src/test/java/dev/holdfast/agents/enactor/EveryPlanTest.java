@@ -38,11 +38,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An enactor makes every waiting plan live that it can, whatever holds up another one. Each test
 /// has a node of its own, because roles and alarms count for the whole store.
+@Tag("thorough")
 class EveryPlanTest {
 
   private static final List<String> OLD = List.of("192.0.2.1");

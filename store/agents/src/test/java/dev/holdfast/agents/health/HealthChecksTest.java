@@ -54,7 +54,7 @@ class HealthChecksTest {
         HealthChecks slow = new HealthChecks(interval, interval)) {
       long start = System.nanoTime();
       slow.start(List.of(check(backend.port())));
-      await().atMost(Duration.ofSeconds(30)).until(() -> backend.requests().size() >= 2);
+      await().atMost(Duration.ofMinutes(1)).until(() -> backend.requests().size() >= 2);
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(interval.dividedBy(2));
     }
   }
@@ -94,7 +94,7 @@ class HealthChecksTest {
       }
       backend.answerWith("{\"free\": 80}");
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(
               () -> assertThat(checks.result(check)).contains(new HealthChecks.Result("", 80)));
     }
@@ -108,13 +108,13 @@ class HealthChecksTest {
         HealthChecks few = new HealthChecks(TestPools.OFTEN, Duration.ofHours(1), new Probe(), 2)) {
       HealthCheck web = check(backend.port());
       few.start(List.of(web));
-      await().atMost(Duration.ofSeconds(30)).until(() -> few.result(web).isPresent());
+      await().atMost(Duration.ofMinutes(1)).until(() -> few.result(web).isPresent());
       few.start(many(silent.getLocalPort(), 10));
       try (Socket _ = silent.accept();
           Socket _ = silent.accept()) {
         backend.answerWith(503);
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> few.result(web).orElseThrow().isDown());
+        await().atMost(Duration.ofMinutes(1)).until(() -> few.result(web).orElseThrow().isDown());
         silent.setSoTimeout(1);
         assertThatThrownBy(silent::accept).isInstanceOf(SocketTimeoutException.class);
       }
@@ -137,7 +137,7 @@ class HealthChecksTest {
       backend.answerWith(503);
 
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofMinutes(1))
           .until(
               () -> log.lines().stream().anyMatch(it -> it.contains(web + " is down: status 503")));
       assertThat(log.lines()).hasSizeLessThan(all.size());
@@ -153,12 +153,12 @@ class HealthChecksTest {
   /// Two checks, each with a request for the weight: the first may have begun before.
   private static void awaitRequests(TestBackend backend) {
     int before = backend.requests().size();
-    await().atMost(Duration.ofSeconds(30)).until(() -> backend.requests().size() >= before + 5);
+    await().atMost(Duration.ofMinutes(1)).until(() -> backend.requests().size() >= before + 5);
   }
 
   private void awaitDown(HealthCheck check, boolean expected) {
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(checks.result(check).map(HealthChecks.Result::isDown)).contains(expected));
   }

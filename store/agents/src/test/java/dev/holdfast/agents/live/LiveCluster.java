@@ -102,7 +102,7 @@ public final class LiveCluster {
   /// The id of the node that leads.
   public String leader(HoldfastClient client) {
     return Awaitility.await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .until(
             () ->

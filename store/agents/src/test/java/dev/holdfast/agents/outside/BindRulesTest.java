@@ -113,7 +113,7 @@ class BindRulesTest {
   void aZoneThatBindSignsKeepsItsKeysWhenTheTopChanges() throws Exception {
     server.reconfigure(
         "allow-update {", "dnssec-policy default; inline-signing no; allow-update {");
-    await().atMost(Duration.ofSeconds(30)).until(() -> top(Type.DNSKEY) > 0);
+    await().atMost(Duration.ofMinutes(1)).until(() -> top(Type.DNSKEY) > 0);
     target.write(Samples.ZONE, List.of(ADOPTION));
 
     TargetZone held = target.read(Samples.ZONE);

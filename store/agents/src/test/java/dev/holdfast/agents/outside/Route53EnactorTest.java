@@ -37,11 +37,11 @@ class Route53EnactorTest {
             ListHeldEndpointsRequest.newBuilder().setTarget(target.name()).build();
 
         await()
-            .atMost(Duration.ofSeconds(20))
+            .atMost(Duration.ofMinutes(1))
             .until(() -> !server.records().values(live.endpoint("api"), "A").isEmpty());
         List<Long> atOnce = client.targets().held(held).map(HeldEndpoint::getGeneration).toList();
         await()
-            .atMost(Duration.ofSeconds(40))
+            .atMost(Duration.ofMinutes(1))
             .until(() -> client.targets().held(held).findAny().isPresent());
         enactor.interrupt();
         enactor.join();

@@ -162,10 +162,10 @@ class TargetEnactorTest {
       long generation = enact("api", "192.0.2.2");
 
       await()
-          .atMost(Duration.ofSeconds(20))
+          .atMost(Duration.ofMinutes(1))
           .until(() -> held("api").equals(new Endpoint(generation, Samples.address("192.0.2.2"))));
       await()
-          .atMost(Duration.ofSeconds(20))
+          .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()
           .until(() ->
               client

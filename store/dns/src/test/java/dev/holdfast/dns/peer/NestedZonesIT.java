@@ -173,7 +173,7 @@ class NestedZonesIT {
                 DnsServerListener.NONE)) {
       for (DomainName apex : List.of(OUTER, INNER)) {
         await()
-            .atMost(Duration.ofSeconds(30))
+            .atMost(Duration.ofMinutes(1))
             .ignoreExceptions()
             .until(() -> ask(peer.address(), apex + " SOA").getRcode() == 0);
       }

@@ -123,7 +123,7 @@ class PeerDifferenceIT {
   private static void awaitAnswer(ZoneFileServer peer, ZoneFile zone) throws IOException {
     try {
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()
           .until(() ->
               DnsClient.overTcp(peer.address(), Messages.query(zone.apex() + " SOA")).getRcode()

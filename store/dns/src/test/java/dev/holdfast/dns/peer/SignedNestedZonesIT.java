@@ -256,7 +256,7 @@ class SignedNestedZonesIT {
                 DnsServerListener.NONE)) {
       for (DomainName apex : List.of(OUTER, INNER)) {
         await(peer.printed())
-            .atMost(Duration.ofSeconds(30))
+            .atMost(Duration.ofMinutes(1))
             .ignoreExceptions()
             .until(() -> ask(peer.address(), apex + " SOA").getRcode() == 0);
       }

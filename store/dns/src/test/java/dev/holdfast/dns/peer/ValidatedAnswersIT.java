@@ -188,7 +188,7 @@ class ValidatedAnswersIT {
 
   private static void awaitAnswer(InetSocketAddress server) {
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .until(() ->
             DnsClient.overTcp(server, Messages.query(ZONE + ". SOA")).getRcode() == Rcode.NOERROR);

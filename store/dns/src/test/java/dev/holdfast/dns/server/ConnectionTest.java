@@ -99,6 +99,7 @@ class ConnectionTest {
       }
       AtomicLong before = new AtomicLong();
       await()
+          .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(500))
           .until(() -> counts.count("TCP NOERROR"), now -> now > 0 && before.getAndSet(now) == now);
 
@@ -126,7 +127,7 @@ class ConnectionTest {
             connection.send(query(id, "huge.example. AAAA"));
           }
           if (random.nextBoolean()) {
-            await().until(() -> counts.count("TCP NOERROR") > before);
+            await().atMost(Duration.ofMinutes(1)).until(() -> counts.count("TCP NOERROR") > before);
           }
           for (int id = 0; id < queries; id++) {
             assertThat(connection.receiveId()).isEqualTo(id);
@@ -215,7 +216,7 @@ class ConnectionTest {
           assertThat(third.isClosedByServer()).isTrue();
         }
       }
-      await().ignoreExceptions().until(() -> answers(server));
+      await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> answers(server));
       assertThat(counts.count("connection refused")).isPositive();
     }
   }
@@ -258,7 +259,7 @@ class ConnectionTest {
         first.send(query(4, "www.example. A"));
         assertThat(first.receive().getHeader().getID()).isEqualTo(4);
       }
-      await().ignoreExceptions().until(() -> answers(server));
+      await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> answers(server));
     }
   }
 

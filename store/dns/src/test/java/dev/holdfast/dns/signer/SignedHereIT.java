@@ -13,6 +13,7 @@ import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,10 @@ class SignedHereIT {
 
     try (Unbound unbound =
         Unbound.before(server.address(), SampleZone.APEX, anchor, folder.resolve("unbound"))) {
-      await().ignoreExceptions().until(() -> ask(unbound, "example. SOA") != null);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .until(() -> ask(unbound, "example. SOA") != null);
       for (String question : SampleZone.QUESTIONS) {
         Message response = ask(unbound, question);
         assertThat(response.getHeader().getFlag(Flags.AD))

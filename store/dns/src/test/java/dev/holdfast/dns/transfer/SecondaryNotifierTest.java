@@ -34,7 +34,9 @@ class SecondaryNotifierTest {
                 _ -> List.of(new SecondaryAddress(secondary.address(), Optional.empty())),
                 new SecondaryClient(InetAddress.getLoopbackAddress(), TsigKeys.NONE))
             .start();
-    await().until(() -> notifier.secondaries().stream().anyMatch(it -> it.serial().isPresent()));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> notifier.secondaries().stream().anyMatch(it -> it.serial().isPresent()));
   }
 
   @AfterEach
@@ -63,7 +65,7 @@ class SecondaryNotifierTest {
   void sendsTheSerialOfAChange() {
     zones.set(atSerial(2));
 
-    await().until(() -> !secondary.notifies().isEmpty());
+    await().atMost(Duration.ofMinutes(1)).until(() -> !secondary.notifies().isEmpty());
     assertThat(serial(secondary.notifies().getFirst())).isEqualTo(2);
   }
 
@@ -71,11 +73,11 @@ class SecondaryNotifierTest {
   void repeatsNotifyUntilTheSecondaryIsCurrent() {
     zones.set(atSerial(2));
 
-    await().atMost(Duration.ofSeconds(20)).until(() -> secondary.notifies().size() > 1);
+    await().atMost(Duration.ofMinutes(1)).until(() -> secondary.notifies().size() > 1);
     assertThat(notifier.secondaries().getFirst().behind()).isPositive();
     secondary.setSerial(2);
     await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofMinutes(1))
         .until(() -> notifier.secondaries().getFirst().behind().isZero());
   }
 

@@ -16,9 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A state is read as it was written, its hash covers every component, and damage is detected.
+@Tag("thorough")
 class StateStreamTest {
 
   private final State state = Story.withSomeOfEverything();

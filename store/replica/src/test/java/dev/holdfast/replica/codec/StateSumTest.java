@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The running sum equals a full count after each change, covers every component, and is the same
 /// for equal states.
+@Tag("thorough")
 class StateSumTest {
 
   private final State state = Story.withSomeOfEverything();

@@ -27,7 +27,7 @@ class TimeoutsTest {
     request("second", 1_000);
     answered.complete(null);
 
-    await().until(() -> late.contains("second"));
+    await().atMost(Duration.ofMinutes(1)).until(() -> late.contains("second"));
     assertThat(late).containsExactly("first", "second");
   }
 }

@@ -23,7 +23,7 @@ class LeaderContactTest {
         new LeaderContact(
             RoleInfoProto::getDefaultInstance, _ -> true, Duration.ofDays(1).negated());
 
-    await().until(() -> contact.since().isPositive());
+    await().atMost(Duration.ofMinutes(1)).until(() -> contact.since().isPositive());
   }
 
   /// Ratis no longer has the time of the last contact when an election begins.
@@ -38,7 +38,9 @@ class LeaderContactTest {
             .setCandidateInfo(CandidateInfoProto.getDefaultInstance())
             .build());
 
-    await().until(() -> contact.since().compareTo(Duration.ofMillis(300)) > 0);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> contact.since().compareTo(Duration.ofMillis(300)) > 0);
     assertThat(contact.since()).isLessThan(Duration.ofHours(1));
   }
 

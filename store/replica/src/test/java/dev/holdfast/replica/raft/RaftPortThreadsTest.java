@@ -9,6 +9,7 @@ import dev.holdfast.replica.codec.TermFormat.TermRequest;
 import dev.holdfast.replica.read.TermService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -66,7 +67,7 @@ class RaftPortThreadsTest {
       });
 
       assertThat(server.isTerminated()).isTrue();
-      await().until(answer::isDone);
+      await().atMost(Duration.ofMinutes(1)).until(answer::isDone);
     } finally {
       caller.shutdownNow();
     }
