@@ -68,7 +68,7 @@ class ConsensusBugsIT {
           List.of(),
           List.of(
               edit(
-                  REPLICA + "raft/ConnectionRenewal.java",
+                  REPLICA + "ratis/ConnectionRenewal.java",
                   "Thread.sleep(LOOK_EVERY);",
                   """
                   Thread.sleep(10);

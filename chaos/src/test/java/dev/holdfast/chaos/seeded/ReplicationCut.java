@@ -17,7 +17,7 @@ record ReplicationCut(Path file) {
   static final List<Edit> EDITS =
       List.of(
           SeededBug.edit(
-              "replica/src/main/java/dev/holdfast/replica/raft/RaftPortFilter.java",
+              "replica/src/main/java/dev/holdfast/replica/ratis/RaftPortFilter.java",
               "return raft(call, headers, next);",
               """
               return new org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener
@@ -33,7 +33,7 @@ record ReplicationCut(Path file) {
               };
               """),
           SeededBug.edit(
-              "replica/src/main/java/dev/holdfast/replica/raft/RaftPortFilter.java",
+              "replica/src/main/java/dev/holdfast/replica/ratis/RaftPortFilter.java",
               "private <Q, R> ServerCall.Listener<Q> raft(",
               """
               private static boolean isLost(Object message) {

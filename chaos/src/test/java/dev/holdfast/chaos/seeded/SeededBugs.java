@@ -30,7 +30,7 @@ final class SeededBugs {
                 FileSync.replace(path, out -> out.write(octets));
               }
               """),
-          edit(REPLICA + "storage/LogFolderSync.java", "FileSync.directory(folder);", ""));
+          edit(REPLICA + "ratis/LogFolderSync.java", "FileSync.directory(folder);", ""));
 
   /// Reads are answered without asking the voters.
   static final List<Edit> STOCK_READS =
@@ -149,7 +149,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    REPLICA + "raft/RaftSettings.java",
+                    REPLICA + "ratis/RaftSettings.java",
                     "RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);",
                     "RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, true);"))),
         new SeededBug(

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
-import dev.holdfast.replica.raft.RaftSettings;
+import dev.holdfast.replica.ratis.RaftSettings;
 import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

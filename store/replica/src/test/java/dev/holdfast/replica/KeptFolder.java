@@ -2,7 +2,7 @@ package dev.holdfast.replica;
 
 import com.google.protobuf.CodedInputStream;
 import dev.holdfast.record.Digest;
-import dev.holdfast.replica.raft.RaftSettings;
+import dev.holdfast.replica.ratis.RaftSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

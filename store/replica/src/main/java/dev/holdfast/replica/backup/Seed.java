@@ -5,7 +5,7 @@ import dev.holdfast.protocol.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.codec.StateHash;
-import dev.holdfast.replica.raft.FreshRaft;
+import dev.holdfast.replica.ratis.FreshRaft;
 import java.io.IOException;
 
 /// The first state of a new cluster: that of a backup, with all counters far ahead. It is the same

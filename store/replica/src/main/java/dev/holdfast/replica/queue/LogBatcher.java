@@ -3,7 +3,7 @@ package dev.holdfast.replica.queue;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.apply.EntryOutcomes;
 import dev.holdfast.replica.codec.EncodedRequest;
-import dev.holdfast.replica.raft.Proposal;
+import dev.holdfast.replica.ratis.Proposal;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ public final class LogBatcher implements AutoCloseable {
   private final Thread sender;
   private volatile boolean closed;
 
-  /// @param log puts an entry into the log, as [dev.holdfast.replica.raft.Proposals#propose] does
+  /// @param log puts an entry into the log, as [dev.holdfast.replica.ratis.Proposals#propose] does
   /// @param clock the leader's stamps
   public LogBatcher(
       String node, Function<Proposal, CompletableFuture<EntryOutcomes>> log, InstantSource clock) {

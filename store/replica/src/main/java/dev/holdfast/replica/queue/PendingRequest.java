@@ -6,7 +6,7 @@ import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.apply.EntryOutcomes;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.port.Timeouts;
-import dev.holdfast.replica.raft.RaftFailures;
+import dev.holdfast.replica.ratis.RaftFailures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

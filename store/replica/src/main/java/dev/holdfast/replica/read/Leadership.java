@@ -1,6 +1,6 @@
 package dev.holdfast.replica.read;
 
-import dev.holdfast.replica.election.Voters;
+import dev.holdfast.replica.ratis.Voters;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 

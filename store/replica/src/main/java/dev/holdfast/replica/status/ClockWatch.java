@@ -4,7 +4,7 @@ import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.clock.StoreClock;
-import dev.holdfast.replica.raft.RaftFailures;
+import dev.holdfast.replica.ratis.RaftFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

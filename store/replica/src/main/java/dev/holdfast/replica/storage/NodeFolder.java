@@ -231,17 +231,6 @@ public final class NodeFolder implements AutoCloseable {
     FileSync.directory(raftCurrent());
   }
 
-  /// The last entry of Raft's log before its newest complete files, which have `octets` together or
-  /// a little more; negative where there are no other files.
-  public long lastEntryBefore(long octets) throws IOException {
-    return LogSegments.in(raftCurrent()).lastEntryBefore(octets);
-  }
-
-  /// Keeps the names of the log's files durable.
-  public LogFolderSync logNames() {
-    return new LogFolderSync(raftCurrent());
-  }
-
   /// Takes this node out of service for good: it does not start from this folder again.
   ///
   /// @param reason the finding, as the end of "because"

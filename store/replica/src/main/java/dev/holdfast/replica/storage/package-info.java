@@ -1,11 +1,10 @@
-/// What a node keeps on its disk: the marker that names the folder's owner, its snapshots, and the
-/// check of Raft's log before it is used.
+/// The data folder of a node: the marker that names its owner, the snapshots, and the small files
+/// for the vote, the members and the applied index.
 ///
-/// Raft's own files belong to Apache Ratis. This package covers what Ratis does not: it syncs
-/// directories, detects a folder that lost its data, distinguishes a log entry torn by a power cut
-/// from a damaged one, and verifies snapshots before use.
+/// This package detects a folder that has lost its data, and verifies snapshots before they are
+/// used. The files of the log belong to Apache Ratis, and [dev.holdfast.replica.ratis] checks them.
 ///
-/// Invariants: a file under its final name is complete and synchronised; what is damaged is kept
-/// under another name and reported in a [dev.holdfast.replica.storage.StorageException], never
-/// silently skipped or repaired by guessing.
+/// Invariants: a file under its final name is complete and synced. A damaged file is kept under
+/// another name and reported in a [dev.holdfast.replica.storage.StorageException]. It is never
+/// skipped silently or repaired by guessing.
 package dev.holdfast.replica.storage;

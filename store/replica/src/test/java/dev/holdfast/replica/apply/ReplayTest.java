@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.State;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.replica.ratis.Replay;
 import dev.holdfast.replica.storage.LogPosition;
 import java.lang.reflect.Proxy;
 import java.util.List;

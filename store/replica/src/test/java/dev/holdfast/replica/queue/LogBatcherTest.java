@@ -17,7 +17,7 @@ import dev.holdfast.replica.apply.EntryOutcomes;
 import dev.holdfast.replica.codec.CodecException;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
-import dev.holdfast.replica.raft.Proposal;
+import dev.holdfast.replica.ratis.Proposal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

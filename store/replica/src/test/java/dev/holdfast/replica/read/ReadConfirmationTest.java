@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.replica.election.Voters;
+import dev.holdfast.replica.ratis.Voters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -8,7 +8,7 @@ import dev.holdfast.replica.Story;
 import dev.holdfast.replica.codec.SnapshotFormat.Piece;
 import dev.holdfast.replica.codec.SnapshotFormat.PieceRequest;
 import dev.holdfast.replica.node.RatisReplica;
-import dev.holdfast.replica.raft.RaftSettings;
+import dev.holdfast.replica.ratis.RaftSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

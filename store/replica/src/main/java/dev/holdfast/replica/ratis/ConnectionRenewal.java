@@ -1,0 +1,145 @@
+package dev.holdfast.replica.ratis;
+
+import dev.holdfast.contract.RepeatedWork;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives Raft new connections to members that were out of reach.
+///
+/// TCP repeats lost packets after pauses that double, and Ratis keeps a connection until it fails.
+/// After a partition of a minute, members would hear nothing from each other for another one. So
+/// this tries to connect to members that are silent, and replaces Raft's connection once that works
+/// again.
+final class ConnectionRenewal implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionRenewal.class);
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+
+  /// A follower answers heartbeats far more often.
+  private static final Duration SILENCE = Duration.ofSeconds(2);
+
+  /// A member that accepts connections, and is silent for so long on the one that Raft has, gets
+  /// another one: a firewall may have forgotten the old one, or its handshake may never end. All
+  /// members count as silent while this node knows no leader.
+  private static final Duration LOST = Duration.ofSeconds(20);
+
+  private final RaftServer server;
+  private final RaftServer.Division division;
+  private final Supplier<List<FollowerInfo>> followers;
+  private final Set<RaftPeerId> unreachable = new HashSet<>();
+  private final Map<RaftPeerId, Long> renewedNanos = new HashMap<>();
+  private final Thread thread;
+  private long ledNanos = System.nanoTime();
+  private volatile boolean closed;
+
+  /// @param followers the leader's view of them
+  ConnectionRenewal(
+      RaftServer server, RaftServer.Division division, Supplier<List<FollowerInfo>> followers) {
+    this.server = server;
+    this.division = division;
+    this.followers = followers;
+    this.thread =
+        RepeatedWork.start("renewing connections of " + server.getId(), () -> !closed, this::look);
+  }
+
+  private void look() throws InterruptedException {
+    Thread.sleep(LOOK_EVERY);
+    Map<RaftPeerId, Long> silent = silentMillis();
+    unreachable.retainAll(others().stream().map(RaftPeer::getId).toList());
+    for (RaftPeer peer : others()) {
+      RaftPeerId id = peer.getId();
+      if (silent.containsKey(id) || unreachable.contains(id)) {
+        look(peer, silent.getOrDefault(id, 0L));
+      }
+    }
+  }
+
+  private Collection<RaftPeer> others() {
+    return division.getRaftConf().getAllPeers().stream()
+        .filter(peer -> !peer.getId().equals(server.getId()))
+        .toList();
+  }
+
+  /// The silent members, with the time since they last answered or this node last had a leader.
+  private Map<RaftPeerId, Long> silentMillis() {
+    if (division.getInfo().isCandidate() || division.getInfo().getLeaderId() == null) {
+      long millis = Duration.ofNanos(System.nanoTime() - ledNanos).toMillis();
+      return others().stream().collect(Collectors.toMap(RaftPeer::getId, _ -> millis));
+    }
+    ledNanos = System.nanoTime();
+    if (division.getInfo().isLeader()) {
+      return followers.get().stream()
+          .filter(it -> it.getLastRpcResponseTime().elapsedTimeMs() > SILENCE.toMillis())
+          .collect(
+              Collectors.toMap(
+                  FollowerInfo::getId, it -> it.getLastRpcResponseTime().elapsedTimeMs()));
+    }
+    return Map.of();
+  }
+
+  private void look(RaftPeer peer, long silentMillis) {
+    try (Socket probe = new Socket()) {
+      probe.connect(address(peer.getAddress()), (int) CONNECT_TIMEOUT.toMillis());
+    } catch (ConnectException refused) {
+      // The machine answers, and so it would on the other connection.
+      return;
+    } catch (IOException silent) {
+      unreachable.add(peer.getId());
+      return;
+    }
+    if (unreachable.remove(peer.getId())) {
+      LOG.info("{} can be reached again; Raft gets a new connection to it", peer.getId());
+      renew(peer.getId());
+    } else if (silentMillis > LOST.toMillis() && !isRenewed(peer.getId())) {
+      LOG.info("Raft gets a new connection to {}, because the old one may be lost", peer.getId());
+      renew(peer.getId());
+    }
+  }
+
+  private boolean isRenewed(RaftPeerId peer) {
+    Long last = renewedNanos.get(peer);
+    return last != null && System.nanoTime() - last < LOST.toNanos();
+  }
+
+  /// Ratis would give calls on the old connection 3 s to end, and as long again on a second one.
+  /// They cannot end, and nothing is sent meanwhile. In an interrupted thread it ends them at once.
+  private void renew(RaftPeerId peer) {
+    renewedNanos.put(peer, System.nanoTime());
+    Thread.startVirtualThread(() -> {
+      Thread.currentThread().interrupt();
+      server
+          .getServerRpc()
+          .handleException(peer, new IOException("the connection was silent"), true);
+    });
+  }
+
+  private static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    return new InetSocketAddress(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,218 @@
+package dev.holdfast.replica.ratis;
+
+import dev.holdfast.replica.FatalErrorHandler;
+import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.replica.membership.Member;
+import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.replica.trace.ConsensusRecorder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The Raft server of this process: started, asked, and stopped.
+public final class EmbeddedRaft implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRaft.class);
+
+  private final ReplicaConfig config;
+  private final NodeFolder folder;
+  private final BooleanSupplier lostNothing;
+  private final RaftGroup group;
+  private final RaftThreads threads;
+  private final ClientId client = ClientId.randomId();
+  private final CommitNotifier commitNews;
+  private final RaftPortThreads loops;
+  private final RaftCallSerializer turnstile = new RaftCallSerializer();
+  private final ConsensusObserver observer;
+  private volatile RaftServer server;
+  private volatile Optional<RaftServer.Division> division = Optional.empty();
+  private Optional<ConnectionRenewal> renewal = Optional.empty();
+
+  /// @param known the members this node begins with
+  /// @param lostNothing whether this node's folder is known to be complete
+  /// @param recorder receives what this node does and agrees to
+  public EmbeddedRaft(
+      ReplicaConfig config,
+      NodeFolder folder,
+      Configuration known,
+      BooleanSupplier lostNothing,
+      ConsensusRecorder recorder,
+      FatalErrorHandler halt) {
+    this.config = config;
+    this.folder = folder;
+    this.lostNothing = lostNothing;
+    this.group = RaftSettings.group(config.cluster(), known);
+    this.threads = new RaftThreads(config.node(), halt);
+    this.commitNews = new CommitNotifier(config.node());
+    this.loops = new RaftPortThreads(config.node());
+    this.observer = new ConsensusObserver(config.node(), recorder, commitNews::lastViews);
+  }
+
+  /// Starts the server.
+  ///
+  /// @param offered to other nodes beside Raft
+  public RaftServer.Division start(RaftStateMachine machine, List<ServerServiceDefinition> offered)
+      throws IOException {
+    requireLoopbackUnlessAllowed();
+    requireSpace();
+    ProcessExits.keepToOurselves();
+    machine.report(observer);
+    Parameters parameters = new Parameters();
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters,
+        new RaftPortFilter(
+            loops,
+            offered,
+            new LeaderFailureDetector(() -> division),
+            turnstile,
+            this::synced,
+            lostNothing,
+            observer));
+    config
+        .tls()
+        .map(tls -> new GrpcTlsConfig(tls.key(), tls.trust(), true))
+        .ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, tls));
+    commitNews.collectThrough(parameters);
+    server =
+        RaftServer.newBuilder()
+            .setServerId(RaftPeerId.valueOf(config.node()))
+            .setGroup(group)
+            .setStateMachine(machine)
+            .setOption(RaftStorage.StartupOption.RECOVER)
+            .setProperties(RaftSettings.properties(config, folder.raft()))
+            .setParameters(parameters)
+            .setThreadGroup(threads)
+            .build();
+    observer.watch(server.getDivision(group.getGroupId()));
+    ProcessExits.start(server, RaftSettings.text(config.address()));
+    PauseMonitor.stop(server);
+    RaftServer.Division started = server.getDivision(group.getGroupId());
+    requireOwnAddress(started);
+    division = Optional.of(started);
+    renewal = Optional.of(new ConnectionRenewal(server, started, commitNews::followers));
+    return started;
+  }
+
+  private void requireLoopbackUnlessAllowed() throws UnknownHostException {
+    String host = config.address().getHostString();
+    if (!config.beyondLoopback() && !InetAddress.getByName(host).isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          ("node '%s' would listen at %s, which is not loopback, and anyone who reaches that port"
+                  + " can change the store; set beyondLoopback to accept that")
+              .formatted(config.node(), RaftSettings.text(config.address())));
+    }
+  }
+
+  private void requireSpace() throws IOException {
+    long free = Files.getFileStore(folder.raft()).getUsableSpace();
+    if (free < config.retention().freeBytes()) {
+      throw new StorageException(
+          "the disk of %s has %d octets free and a node needs %d to start; make room"
+              .formatted(folder.raft(), free, config.retention().freeBytes()));
+    }
+  }
+
+  /// The other members connect to the address in the cluster's configuration, so this node must
+  /// listen there.
+  private void requireOwnAddress(RaftServer.Division division) {
+    Configuration known = RaftPeers.configuration(division.getRaftConf());
+    String configured = RaftSettings.text(config.address());
+    known
+        .member(config.node())
+        .map(Member::raft)
+        .filter(address -> !address.equals(configured))
+        .ifPresent(address -> {
+          throw new StorageException(
+              ("the cluster knows node '%s' at %s, and the configuration says %s; correct the"
+                      + " configuration: a member keeps its addresses, and one that has to move is"
+                      + " replaced by a new member")
+                  .formatted(config.node(), address, configured));
+        });
+  }
+
+  /// Changes the members of this cluster.
+  public RatisMembers members(Executor completions) {
+    return new RatisMembers(
+        config, server, division.orElseThrow(), commitNews, client, completions);
+  }
+
+  /// The newest term this node knows; empty before it has started.
+  public Optional<Long> term() {
+    return division.map(it -> it.getInfo().getCurrentTerm());
+  }
+
+  private long synced() {
+    return division.map(it -> it.getRaftLog().getFlushIndex()).orElse(-1L);
+  }
+
+  /// The Raft addresses of the other voters, by id, from Raft's current configuration.
+  public Map<String, String> others() {
+    return division
+        .map(it ->
+            it.getRaftConf().getAllPeers().stream()
+                .filter(peer -> !peer.getId().equals(it.getId()))
+                .collect(Collectors.toMap(peer -> peer.getId().toString(), RaftPeer::getAddress)))
+        .orElse(Map.of());
+  }
+
+  public Proposals proposals(Executor completions) {
+    return new Proposals(server, client, group.getGroupId(), completions);
+  }
+
+  /// Called when the entry at `index` has been applied here. The leader informs the followers,
+  /// unless a later entry on its way to them will.
+  public void spreadCommit(long index) {
+    observer.applied(index);
+    division
+        .filter(it -> it.getInfo().isLeader())
+        .filter(it -> it.getRaftLog().getNextIndex() == index + 1)
+        .ifPresent(_ -> commitNews.spread(index));
+  }
+
+  /// Drops files of the log that a snapshot makes needless, but for the newest, which are kept for
+  /// nodes that are behind.
+  ///
+  /// @param needless the last entry that need not stay
+  public void dropLog(long needless) {
+    try {
+      long old = LogSegments.in(folder.raftCurrent()).lastEntryBefore(config.retention().logBytes());
+      division.ifPresent(it -> it.getRaftLog().purge(Math.min(needless, old)));
+    } catch (IOException e) {
+      LOG.warn("The log is kept until the next snapshot, since its folder cannot be read", e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    threads.expectEnd();
+    turnstile.close();
+    commitNews.close();
+    renewal.ifPresent(ConnectionRenewal::close);
+    loops.close(() -> {
+      if (server != null) {
+        server.close();
+      }
+    });
+  }
+}

@@ -1,0 +1,121 @@
+package dev.holdfast.replica.ratis;
+
+import dev.holdfast.protocol.State;
+import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.storage.FileSync;
+import dev.holdfast.replica.storage.FolderOwner;
+import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.SnapshotHeader;
+import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.replica.storage.VoteFile;
+import dev.holdfast.replica.storage.WritePace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Makes the data folder of a node whose cluster begins with a given state.
+///
+/// The folder looks as if the node had taken part and then installed a snapshot: a marker, a term,
+/// a snapshot at the first term, and no log behind it. So the node neither starts as one that has
+/// never voted, nor accepts a leader that lacks the snapshot: its log ends where the snapshot does.
+public final class FreshRaft {
+
+  /// The term of the snapshot. The first election is for the next one.
+  private static final long FIRST_TERM = 1;
+
+  /// What is being made, in the folder itself.
+  private static final String PART = "part";
+
+  /// File systems have it at their top.
+  private static final String FOUND = "lost+found";
+
+  private FreshRaft() {}
+
+  /// @param formatVersion of `state`
+  /// @param index the log entry whose effect is the last in `state`
+  /// @throws StorageException if the folder exists and is not empty
+  public static void begin(ReplicaConfig config, int formatVersion, long index, State state)
+      throws IOException {
+    Path folder = config.dataFolder().toAbsolutePath();
+    FileSync.createDirectories(folder);
+    if (isUnfinished(folder)) {
+      for (Path file : files(folder)) {
+        delete(file);
+      }
+    } else if (!files(folder).isEmpty()) {
+      throw new StorageException(
+          "data folder %s holds something already, and nothing is ever written over; name another, or move it away"
+              .formatted(folder));
+    }
+    Path part = folder.resolve(PART);
+    fill(config, part, formatVersion, index, state);
+    moveUp(part, folder);
+  }
+
+  /// Whether this was interrupted here. No node has started from the folder then.
+  private static boolean isUnfinished(Path folder) {
+    return Files.exists(folder.resolve(PART)) && !Files.exists(folder.resolve(NodeFolder.RAFT));
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> !file.endsWith(FOUND)).toList();
+    }
+  }
+
+  /// A folder can be a disk of its own, which no other folder can replace. A node refuses to start
+  /// from a folder with its marker and without Raft's files, so these are moved last.
+  private static void moveUp(Path part, Path folder) throws IOException {
+    for (Path file :
+        files(part).stream().sorted(Comparator.comparingInt(FreshRaft::order)).toList()) {
+      Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+      FileSync.directory(folder);
+    }
+    Files.delete(part);
+  }
+
+  private static int order(Path file) {
+    return switch (file.getFileName().toString()) {
+      case NodeFolder.MARKER -> 0;
+      case NodeFolder.RAFT -> 2;
+      default -> 1;
+    };
+  }
+
+  private static void fill(
+      ReplicaConfig config, Path part, int formatVersion, long index, State state)
+      throws IOException {
+    SortedMap<String, String> members = new TreeMap<>();
+    config.members().forEach((id, member) -> members.put(id, member.raft()));
+    FolderOwner membership = new FolderOwner(config.cluster(), config.node(), members);
+    try (NodeFolder made =
+        NodeFolder.open(part, RaftSettings.groupId(config.cluster()), membership, true)) {
+      LogPosition at = new LogPosition(FIRST_TERM, index);
+      made.snapshots()
+          .write(
+              new SnapshotHeader(formatVersion, config.cluster(), at, members),
+              state,
+              WritePace.hurried());
+      made.prepareVotes(Optional.empty());
+      made.votes().write(new VoteFile.Vote(FIRST_TERM, config.node()));
+      made.markInitialised();
+    }
+    FileSync.directory(part);
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.holdfast.replica.ratis;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.ReflectiveChannelFactory;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
+import org.apache.ratis.util.NettyUtils;
+
+/// The threads that serve the port between nodes. They are its own, so that its connections end
+/// with them.
+///
+/// gRPC does not ensure that: on shutdown it forgets a connection that is just being set up, and
+/// then waits for its end as long as the other side keeps it. Ratis waits for gRPC without a limit.
+/// A node that stopped while another one connected to it would never finish stopping.
+final class RaftPortThreads {
+
+  /// The time that open connections have to end by themselves.
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private static final Duration HANDSHAKE = Duration.ofSeconds(10);
+
+  private static final int WORKERS = 2;
+
+  private final String node;
+  private final EventLoopGroup acceptor;
+  private final EventLoopGroup workers;
+
+  RaftPortThreads(String node) {
+    this.node = node;
+    this.acceptor = NettyUtils.newEventLoopGroup(node + "-port-acceptor", 1, true);
+    this.workers = NettyUtils.newEventLoopGroup(node + "-port", WORKERS, true);
+  }
+
+  void serve(NettyServerBuilder port) {
+    port.channelFactory(this::listener)
+        .handshakeTimeout(HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
+        .bossEventLoopGroup(acceptor)
+        .workerEventLoopGroup(workers);
+  }
+
+  private ServerChannel listener() {
+    ServerChannel listener =
+        new ReflectiveChannelFactory<>(NettyUtils.getServerChannelClass(acceptor)).newChannel();
+    listener.pipeline().addLast(new RaftConnections());
+    return listener;
+  }
+
+  /// Closes the port, and after [#GRACE] the connections that are still open.
+  ///
+  /// @param port stops listening, and waits until all connections have ended
+  void close(Closeable port) throws IOException {
+    Thread limit =
+        Thread.ofVirtual()
+            .name(node + "-port-end")
+            .start(() -> {
+              try {
+                Thread.sleep(GRACE);
+                end();
+              } catch (InterruptedException inTime) {
+                // Nothing was left over.
+              }
+            });
+    try {
+      port.close();
+    } finally {
+      limit.interrupt();
+      end();
+    }
+  }
+
+  private void end() {
+    for (EventLoopGroup group : List.of(acceptor, workers)) {
+      group.shutdownGracefully(0, GRACE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+}

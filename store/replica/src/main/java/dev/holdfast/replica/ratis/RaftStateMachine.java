@@ -1,0 +1,376 @@
+package dev.holdfast.replica.ratis;
+
+import dev.holdfast.replica.FatalErrorHandler;
+import dev.holdfast.replica.apply.Applier;
+import dev.holdfast.replica.apply.EntryOutcomes;
+import dev.holdfast.replica.codec.LogEntry;
+import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.replica.snapshot.SnapshotTaker;
+import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.replica.storage.MembersFile;
+import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.Snapshot;
+import dev.holdfast.replica.storage.SnapshotFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+
+/// The hooks that Ratis calls, each in a few lines; the work is done elsewhere. Where Ratis would
+/// log an error and continue, this stops the node.
+public final class RaftStateMachine extends BaseStateMachine {
+
+  private static final String REMOVED =
+      "the cluster has removed this node, which is no member any more";
+
+  private static final Duration REASON_WAIT = Duration.ofSeconds(5);
+
+  private static final String CLOSED_ITSELF =
+      "the Raft server closed itself; its log above says why";
+
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  private final NodeFolder folder;
+  private final SnapshotFolder snapshots;
+  private final SnapshotTaker snapshotTaker;
+  private final Applier applier;
+  private final FatalErrorHandler halt;
+  private final Optional<Snapshot> loaded;
+  private final BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch;
+  private final IncomingSnapshot coming = new IncomingSnapshot(this::fetchNewer);
+  private volatile Map<String, String> members;
+  private final LogFolderSync logNames;
+  private volatile boolean closing;
+  private ConsensusObserver observer;
+
+  /// @param loaded the snapshot whose state `applier` starts from
+  /// @param known the members this node begins with
+  /// @param fetch gets the newest snapshot of a leader, if it is of a given index or a later one
+  public RaftStateMachine(
+      NodeFolder folder,
+      SnapshotFolder snapshots,
+      SnapshotTaker snapshotTaker,
+      Applier applier,
+      FatalErrorHandler halt,
+      Optional<Snapshot> loaded,
+      Configuration known,
+      BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch) {
+    this.folder = folder;
+    this.snapshots = snapshots;
+    this.snapshotTaker = snapshotTaker;
+    this.applier = applier;
+    this.halt = halt;
+    this.loaded = loaded;
+    this.fetch = fetch;
+    this.members = addresses(known);
+    this.logNames = new LogFolderSync(folder.raftCurrent());
+  }
+
+  // Start, and the end.
+
+  /// Called before Ratis starts.
+  void report(ConsensusObserver observer) {
+    this.observer = observer;
+  }
+
+  /// Ratis has its files and has not yet talked to anyone.
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    VoteStore.guard(storage, folder.votes(), observer::voted, this::voteFailed);
+    folder.markInitialised();
+    loaded.ifPresent(snapshot -> setLastAppliedTermIndex(termIndex(snapshot.at())));
+    getLifeCycle().transition(LifeCycle.State.STARTING);
+    getLifeCycle().transition(LifeCycle.State.RUNNING);
+  }
+
+  /// From here on Ratis may close without that being a failure.
+  public void expectClose() {
+    closing = true;
+  }
+
+  /// Ratis reports the reason after it has closed, if it knows one, so this waits for it.
+  @Override
+  public void close() throws IOException {
+    if (!closing) {
+      Thread.startVirtualThread(() -> {
+        try {
+          Thread.sleep(REASON_WAIT);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+        stopUnlessClosing(CLOSED_ITSELF, Optional.empty());
+      });
+    }
+    super.close();
+  }
+
+  /// Ratis closes the server of this group alone for one reason: it stood for election, and learned
+  /// that it is no member any more.
+  @Override
+  public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
+    if (allServers) {
+      stopUnlessClosing(CLOSED_ITSELF, Optional.empty());
+    } else if (!closing) {
+      try {
+        folder.markRemoved();
+        stopUnlessClosing(REMOVED, Optional.empty());
+      } catch (IOException e) {
+        stopUnlessClosing(
+            REMOVED + ", and that could not be noted in its data folder", Optional.of(e));
+      }
+    }
+  }
+
+  private void stopUnlessClosing(String reason, Optional<Throwable> cause) {
+    if (!closing) {
+      closing = true;
+      halt.now(reason, cause);
+    }
+  }
+
+  // Writing.
+
+  @Override
+  public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+    if (!(request.getMessage() instanceof Proposal proposal)) {
+      throw new IOException("only this process may propose log entries");
+    }
+    return TransactionContext.newBuilder()
+        .setStateMachine(this)
+        .setClientRequest(request)
+        .setLogData(proposal.getContent())
+        .setStateMachineContext(proposal)
+        .build();
+  }
+
+  @Override
+  public TransactionContext preAppendTransaction(TransactionContext transaction) {
+    if (transaction.getStateMachineContext() instanceof Proposal proposal) {
+      proposal.appending();
+    }
+    return transaction;
+  }
+
+  // Applying.
+
+  /// The node that proposed an entry has it as an object; the others, and this one after a restart,
+  /// decode it from the log.
+  @Override
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    LogEntryProto entry = transaction.getLogEntry();
+    LogPosition at = new LogPosition(entry.getTerm(), entry.getIndex());
+    try {
+      var octets = entry.getStateMachineLogEntry().getLogData();
+      long start = THREADS.getCurrentThreadCpuTime();
+      LogEntry read =
+          transaction.getStateMachineContext() instanceof Proposal proposal
+              ? proposal.entry()
+              : applier.read(octets);
+      EntryOutcomes replies = applier.apply(at, read);
+      long nanos = THREADS.getCurrentThreadCpuTime() - start;
+      updateLastAppliedTermIndex(at.term(), at.index());
+      snapshotTaker.applied(
+          at, applier.state(), replies.replies().size(), octets.size(), nanos, members);
+      return CompletableFuture.completedFuture(replies);
+    } catch (IOException | RuntimeException | Error broken) {
+      throw stopped("the log entry at %s could not be applied".formatted(at), broken);
+    }
+  }
+
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    try {
+      applier.skip(new LogPosition(term, index));
+      super.notifyTermIndexUpdated(term, index);
+    } catch (IOException e) {
+      throw stopped("progress up to index %d could not be noted".formatted(index), e);
+    }
+  }
+
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+    observer.elected(leader);
+  }
+
+  /// Called by the apply thread and by threads of leaders' calls: a leader sends the members along
+  /// with its request to install a snapshot.
+  @Override
+  public synchronized void notifyConfigurationChanged(
+      long term, long index, RaftConfigurationProto configuration) {
+    observer.logged(term, index, configuration);
+    if (configuration.getOldPeersCount() == 0) {
+      Configuration agreed =
+          RaftPeers.configuration(
+              ProtoUtils.toRaftPeers(configuration.getPeersList()),
+              ProtoUtils.toRaftPeers(configuration.getListenersList()));
+      members = addresses(agreed);
+      try {
+        folder.members().write(new MembersFile.Known(index, agreed));
+      } catch (IOException e) {
+        stopUnlessClosing(
+            "the members could not be written to the data folder; check the disk", Optional.of(e));
+      }
+    }
+  }
+
+  private static Map<String, String> addresses(Configuration configuration) {
+    Map<String, String> addresses = new TreeMap<>();
+    configuration.members().forEach((id, member) -> addresses.put(id, member.raft()));
+    return addresses;
+  }
+
+  // These hooks sync files before their content counts.
+
+  private void voteFailed(IOException cause) {
+    stopUnlessClosing(
+        "its term and its vote could not be written; check the disk", Optional.of(cause));
+  }
+
+  /// The log is about to be synchronised, and its new entries acknowledged after that.
+  @Override
+  public CompletableFuture<Void> flush(long index) {
+    try {
+      logNames.beforeSync();
+      return CompletableFuture.completedFuture(null);
+    } catch (IOException e) {
+      throw stopped("the Raft folder could not be synchronised; check the disk", e);
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    logNames.beforeTruncate();
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    stopUnlessClosing("the Raft log could not be written; check the disk", Optional.of(cause));
+  }
+
+  private IllegalStateException stopped(String reason, Throwable cause) {
+    closing = true;
+    halt.now(reason, cause);
+    return new IllegalStateException(reason, cause);
+  }
+
+  // Snapshots.
+
+  /// A leader calls this where its log lacks what this node needs next, and for every member that
+  /// is new to it. A node whose own log leads into the leader's needs no snapshot: this sets up to
+  /// where Ratis' log is good, and Ratis reports that to the leader when it asks again.
+  ///
+  /// While Ratis waits for a snapshot it refuses all entries, and after a change of leader it may
+  /// wait for ever. So this answers that there is no snapshot until there is one. Only a node that
+  /// has nothing yet waits, and is spared a long log.
+  @Override
+  public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
+      RoleInfoProto role, TermIndex firstInLog) {
+    RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
+    long first = firstInLog.getIndex();
+    long applied = getLastAppliedTermIndex().getIndex();
+    if (first == 0 && log().getNextIndex() == 0) {
+      return fetch.apply(leader, first).thenApply(this::toInstall);
+    }
+    if (applied >= first) {
+      log().updateSnapshotIndex(applied);
+      return CompletableFuture.completedFuture(null);
+    }
+    return CompletableFuture.completedFuture(
+        toInstall(coming.ifHere(leader, Math.max(first - 1, applied + 1)).filter(this::isAhead)));
+  }
+
+  /// The newest snapshot of `leader`, if it has more than this node.
+  private CompletableFuture<Optional<Snapshot>> fetchNewer(RaftPeerProto leader, long least) {
+    return fetch
+        .apply(leader, least)
+        .thenApply(newer -> {
+          if (newer.isEmpty()) {
+            log().updateSnapshotIndex(getLastAppliedTermIndex().getIndex());
+          }
+          return newer;
+        });
+  }
+
+  /// Whether the snapshot has entries that this node's log lacks. One that ends within the log must
+  /// not be installed, because Ratis would then append entries behind the snapshot that are there
+  /// already. But it proves that the log is committed up to its end.
+  private boolean isAhead(Snapshot snapshot) {
+    boolean within = log().contains(termIndex(snapshot.at()));
+    if (within) {
+      log().updateCommitIndex(snapshot.at().index(), snapshot.at().term(), false);
+    }
+    return !within;
+  }
+
+  private TermIndex toInstall(Optional<Snapshot> snapshot) {
+    snapshot.ifPresent(snapshotTaker::finished);
+    return snapshot.map(it -> termIndex(it.at())).orElse(null);
+  }
+
+  private RaftLog log() {
+    try {
+      return getServer().join().getDivision(getGroupId()).getRaftLog();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the Raft server has no log", e);
+    }
+  }
+
+  @Override
+  public void pause() {
+    getLifeCycle().transition(LifeCycle.State.PAUSING);
+    getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /// Ratis has dropped the log up to the snapshot; from here on its state is ours.
+  @Override
+  public void reinitialize() {
+    try {
+      Snapshot fetched = snapshotTaker.announce().orElseThrow();
+      if (fetched.at().index() != applier.applied().index()) {
+        applier.install(fetched.at(), snapshots.content(fetched));
+      }
+      setLastAppliedTermIndex(termIndex(fetched.at()));
+      observer.installed(fetched.at());
+      getLifeCycle().transition(LifeCycle.State.STARTING);
+      getLifeCycle().transition(LifeCycle.State.RUNNING);
+    } catch (IOException | RuntimeException e) {
+      throw stopped("the snapshot that the leader sent could not be loaded", e);
+    }
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return new AnnouncedSnapshot(snapshotTaker);
+  }
+
+  private static TermIndex termIndex(LogPosition at) {
+    return TermIndex.valueOf(at.term(), at.index());
+  }
+}

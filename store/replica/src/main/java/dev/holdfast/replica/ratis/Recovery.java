@@ -1,0 +1,138 @@
+package dev.holdfast.replica.ratis;
+
+import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.State;
+import dev.holdfast.replica.storage.DamagedSnapshotException;
+import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.Snapshot;
+import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.StorageException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The data that a node starts from: the newest readable snapshot, provided that the log continues
+/// from it without a gap. Together, snapshot and log must reach at least as far as the node had
+/// applied; otherwise acknowledged entries are lost.
+///
+/// @param formatVersion of the state
+/// @param snapshot the one whose state this is; none where the log reaches back to the beginning
+/// @param terms the last entry of each term that snapshot and log hold, as far as the log reaches
+///   back, in order
+public record Recovery(
+    State state, int formatVersion, Optional<Snapshot> snapshot, List<LogPosition> terms) {
+
+  public Recovery {
+    terms = List.copyOf(terms);
+  }
+
+  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+
+  private static final String REJOIN =
+      "; restore it from this node's own disk, or " + StorageException.WAY_BACK;
+
+  /// @param applied the last position that this node is known to have applied
+  /// @throws StorageException if log and snapshots are incomplete
+  public static Recovery run(
+      NodeFolder folder, SnapshotFolder snapshots, Optional<LogPosition> applied) {
+    Optional<LogExtent> log = LogCheck.run(folder.raftCurrent(), applied);
+    Recovery recovered = newestReadable(snapshots, log);
+    requireReach(folder, recovered, applied);
+    log.filter(recovered::isPast).ifPresent(needless -> dropLog(folder, needless));
+    return recovered;
+  }
+
+  private boolean isPast(LogExtent log) {
+    return snapshot.filter(it -> it.at().index() > log.last()).isPresent();
+  }
+
+  /// The snapshot came from another node, and this one stopped before Raft had dropped the log that
+  /// ends before it. At a start Raft would keep the file that was being written last, and refuse
+  /// every entry behind the snapshot for the gap between them.
+  private static void dropLog(NodeFolder folder, LogExtent log) {
+    try {
+      LogSegments.in(folder.raftCurrent()).delete();
+      folder.syncRaft();
+      LOG.info(
+          "The Raft log, entries {} to {}, was dropped: the snapshot is newer than all of it",
+          log.first(),
+          log.last());
+    } catch (IOException e) {
+      throw new StorageException(
+          "the Raft log in %s, which a snapshot has made needless, cannot be deleted: %s"
+              .formatted(folder.raftCurrent(), e),
+          e);
+    }
+  }
+
+  private static Recovery newestReadable(SnapshotFolder snapshots, Optional<LogExtent> log) {
+    List<Snapshot> damaged = new ArrayList<>();
+    List<String> reasons = new ArrayList<>();
+    for (Snapshot snapshot : snapshots.newestFirst()) {
+      try {
+        SnapshotFolder.Content content = snapshots.content(snapshot);
+        requireNoGap(Optional.of(snapshot), log, reasons);
+        damaged.forEach(snapshots::putAside);
+        return new Recovery(
+            content.state(),
+            content.header().formatVersion(),
+            Optional.of(snapshot),
+            terms(Optional.of(snapshot), log));
+      } catch (DamagedSnapshotException e) {
+        LOG.error("{}; an older one is tried", e.getMessage());
+        damaged.add(snapshot);
+        reasons.add(e.getMessage());
+      }
+    }
+    requireNoGap(Optional.empty(), log, reasons);
+    damaged.forEach(snapshots::putAside);
+    return new Recovery(
+        State.begunIn(Formats.OLDEST),
+        Formats.OLDEST,
+        Optional.empty(),
+        terms(Optional.empty(), log));
+  }
+
+  private static List<LogPosition> terms(Optional<Snapshot> snapshot, Optional<LogExtent> log) {
+    Optional<LogPosition> newer =
+        snapshot
+            .map(Snapshot::at)
+            .filter(at -> log.filter(it -> it.last() >= at.index()).isEmpty());
+    return newer.map(List::of).orElseGet(() -> log.map(LogExtent::terms).orElse(List.of()));
+  }
+
+  /// The last entry that snapshot and log hold; empty where there is neither.
+  public Optional<LogPosition> end() {
+    return terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast());
+  }
+
+  /// The log must hold the entry after the snapshot, or, behind the newest snapshot, nothing at
+  /// all.
+  private static void requireNoGap(
+      Optional<Snapshot> snapshot, Optional<LogExtent> log, List<String> reasons) {
+    long next = snapshot.map(it -> it.at().index() + 1).orElse(0L);
+    boolean reaches = log.map(it -> it.first() <= next).orElse(reasons.isEmpty());
+    if (!reaches) {
+      reasons.addFirst(
+          log.map(it -> "the Raft log begins with entry %d".formatted(it.first()))
+              .orElse("the Raft log is empty"));
+      throw new StorageException(
+          "entry %d is in no snapshot that can be read and not in the log: %s%s"
+              .formatted(next, String.join("; ", reasons), REJOIN));
+    }
+  }
+
+  private static void requireReach(
+      NodeFolder folder, Recovery recovered, Optional<LogPosition> applied) {
+    long reach = recovered.end().map(LogPosition::index).orElse(-1L);
+    if (applied.isPresent() && applied.get().index() > reach) {
+      throw new StorageException(
+          "the Raft log in %s ends with entry %d, but this node had applied entry %d: a part of the log is gone%s"
+              .formatted(folder.raftCurrent(), reach, applied.get().index(), REJOIN));
+    }
+  }
+}

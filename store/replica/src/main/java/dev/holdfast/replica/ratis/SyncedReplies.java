@@ -1,0 +1,80 @@
+package dev.holdfast.replica.ratis;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/// Acknowledges a leader's entries only once they are synced.
+///
+/// Ratis waits for the disk when it gets an entry for the first time. A leader that has lost its
+/// connection sends its last entries again, and Ratis acknowledges those at once, even if they are
+/// still in the queue of the log. The leader could then commit an entry that a power cut removes
+/// here.
+///
+/// @param <Q> the type of the leader's requests
+/// @param <R> the type of the replies
+final class SyncedReplies<Q, R> extends SimpleForwardingServerCall<Q, R> {
+
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, Runnable::run);
+
+  private final LongSupplier synced;
+  private final Deque<R> waiting = new ArrayDeque<>();
+
+  /// @param synced returns the last log index that is on the disk
+  SyncedReplies(ServerCall<Q, R> call, LongSupplier synced) {
+    super(call);
+    this.synced = synced;
+  }
+
+  /// Replies to entries stay in order. Heartbeats pass, because the leader waits for them.
+  @Override
+  public synchronized void sendMessage(R reply) {
+    if (isHeartbeat(reply) || waiting.isEmpty() && isSynced(reply)) {
+      super.sendMessage(reply);
+    } else {
+      waiting.add(reply);
+      if (waiting.size() == 1) {
+        LATER.execute(this::sendSynced);
+      }
+    }
+  }
+
+  private synchronized void sendSynced() {
+    if (isCancelled()) {
+      waiting.clear();
+    }
+    while (!waiting.isEmpty() && isSynced(waiting.peek())) {
+      super.sendMessage(waiting.poll());
+    }
+    if (!waiting.isEmpty()) {
+      LATER.execute(this::sendSynced);
+    }
+  }
+
+  private static boolean isHeartbeat(Object reply) {
+    return reply instanceof AppendEntriesReplyProto answer && answer.getIsHearbeat();
+  }
+
+  private boolean isSynced(Object reply) {
+    return !(reply instanceof AppendEntriesReplyProto answer)
+        || answer.getResult() != AppendResult.SUCCESS
+        || answer.getMatchIndex() <= synced.getAsLong();
+  }
+
+  /// The leader sends entries again that it got no reply for.
+  @Override
+  public synchronized void close(Status status, Metadata trailers) {
+    waiting.clear();
+    super.close(status, trailers);
+  }
+}
