@@ -82,7 +82,7 @@ class RepeatedEntriesTest {
   /// The log is synced under this lock.
   private Object disk() throws ReflectiveOperationException {
     StateMachine machine = node.division().getStateMachine();
-    var field = machine.getClass().getDeclaredField("logNames");
+    var field = machine.getClass().getDeclaredField("folderSync");
     field.setAccessible(true);
     return field.get(machine);
   }

@@ -16,24 +16,27 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/// Sends followers a heartbeat as soon as an entry is committed, so that they answer from it when
-/// the leader does. Otherwise Ratis informs them with the next entry or heartbeat, half an election
-/// timeout later; its own remedy is one more log entry per commit, which costs another disk write.
+/// Sends the followers a heartbeat as soon as an entry is committed, so that they answer from the
+/// new state when the leader does.
 ///
-/// A heartbeat carries the commit index only to a follower that has acknowledged all that was sent
-/// to it. The slower of two does so after the commit, so a thread watches for that moment, for a
-/// while. Each follower gets one heartbeat for an entry, and another only when that seems lost: on
-/// a busy machine, heartbeats that come faster than they are answered take the processor time
-/// needed to answer them.
+/// The defect is that `GrpcLogAppender.run` sends no message for a commit alone. A follower learns
+/// of it with the next entry or heartbeat, up to half an election timeout later. Ratis' own remedy
+/// is one more log entry for each commit, which costs another disk write.
 ///
-/// While entries follow each other closely, the next one carries the commit index, and a heartbeat
-/// would only compete with it. Then heartbeats wait a moment, and go only if no entry has come.
+/// A heartbeat can commit an entry only at a follower that has acknowledged everything that was
+/// sent to it. The slower of two followers acknowledges after the commit, so a thread polls for
+/// that moment for a limited time. Each follower gets one heartbeat for an entry, and another one
+/// only if the first seems lost. More heartbeats would take the processor time that a busy machine
+/// needs to answer them.
+///
+/// When entries follow each other closely, the next entry carries the commit index, and a heartbeat
+/// would only compete with it. The thread then waits a moment before it sends heartbeats.
 final class CommitNotifier implements AutoCloseable {
 
   private static final String KEY = "holdfast.commit-news";
   private static final Duration LOOK_EVERY = Duration.ofMillis(1);
 
-  /// Commits that are closer to each other count as following closely, and heartbeats wait so long.
+  /// After commits that are closer together than this, the heartbeats wait for this long.
   private static final Duration CLOSELY = Duration.ofMillis(8);
 
   /// A follower that takes longer gets the commit index with an ordinary heartbeat.
@@ -54,7 +57,7 @@ final class CommitNotifier implements AutoCloseable {
   private final Thread notifier;
   private long newest = -1;
 
-  /// Of the thread.
+  /// Only the notifier thread uses this field.
   private long notified = -1;
 
   private volatile boolean closed;
@@ -63,7 +66,7 @@ final class CommitNotifier implements AutoCloseable {
     notifier = RepeatedWork.start("announcing commits at " + node, () -> !closed, this::run);
   }
 
-  /// Makes Ratis hand over whatever sends entries to a follower.
+  /// Registers this notifier, so that [Transport] can give it the appender of each follower.
   void collectThrough(Parameters parameters) {
     parameters.put(KEY, this, CommitNotifier.class);
   }
@@ -84,8 +87,8 @@ final class CommitNotifier implements AutoCloseable {
         .toList();
   }
 
-  /// Like [#followers], with those that get no entries any more. A leader that stops still applies
-  /// what it has committed with them.
+  /// Like [#followers], but includes followers whose appender has stopped. A leader that is
+  /// stopping still applies the entries that it committed with their help.
   List<FollowerInfo> lastViews() {
     return appenders.values().stream().map(LogAppender::getFollower).toList();
   }
@@ -142,8 +145,8 @@ final class CommitNotifier implements AutoCloseable {
     notifier.interrupt();
   }
 
-  /// Ratis' gRPC transport, with a [ResendingAppender] for each follower, which is noted. Ratis
-  /// makes it by its class name.
+  /// Ratis' gRPC transport, changed to create a [ResendingAppender] for each follower and to
+  /// register it with the notifier. Ratis instantiates this class by its name.
   static final class Transport implements RpcType {
 
     @Override
@@ -153,13 +156,13 @@ final class CommitNotifier implements AutoCloseable {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-      CommitNotifier news = parameters.getNonNull(KEY, CommitNotifier.class);
+      CommitNotifier commits = parameters.getNonNull(KEY, CommitNotifier.class);
       return new GrpcFactory(parameters) {
         @Override
         public LogAppender newLogAppender(
             RaftServer.Division server, LeaderState state, FollowerInfo follower) {
           LogAppender appender = new ResendingAppender(server, state, follower);
-          news.appenders.put(appender.getFollowerId(), appender);
+          commits.appenders.put(appender.getFollowerId(), appender);
           return appender;
         }
       };

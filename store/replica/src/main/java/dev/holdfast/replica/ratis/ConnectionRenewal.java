@@ -21,24 +21,24 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives Raft new connections to members that were out of reach.
+/// Replaces Raft's connections to members that were unreachable.
 ///
-/// TCP repeats lost packets after pauses that double, and Ratis keeps a connection until it fails.
-/// After a partition of a minute, members would hear nothing from each other for another one. So
-/// this tries to connect to members that are silent, and replaces Raft's connection once that works
-/// again.
+/// The defect is that `GrpcServerProtocolClient` uses no keep-alive, and keeps a connection until
+/// it fails. TCP doubles its pause each time it repeats a lost packet, so after a partition of one
+/// minute the members could stay out of contact for another minute. This class probes the ports of
+/// silent members, and replaces the connection as soon as a port can be reached again.
 final class ConnectionRenewal implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionRenewal.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-  /// A follower answers heartbeats far more often.
+  /// A follower counts as silent after this time, which spans several heartbeats.
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
-  /// A member that accepts connections, and is silent for so long on the one that Raft has, gets
-  /// another one: a firewall may have forgotten the old one, or its handshake may never end. All
-  /// members count as silent while this node knows no leader.
+  /// The connection to a member is also replaced if the member accepts new connections but has been
+  /// silent for this long. A firewall may have forgotten the old connection, or its handshake may
+  /// never end. While this node knows no leader, all members count as silent.
   private static final Duration LOST = Duration.ofSeconds(20);
 
   private final RaftServer server;
@@ -50,7 +50,7 @@ final class ConnectionRenewal implements AutoCloseable {
   private long ledNanos = System.nanoTime();
   private volatile boolean closed;
 
-  /// @param followers the leader's view of them
+  /// @param followers returns the leader's view of its followers
   ConnectionRenewal(
       RaftServer server, RaftServer.Division division, Supplier<List<FollowerInfo>> followers) {
     this.server = server;
@@ -99,7 +99,7 @@ final class ConnectionRenewal implements AutoCloseable {
     try (Socket probe = new Socket()) {
       probe.connect(address(peer.getAddress()), (int) CONNECT_TIMEOUT.toMillis());
     } catch (ConnectException refused) {
-      // The machine answers, and so it would on the other connection.
+      // The machine answers, so it will also reset the old connection, and Ratis will notice that.
       return;
     } catch (IOException silent) {
       unreachable.add(peer.getId());
@@ -119,8 +119,9 @@ final class ConnectionRenewal implements AutoCloseable {
     return last != null && System.nanoTime() - last < LOST.toNanos();
   }
 
-  /// Ratis would give calls on the old connection 3 s to end, and as long again on a second one.
-  /// They cannot end, and nothing is sent meanwhile. In an interrupted thread it ends them at once.
+  /// Ratis waits 3 s for the calls on the old connection to end, and another 3 s for those on the
+  /// connection for heartbeats. They cannot end, and nothing is sent meanwhile. In an interrupted
+  /// thread, Ratis skips the waits and cancels the calls.
   private void renew(RaftPeerId peer) {
     renewedNanos.put(peer, System.nanoTime());
     Thread.startVirtualThread(() -> {

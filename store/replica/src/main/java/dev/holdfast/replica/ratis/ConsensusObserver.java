@@ -23,8 +23,9 @@ import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleFo
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.util.ProtoUtils;
 
-/// Sees in Ratis' messages and state what the recorder of the consensus needs, because Ratis has no
-/// hooks for it.
+/// Reads from Ratis' messages and state the events that [ConsensusRecorder] records for the check
+/// against the specification. Ratis has no hooks for most of them. This class only observes, and
+/// changes nothing.
 final class ConsensusObserver {
 
   private final String node;
@@ -94,7 +95,7 @@ final class ConsensusObserver {
     }
   }
 
-  /// The log has members at this place.
+  /// Records that the log has a configuration of members at this position.
   void logged(long term, long index, RaftConfigurationProto members) {
     if (recorder.isOn()) {
       recorder.logged(
@@ -117,12 +118,13 @@ final class ConsensusObserver {
     return ids;
   }
 
-  /// Term and vote were synced.
+  /// Records a term and a vote that have been synced.
   void voted(RaftStorageMetadata vote) {
     recorder.voted(vote.getTerm(), vote.getVotedFor().toString());
   }
 
-  /// This node knows a new leader, maybe itself. It holds Ratis' lock.
+  /// Called when this node learns of a new leader, which may be itself. The caller holds Ratis'
+  /// lock.
   void elected(RaftPeerId leader) {
     if (leader.toString().equals(node)) {
       division.ifPresent(raft -> recorder.leads(raft.getInfo().getCurrentTerm()));
@@ -133,8 +135,8 @@ final class ConsensusObserver {
     recorder.installed(snapshot);
   }
 
-  /// The entry at `index` was applied. A leader has then counted who holds it, if it is of its own
-  /// term; others were counted by earlier leaders.
+  /// At the leader, records which members hold the applied entry at `index`. Entries of earlier
+  /// terms are left out, because a leader does not commit them by counting their copies.
   void applied(long index) {
     if (recorder.isOn()) {
       division

@@ -30,7 +30,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The Raft server of this process: started, asked, and stopped.
+/// The Raft server of this process. This class starts it with all patches installed, and stops it.
 public final class EmbeddedRaft implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRaft.class);
@@ -41,9 +41,9 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final RaftGroup group;
   private final RaftThreads threads;
   private final ClientId client = ClientId.randomId();
-  private final CommitNotifier commitNews;
-  private final RaftPortThreads loops;
-  private final RaftCallSerializer turnstile = new RaftCallSerializer();
+  private final CommitNotifier commits;
+  private final RaftPortThreads portThreads;
+  private final RaftCallSerializer serializer = new RaftCallSerializer();
   private final ConsensusObserver observer;
   private volatile RaftServer server;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
@@ -64,14 +64,14 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.lostNothing = lostNothing;
     this.group = RaftSettings.group(config.cluster(), known);
     this.threads = new RaftThreads(config.node(), halt);
-    this.commitNews = new CommitNotifier(config.node());
-    this.loops = new RaftPortThreads(config.node());
-    this.observer = new ConsensusObserver(config.node(), recorder, commitNews::lastViews);
+    this.commits = new CommitNotifier(config.node());
+    this.portThreads = new RaftPortThreads(config.node());
+    this.observer = new ConsensusObserver(config.node(), recorder, commits::lastViews);
   }
 
   /// Starts the server.
   ///
-  /// @param offered to other nodes beside Raft
+  /// @param offered the services that the port offers to other nodes besides Raft
   public RaftServer.Division start(RaftStateMachine machine, List<ServerServiceDefinition> offered)
       throws IOException {
     requireLoopbackUnlessAllowed();
@@ -82,10 +82,10 @@ public final class EmbeddedRaft implements AutoCloseable {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         new RaftPortFilter(
-            loops,
+            portThreads,
             offered,
             new LeaderFailureDetector(() -> division),
-            turnstile,
+            serializer,
             this::synced,
             lostNothing,
             observer));
@@ -93,7 +93,7 @@ public final class EmbeddedRaft implements AutoCloseable {
         .tls()
         .map(tls -> new GrpcTlsConfig(tls.key(), tls.trust(), true))
         .ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, tls));
-    commitNews.collectThrough(parameters);
+    commits.collectThrough(parameters);
     server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(config.node()))
@@ -110,7 +110,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
     division = Optional.of(started);
-    renewal = Optional.of(new ConnectionRenewal(server, started, commitNews::followers));
+    renewal = Optional.of(new ConnectionRenewal(server, started, commits::followers));
     return started;
   }
 
@@ -151,10 +151,8 @@ public final class EmbeddedRaft implements AutoCloseable {
         });
   }
 
-  /// Changes the members of this cluster.
   public RatisMembers members(Executor completions) {
-    return new RatisMembers(
-        config, server, division.orElseThrow(), commitNews, client, completions);
+    return new RatisMembers(config, server, division.orElseThrow(), commits, client, completions);
   }
 
   /// The newest term this node knows; empty before it has started.
@@ -187,16 +185,17 @@ public final class EmbeddedRaft implements AutoCloseable {
     division
         .filter(it -> it.getInfo().isLeader())
         .filter(it -> it.getRaftLog().getNextIndex() == index + 1)
-        .ifPresent(_ -> commitNews.spread(index));
+        .ifPresent(_ -> commits.spread(index));
   }
 
-  /// Drops files of the log that a snapshot makes needless, but for the newest, which are kept for
-  /// nodes that are behind.
+  /// Deletes the files of the log that a snapshot has replaced. The newest of them are kept up to
+  /// the configured size, for nodes that are behind.
   ///
-  /// @param needless the last entry that need not stay
+  /// @param needless the last entry that may be deleted
   public void dropLog(long needless) {
     try {
-      long old = LogSegments.in(folder.raftCurrent()).lastEntryBefore(config.retention().logBytes());
+      long old =
+          LogSegments.in(folder.raftCurrent()).lastEntryBefore(config.retention().logBytes());
       division.ifPresent(it -> it.getRaftLog().purge(Math.min(needless, old)));
     } catch (IOException e) {
       LOG.warn("The log is kept until the next snapshot, since its folder cannot be read", e);
@@ -206,10 +205,10 @@ public final class EmbeddedRaft implements AutoCloseable {
   @Override
   public void close() throws IOException {
     threads.expectEnd();
-    turnstile.close();
-    commitNews.close();
+    serializer.close();
+    commits.close();
     renewal.ifPresent(ConnectionRenewal::close);
-    loops.close(() -> {
+    portThreads.close(() -> {
       if (server != null) {
         server.close();
       }

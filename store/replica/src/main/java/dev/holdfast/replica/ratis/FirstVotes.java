@@ -5,12 +5,15 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 
-/// Makes the votes of a node count that never had a log entry.
+/// Makes the vote of a node count that has never had a log entry.
 ///
-/// A candidate with committed entries does not count the vote of a node without any, because that
-/// node may have lost its data. So a new cluster that loses its first leader early could not elect
-/// another one. Here a node that lost nothing leaves the end of its log out of the reply, as old
-/// releases of Ratis do, and its vote counts.
+/// The defect is in `LeaderElection.waitForResults`: a candidate with committed entries ignores the
+/// vote of a node with an empty log, because that node may have lost its data. A new cluster that
+/// loses its first leader early can therefore not elect another one.
+///
+/// Holdfast detects lost data by other means. A node that has lost nothing leaves the end of its
+/// log out of its reply, as old releases of Ratis do, and `LeaderElection.nonEmptyLog` accepts such
+/// a vote.
 ///
 /// @param <Q> the type of the candidate's request
 /// @param <R> the type of the reply

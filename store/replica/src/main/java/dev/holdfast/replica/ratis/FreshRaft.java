@@ -31,10 +31,10 @@ public final class FreshRaft {
   /// The term of the snapshot. The first election is for the next one.
   private static final long FIRST_TERM = 1;
 
-  /// What is being made, in the folder itself.
+  /// The subfolder in which the files are prepared.
   private static final String PART = "part";
 
-  /// File systems have it at their top.
+  /// A folder that is the root of a file system has this entry even when it is empty.
   private static final String FOUND = "lost+found";
 
   private FreshRaft() {}
@@ -60,7 +60,7 @@ public final class FreshRaft {
     moveUp(part, folder);
   }
 
-  /// Whether this was interrupted here. No node has started from the folder then.
+  /// Whether an earlier attempt was interrupted. No node can have started from such a folder.
   private static boolean isUnfinished(Path folder) {
     return Files.exists(folder.resolve(PART)) && !Files.exists(folder.resolve(NodeFolder.RAFT));
   }
@@ -71,8 +71,9 @@ public final class FreshRaft {
     }
   }
 
-  /// A folder can be a disk of its own, which no other folder can replace. A node refuses to start
-  /// from a folder with its marker and without Raft's files, so these are moved last.
+  /// Moves the files one by one, because `folder` may be a mount point, which cannot be replaced.
+  /// The marker goes first and Raft's files go last, so that a node refuses to start from a
+  /// half-filled folder.
   private static void moveUp(Path part, Path folder) throws IOException {
     for (Path file :
         files(part).stream().sorted(Comparator.comparingInt(FreshRaft::order)).toList()) {

@@ -13,10 +13,12 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the members for the start of a node that has run before.
+/// Finds the members with which a node starts that has run before.
 ///
-/// Ratis reads them from a file of its own. If it failed to write that file it only logged so.
-/// Where the file is missing, broken or older than ours, ours is used.
+/// Ratis reads them from its file `raft-meta.conf`. The defect is that
+/// `RaftStorageImpl.writeRaftConfiguration` only logs a failed write, so the file can be outdated,
+/// and the log entry with the newer members may have been purged. If Ratis' file is missing, broken
+/// or older than Holdfast's [MembersFile], the node uses the latter.
 public final class KnownMembers {
 
   private static final Logger LOG = LoggerFactory.getLogger(KnownMembers.class);
@@ -24,9 +26,11 @@ public final class KnownMembers {
 
   private KnownMembers() {}
 
-  /// The members to begin with, if any were ever committed here. A new node that ended before it
-  /// received the configuration with itself knows only the earlier members, and Ratis starts no
-  /// node that is not among them. Renames Ratis' file where it is out of date.
+  /// Renames Ratis' file if it is outdated, and returns the last committed members.
+  ///
+  /// The result is empty if those members do not include `node`, because Ratis would not start it
+  /// then. This happens to a new node that stopped before it received the configuration that adds
+  /// it.
   public static Optional<Configuration> prepare(NodeFolder folder, String node) throws IOException {
     Optional<MembersFile.Known> known = folder.members().read();
     Path rafts = folder.raftCurrent().resolve(RAFTS_FILE);

@@ -9,15 +9,18 @@ import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 
-/// The time since this node was last in touch with a leader, which limits the age of its state.
+/// The time since this node last had contact with a leader, which limits how old its state can be.
 ///
-/// Ratis resets its own figure at every election, so this keeps the last contact that it has read.
-/// The node's readiness check reads it twice a second; after an election, the age may be overstated
-/// by that interval. A leader is in touch while a majority answers it, so the age also grows at a
-/// leader that is cut off.
+/// The defect is that the time in `DivisionInfo.getRoleInfoProto` starts anew with every election,
+/// even a failed one. This class therefore keeps the last contact that it has read. The node's
+/// readiness check reads it twice a second, so after an election the age can be too high by that
+/// interval.
+///
+/// A leader has contact as long as a majority answers it, so the age also grows at a leader that is
+/// cut off.
 public final class LeaderContact {
 
-  /// Reading costs as much as some answers do, and local reads ask with every answer.
+  /// Every local read needs the age, and asking Ratis for it costs as much as a small read.
   private static final Duration READ_EVERY = Duration.ofMillis(200);
 
   private final Supplier<RoleInfoProto> role;

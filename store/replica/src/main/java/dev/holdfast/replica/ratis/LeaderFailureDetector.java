@@ -5,9 +5,23 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -18,15 +32,16 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Detects that the leader's process has ended, long before an election timeout, and starts an
-/// election at once.
+/// Detects that the leader's process has ended, and starts an election at once.
 ///
-/// When a process ends, its machine closes the call that sent entries and refuses connections to
-/// its port. A leader that is paused, busy or cut off does neither, and is left to Raft's timeouts.
-/// A leader that is alive but whose port refuses connections, for example behind a firewall, may
-/// lose leadership to a node that a majority votes for. That is the only risk: Raft is safe
-/// whenever a node stands for election, and [dev.holdfast.replica.ratis.RaftCallSerializer] ensures
-/// that Ratis is too.
+/// The defect is that Ratis' `FollowerState` waits for a whole election timeout even if the
+/// leader's connection has been closed. When a process ends, its machine closes the call that sent
+/// the entries, and refuses connections to its port. This class acts only if both happen. A leader
+/// that is paused, busy or cut off causes neither, and is left to the election timeouts.
+///
+/// The only risk is that a live leader whose port refuses connections, for example behind a
+/// firewall, is replaced without need. Raft is safe whenever a node starts an election, and
+/// [RaftCallSerializer] ensures that Ratis is safe too.
 final class LeaderFailureDetector {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
@@ -40,7 +55,8 @@ final class LeaderFailureDetector {
   /// Far below the system's own connect timeout, which would look like a refusal.
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(250);
 
-  /// So that a network which cuts and refuses without end does not cost one election after another.
+  /// The least time between two early elections. Without it, a network that keeps cutting and
+  /// refusing connections would cause one election after another.
   private static final Duration REST = Duration.ofSeconds(10);
 
   private final Supplier<Optional<RaftServer.Division>> division;
@@ -111,8 +127,8 @@ final class LeaderFailureDetector {
     }
   }
 
-  /// Whether the leader's port refuses connections. Checks until it does, or a leader answers
-  /// again, or Raft has given this one up.
+  /// Probes the leader's port until it refuses connections, and then returns true. Returns false as
+  /// soon as a leader sends entries again, or this node no longer follows `leader`.
   private boolean isGone(RaftServer.Division raft, RaftPeer leader, long call)
       throws InterruptedException {
     int refusals = 0;
@@ -144,6 +160,99 @@ final class LeaderFailureDetector {
       return true;
     } catch (IOException silent) {
       return false;
+    }
+  }
+
+  /// Decides which node starts the election when the leader's process has ended.
+  ///
+  /// All remaining voters notice the failure at the same moment. If they all became candidates, the
+  /// votes could split, and a candidate that lacks an entry would be refused. Both cases cost an
+  /// election timeout. So only the voter with the longest log becomes a candidate, and among equal
+  /// logs the one with the lowest id. If that voter does not act, the election timeouts of the
+  /// others apply.
+  ///
+  /// @param last the end of this node's log
+  private record CandidateChoice(RaftServer.Division division, RaftPeerId leader, TermIndex last) {
+
+    /// A voter that takes longer would be of no help in an election.
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+    /// A voter and the end of its log.
+    private record Voter(String id, TermIndex last) {
+      static final Comparator<Voter> ORDER =
+          Comparator.comparing(Voter::last).reversed().thenComparing(Voter::id);
+
+      static Voter of(RequestVoteReplyProto reply) {
+        return new Voter(
+            RaftPeerId.valueOf(reply.getServerReply().getReplyId()).toString(),
+            TermIndex.valueOf(reply.getLastEntry()));
+      }
+    }
+
+    /// Whether this node should stand: a majority of the remaining voters answers, and none of them
+    /// precedes it.
+    boolean isOurs() throws InterruptedException {
+      Voters voters = Voters.of(division.getRaftConf());
+      Voter self = new Voter(division.getId().toString(), last);
+      Set<String> left = new TreeSet<>(Set.of(self.id()));
+      for (Voter other : ask(voters)) {
+        if (Voter.ORDER.compare(other, self) < 0) {
+          return false;
+        }
+        left.add(other.id());
+      }
+      return voters.areMajority(left);
+    }
+
+    private List<Voter> ask(Voters voters) throws InterruptedException {
+      List<Callable<RequestVoteReplyProto>> questions =
+          voters.all().stream()
+              .map(RaftPeerId::valueOf)
+              .filter(voter -> !voter.equals(division.getId()) && !voter.equals(leader))
+              .<Callable<RequestVoteReplyProto>>map(voter -> () -> ask(voter))
+              .toList();
+      try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
+        return each.invokeAll(questions, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
+            .filter(answer -> answer.state() == Future.State.SUCCESS)
+            .map(Future::resultNow)
+            // A voter with a later term has seen another candidate.
+            .filter(reply -> reply.getTerm() <= last.getTerm())
+            .map(Voter::of)
+            .toList();
+      }
+    }
+
+    /// Sends Raft's pre-vote request, only because the reply contains the end of the voter's log.
+    /// The request changes nothing at the voter, which most likely refuses it because it still has
+    /// a leader.
+    private RequestVoteReplyProto ask(RaftPeerId voter) throws IOException {
+      return division
+          .getRaftServer()
+          .getServerRpc()
+          .requestVote(
+              RequestVoteRequestProto.newBuilder()
+                  .setServerRequest(
+                      ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), voter))
+                  .setCandidateTerm(last.getTerm())
+                  .setCandidateLastEntry(last.toProto())
+                  .setPreVote(true)
+                  .build());
+    }
+
+    /// Makes this node a candidate, as if the leader had asked it to take over. Raft refuses if the
+    /// node already follows another leader, knows of a later term, has no vote, or has no entry of
+    /// that leader's term.
+    void stand() throws IOException {
+      RaftGroupMemberId asking =
+          RaftGroupMemberId.valueOf(leader, division.getMemberId().getGroupId());
+      division
+          .getRaftServer()
+          .startLeaderElection(
+              StartLeaderElectionRequestProto.newBuilder()
+                  .setServerRequest(
+                      ClientProtoUtils.toRaftRpcRequestProtoBuilder(asking, division.getId()))
+                  .setLeaderLastEntry(last.toProto())
+                  .build());
     }
   }
 }

@@ -16,12 +16,18 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks Raft's log before Raft reads it. Raft can only refuse a damaged log or drop everything
-/// behind the damage, and a power cut leaves the last entry torn.
+/// Checks Raft's log before Ratis reads it, and removes a last entry that a power cut has torn.
 ///
-/// A torn entry was never acknowledged, so it is cut off, after a copy was kept. It counts as torn
-/// only if it is the very last, only zeros follow it, and this node had not applied it. Anything
-/// else may be damage to acknowledged entries, and the node refuses to start.
+/// The defect is that `LogSegment.readSegmentFile` does not distinguish a torn entry from other
+/// damage. Depending on its `CorruptionPolicy`, it either refuses the whole log or drops everything
+/// after the damage.
+///
+/// A torn entry was never acknowledged, so this class keeps a copy of the file and cuts the entry
+/// off. An entry counts as torn only if it is the last one, only zeros follow it, and this node had
+/// not applied it. Any other damage may affect acknowledged entries, and the node refuses to start.
+///
+/// Known limit: a power cut can keep a later page of one sync and lose an earlier page. The node
+/// then refuses to start, although it has lost no acknowledged entry.
 final class LogCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
@@ -40,7 +46,7 @@ final class LogCheck {
   /// @param applied the last position that this node is known to have applied
   /// @return the entries in the log, if any
   /// @throws StorageException if the log is damaged
-  static Optional<LogExtent> run(Path folder, Optional<LogPosition> applied) {
+  static Optional<Extent> run(Path folder, Optional<LogPosition> applied) {
     try {
       LogSegments segments = LogSegments.in(folder);
       segments.requireNoGap();
@@ -54,7 +60,7 @@ final class LogCheck {
       }
       return segments.all().isEmpty() || last < segments.all().getFirst().first()
           ? Optional.empty()
-          : Optional.of(new LogExtent(segments.all().getFirst().first(), check.terms));
+          : Optional.of(new Extent(segments.all().getFirst().first(), check.terms));
     } catch (IOException e) {
       throw new StorageException("the Raft log in %s cannot be read: %s".formatted(folder, e), e);
     }
@@ -82,7 +88,8 @@ final class LogCheck {
     terms.add(new LogPosition(entry.term(), entry.index()));
   }
 
-  /// The index of the last whole entry of an open segment; the one before it if there is none.
+  /// The index of the last whole entry of an open segment, or the index before the segment if it
+  /// has no whole entry.
   private long lastOf(LogSegments.Segment segment) throws IOException {
     byte[] octets = Files.readAllBytes(segment.file());
     LogFrames frames = new LogFrames(octets);
@@ -111,7 +118,8 @@ final class LogCheck {
     return last;
   }
 
-  /// Raft removes a segment with an unfinished header; with other content the file is damaged.
+  /// Ratis deletes a segment that has only the beginning of a header. Any other content without a
+  /// header is damage.
   private static void requireUnbegun(LogSegments.Segment segment, byte[] octets) {
     int same = Math.max(0, Arrays.mismatch(octets, LogFrames.HEADER));
     if (!new LogFrames(octets).isZeroFrom(same)) {
@@ -151,5 +159,23 @@ final class LogCheck {
   private static StorageException damaged(LogSegments.Segment segment, int at, String how) {
     return new StorageException(
         "the Raft log %s is damaged at octet %d: %s%s".formatted(segment.file(), at, how, REJOIN));
+  }
+
+  /// The entries that the log on disk holds, from `first` on, without a gap.
+  ///
+  /// @param terms the last entry of each term in it, in order; never empty
+  record Extent(long first, List<LogPosition> terms) {
+    Extent {
+      terms = List.copyOf(terms);
+    }
+
+    long last() {
+      return end().index();
+    }
+
+    /// The last entry.
+    LogPosition end() {
+      return terms.getLast();
+    }
   }
 }

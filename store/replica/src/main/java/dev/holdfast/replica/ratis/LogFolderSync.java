@@ -10,18 +10,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.ratis.server.RaftServerConfigKeys;
 
-/// Syncs the folder of Raft's log, so that file names survive a power cut. Ratis syncs the content
-/// of files and never the folder, so a file of acknowledged entries could lose its name, or a vote
-/// could be found under its old one.
+/// Syncs the folder of Raft's log, so that the names of its files survive a power cut.
 ///
-/// It is called before each sync of the log and then only checks that the file being written still
-/// has its name: as long as it has, no file has begun or ended.
+/// The defect is that `SegmentedRaftLogWorker` creates, renames and deletes files without ever
+/// syncing their folder. A power cut could remove a whole file of acknowledged entries.
+///
+/// This class is called before each sync of the log. Usually it only checks that the open file
+/// still has its name, because no other file can have been started or closed in that case.
 final class LogFolderSync {
 
-  /// Syncs that may be queued in front of a truncation: a dropped file may come back under the same
-  /// name behind them.
-  private static final int QUEUED = 4096;
+  /// The number of log syncs after a truncation for which the folder is synced in any case. A
+  /// truncation can delete the open file, and a new one can get the same name, which the usual
+  /// check would miss. The truncation waits in Ratis' queue behind at most this many writes.
+  private static final int QUEUED = RaftServerConfigKeys.Log.QUEUE_ELEMENT_LIMIT_DEFAULT;
 
   private final Path folder;
   private Set<Path> durable = Set.of();
@@ -33,7 +36,7 @@ final class LogFolderSync {
     this.open = folder.resolve("none yet");
   }
 
-  /// Entries are about to be synchronised, and acknowledged after that.
+  /// Called before Ratis syncs entries and acknowledges them.
   synchronized void beforeSync() throws IOException {
     if (syncsOwed > 0 || !Files.exists(open)) {
       syncsOwed = Math.max(0, syncsOwed - 1);
@@ -41,12 +44,13 @@ final class LogFolderSync {
     }
   }
 
-  /// Entries at the end of the log are about to be dropped, because a leader has others there.
+  /// Called when Ratis queues the removal of entries that differ from the leader's.
   synchronized void beforeTruncate() {
     syncsOwed = QUEUED;
   }
 
-  /// Syncs the folder, and the files that were completed and cut to their length since.
+  /// Syncs the folder, and the files that Ratis has closed and cut to their length since the last
+  /// time.
   private void sync() throws IOException {
     LogSegments segments = LogSegments.in(folder);
     Set<Path> names = new HashSet<>();
@@ -69,7 +73,7 @@ final class LogFolderSync {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     } catch (NoSuchFileException purged) {
-      // A snapshot has made it needless.
+      // Ratis has just deleted the file, because a snapshot contains its entries.
     }
   }
 }

@@ -5,7 +5,10 @@ import org.apache.ratis.metrics.impl.DefaultTimekeeperImpl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
-/// How long the disk takes to sync the log, as Ratis measures it.
+/// Reads how long the disk takes to sync the log, as Ratis measures it.
+///
+/// Ratis' interface `Timekeeper` can record times but not return them, so this class casts to the
+/// implementation. If Ratis changes its classes, the result is zero.
 public final class LogSyncTime {
 
   private LogSyncTime() {}

@@ -4,15 +4,16 @@ import java.lang.reflect.Field;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
 
-/// Ratis' monitor of pauses of the JVM, which wakes up three times a second.
+/// Stops Ratis' monitor of JVM pauses. The defect is that `RaftServerProxy` always starts the
+/// monitor, which wakes an idle node three times a second.
 ///
-/// It makes a leader step down after a pause of 2 s. By then the other nodes have elected a new
-/// leader, and their first answer has the same effect.
+/// The monitor makes a leader step down after a pause of 2 s. That is not needed: by then the other
+/// nodes have elected a new leader, and their first reply has the same effect.
 final class PauseMonitor {
 
   private PauseMonitor() {}
 
-  /// Ratis has no setting for that.
+  /// This needs reflection, because Ratis has no setting for it.
   static void stop(RaftServer server) {
     try {
       Field monitor = server.getClass().getDeclaredField("pauseMonitor");

@@ -5,8 +5,11 @@ import java.util.concurrent.CompletionException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 
-/// Keeps Ratis from ending the process behind our back: it would call `System.exit` when its port
-/// is taken, and install a handler that does so for an uncaught exception in any thread at all.
+/// Keeps Ratis from ending the process.
+///
+/// The defect is that `GrpcServicesImpl.startImpl` calls `System.exit` through `ExitUtils` if its
+/// port is taken. `ExitUtils` also installs a default handler that exits after an uncaught
+/// exception in any thread of the process.
 final class ProcessExits {
 
   private ProcessExits() {}

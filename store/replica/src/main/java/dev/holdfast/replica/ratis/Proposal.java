@@ -8,8 +8,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// An entry on its way into the log, which knows whether it has got there. Before that, a failure
-/// means that nothing happened; after it, the outcome is unknown here.
+/// A log entry that this node proposes. It records whether Ratis has begun to append it: a failure
+/// before that point means that nothing happened, and a failure after it leaves the outcome
+/// unknown.
 public final class Proposal implements Message {
 
   private final LogEntry entry;
@@ -21,7 +22,7 @@ public final class Proposal implements Message {
     this.octets = UnsafeByteOperations.unsafeWrap(octets);
   }
 
-  /// An entry that puts `requests` in order.
+  /// An entry with `requests`, in their order.
   public static Proposal of(Instant stamp, List<EncodedRequest> requests) {
     return new Proposal(LogEntry.of(stamp, requests), LogEntry.encode(stamp, requests));
   }
@@ -32,7 +33,7 @@ public final class Proposal implements Message {
         new LogEntry(formatVersion, stamp, List.of()), LogEntry.encode(formatVersion, stamp));
   }
 
-  /// The entry as every other node reads it from the log; this one need not.
+  /// The entry as an object, so that the proposing node does not have to decode it from the log.
   LogEntry entry() {
     return entry;
   }

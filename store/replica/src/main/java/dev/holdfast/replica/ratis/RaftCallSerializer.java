@@ -4,16 +4,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 
-/// Passes entries and requests for votes to Ratis one after the other.
+/// Passes entries and requests for votes to Ratis one at a time.
 ///
-/// Ratis checks whether a leader's term is still valid, releases its lock, and only then appends
-/// the leader's entries. A thread that is delayed between the two would continue after a newer
-/// leader was elected, and cut off entries which that one has committed; a vote given in between
-/// could go to a candidate that lacks an entry which is about to be acknowledged. So each call
-/// waits here until the one before it has finished.
+/// The defect is in `RaftServerImpl.appendEntriesAsync`. It checks that the leader's term is still
+/// valid, releases the server's lock, and only then appends the entries. A thread that is delayed
+/// between the two steps can continue after a newer leader was elected, and truncate entries which
+/// that leader has committed. A vote between the two steps can also go to a candidate that lacks an
+/// entry which this node is about to acknowledge.
 ///
-/// Once closed it passes nothing on: Ratis would log an error with a stack trace for each message
-/// that arrives while it stops. The senders notice the stop when the port closes, a moment later.
+/// The lock of this class covers both steps only if Ratis appends on the calling thread, which
+/// [RaftSettings] ensures. The calls `installSnapshot` and `startLeaderElection` do not take the
+/// lock.
+///
+/// After [#close], no message is passed on, because Ratis would log an error with a stack trace for
+/// each message that arrives while it stops. The senders notice the stop a moment later, when the
+/// port closes.
 final class RaftCallSerializer {
 
   private final ReentrantLock passing = new ReentrantLock(true);
@@ -27,7 +32,7 @@ final class RaftCallSerializer {
         pass(() -> super.onMessage(message));
       }
 
-      /// A call with one message is only carried out now.
+      /// gRPC runs a call with a single request here, and not in `onMessage`.
       @Override
       public void onHalfClose() {
         pass(super::onHalfClose);

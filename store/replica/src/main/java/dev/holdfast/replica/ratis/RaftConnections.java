@@ -7,10 +7,14 @@ import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 
-/// Limits the connections of the port between nodes, before TLS and gRPC see them.
+/// Limits the number of connections to the port between nodes, before TLS and gRPC see them.
+///
+/// The defect is that `GrpcServicesImpl` accepts any number of connections. Clients that connect
+/// and send nothing could use up the file descriptors of the process, which the log needs too.
 final class RaftConnections extends ChannelInboundHandlerAdapter {
 
-  /// A member has a few connections to each other one, and all may have one address.
+  /// A member needs a few connections to each other member. There is no lower limit for one
+  /// address, because all members may run on one machine.
   private static final int TOTAL = 128;
 
   private final OpenConnections open = new OpenConnections(TOTAL, TOTAL);

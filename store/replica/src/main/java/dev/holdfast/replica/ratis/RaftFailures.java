@@ -7,7 +7,7 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 
-/// Ratis' reasons for not taking an entry, in words for people.
+/// Translates the exceptions with which Ratis refuses an entry into sentences for the caller.
 public final class RaftFailures {
 
   private RaftFailures() {}

@@ -18,9 +18,10 @@ import org.apache.ratis.server.RaftConfiguration;
 
 /// Converts a [Configuration] to Ratis' peers and back.
 ///
-/// Ratis stores addresses for clients and administrators in a peer and never uses them. The first
-/// holds the member's gRPC address; the second a text of ours with everything else, in which the
-/// cluster's values are the same at each peer: `version=3;removed=n2,n5;dns=...;http=...`.
+/// A peer has an address for clients and one for administrators, which Ratis stores in the log but
+/// does not use here. The first holds the member's gRPC address. The second holds everything else
+/// as text, such as `version=3;removed=n2,n5;dns=...;http=...`. Values of the whole cluster are
+/// repeated at each peer.
 final class RaftPeers {
 
   private static final String VERSION = "version";

@@ -16,8 +16,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
-/// Limits the port between nodes to Raft calls among its members and the services of ours. Ratis
-/// would also let any client write to the log and change the membership there.
+/// Restricts the port between nodes to Raft's own calls and Holdfast's services, and installs the
+/// patches that intercept Raft's calls.
+///
+/// The defect is that `GrpcServicesImpl` always offers the services for clients and administrators,
+/// without any authorisation. Anyone who can connect could write to the log and change the members.
 final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor {
 
   private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
@@ -26,38 +29,38 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private static final String VOTE =
       RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName();
 
-  private final RaftPortThreads loops;
+  private final RaftPortThreads portThreads;
   private final List<ServerServiceDefinition> own;
   private final Set<String> ownNames;
-  private final LeaderFailureDetector leaderLoss;
-  private final RaftCallSerializer turnstile;
+  private final LeaderFailureDetector failureDetector;
+  private final RaftCallSerializer serializer;
   private final LongSupplier synced;
   private final BooleanSupplier lostNothing;
   private final ConsensusObserver observer;
 
-  /// @param loops serve the port
+  /// @param portThreads the threads that serve the port
   /// @param own the services offered beside Raft
-  /// @param leaderLoss watches the calls over which leaders send entries
-  /// @param turnstile serialises entries and requests for votes
+  /// @param failureDetector watches the calls over which leaders send entries
+  /// @param serializer serialises entries and requests for votes
   /// @param synced returns the last index of this node's log that is on the disk
   /// @param lostNothing whether this node's folder is known to be complete
-  /// @param observer sees what Ratis made of entries
+  /// @param observer records how Ratis has processed the entries
   RaftPortFilter(
-      RaftPortThreads loops,
+      RaftPortThreads portThreads,
       List<ServerServiceDefinition> own,
-      LeaderFailureDetector leaderLoss,
-      RaftCallSerializer turnstile,
+      LeaderFailureDetector failureDetector,
+      RaftCallSerializer serializer,
       LongSupplier synced,
       BooleanSupplier lostNothing,
       ConsensusObserver observer) {
-    this.loops = loops;
+    this.portThreads = portThreads;
     this.own = List.copyOf(own);
     this.ownNames =
         own.stream()
             .map(service -> service.getServiceDescriptor().getName())
             .collect(Collectors.toUnmodifiableSet());
-    this.leaderLoss = leaderLoss;
-    this.turnstile = turnstile;
+    this.failureDetector = failureDetector;
+    this.serializer = serializer;
     this.synced = synced;
     this.lostNothing = lostNothing;
     this.observer = observer;
@@ -66,7 +69,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    loops.serve(builder);
+    portThreads.serve(builder);
     own.forEach(builder::addService);
     return builder.intercept(this);
   }
@@ -91,12 +94,12 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
     if (method.equals(APPEND)) {
-      return leaderLoss.follow(
-          turnstile.before(
+      return failureDetector.follow(
+          serializer.before(
               observer.follow(next.startCall(new SyncedReplies<>(call, synced), headers))));
     }
     return method.equals(VOTE)
-        ? turnstile.before(next.startCall(new FirstVotes<>(call, lostNothing), headers))
+        ? serializer.before(next.startCall(new FirstVotes<>(call, lostNothing), headers))
         : next.startCall(call, headers);
   }
 }

@@ -11,12 +11,13 @@ import org.apache.ratis.thirdparty.io.netty.channel.ReflectiveChannelFactory;
 import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
 import org.apache.ratis.util.NettyUtils;
 
-/// The threads that serve the port between nodes. They are its own, so that its connections end
-/// with them.
+/// The threads that serve the port between nodes. The port has its own threads, so that stopping
+/// them closes all its connections.
 ///
-/// gRPC does not ensure that: on shutdown it forgets a connection that is just being set up, and
-/// then waits for its end as long as the other side keeps it. Ratis waits for gRPC without a limit.
-/// A node that stopped while another one connected to it would never finish stopping.
+/// The defect is that `GrpcServicesImpl.closeImpl` waits for the gRPC server without a time limit.
+/// During a shutdown, gRPC misses a connection that is just being set up, and then waits for as
+/// long as the other side keeps it open. A node that stopped while another one was connecting would
+/// never finish stopping.
 final class RaftPortThreads {
 
   /// The time that open connections have to end by themselves.

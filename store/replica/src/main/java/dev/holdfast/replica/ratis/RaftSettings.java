@@ -21,7 +21,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/// Ratis' settings, each with the reason why it is not left alone.
+/// The settings of Ratis, with the reasons for those that differ from the defaults.
 public final class RaftSettings {
 
   /// An entry above this would make the leader step down; requests are capped well below.
@@ -70,11 +70,12 @@ public final class RaftSettings {
   }
 
   private static void log(RaftProperties properties, ReplicaConfig.Retention retention) {
-    // One more entry per commit, for nothing we need.
+    // The default writes one more entry for each commit. CommitNotifier and Replay replace it.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-    // Composing appends costs a third of the throughput.
+    // Safety depends on this: composed appends run in another thread, outside the lock of
+    // RaftCallSerializer. They also cost a third of the throughput.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // The other policy drops everything behind the damage; LogCheck has looked before.
+    // The other policy drops everything after the damage. LogCheck has removed a torn last entry.
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setUseMemory(properties, false);
@@ -86,13 +87,13 @@ public final class RaftSettings {
     if (segment.getSize() < RaftServerConfigKeys.Log.PREALLOCATED_SIZE_DEFAULT.getSize()) {
       RaftServerConfigKeys.Log.setPreallocatedSize(properties, segment);
     }
-    // The cache holds decoded entries on the heap, those of the open file besides; two more serve a
-    // follower that lags a little.
+    // The cache keeps decoded entries on the heap. Besides the open file, two closed files are
+    // enough for a follower that lags a little.
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("64MB"));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, LARGEST_ENTRY);
     // Ratis holds an entry back until a millisecond has passed since anything was sent, a heartbeat
-    // included; entries are gathered by Batcher, and one alone need not wait.
+    // included. LogBatcher gathers requests already, so an entry need not wait.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     // A leader retries the connection to a lost follower ten times at once, then every 250 ms. With
     // Ratis' default it would wait up to 5 s, and a node that comes back would be useless until
@@ -101,7 +102,7 @@ public final class RaftSettings {
     RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("128MB"));
     RaftServerConfigKeys.setStorageFreeSpaceMin(
         properties, SizeInBytes.valueOf(retention.freeBytes()));
-    // EmbeddedRaft sets each time up to where the log is dropped.
+    // EmbeddedRaft decides how far the log is purged, and Ratis must not skip any purge.
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
   }
 
@@ -113,7 +114,8 @@ public final class RaftSettings {
   }
 
   private static void reads(RaftProperties properties) {
-    // Ratis' linearizable reads are not; Confirmation does it instead.
+    // Ratis' linearizable reads can be stale, because ReadIndexHeartbeats never confirms the same
+    // commit index twice. ReadConfirmation replaces them.
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.DEFAULT);
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
     // Repeated requests are known by the replicated request table, not by this cache.

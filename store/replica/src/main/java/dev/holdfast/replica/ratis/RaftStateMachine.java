@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,14 +35,20 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 
-/// The hooks that Ratis calls, each in a few lines; the work is done elsewhere. Where Ratis would
-/// log an error and continue, this stops the node.
+/// The hooks that Ratis calls to apply entries, to sync files and to install snapshots.
+///
+/// After a failure, Ratis logs the error and continues. `StateMachineUpdater.applyLog` skips an
+/// entry whose future has failed, and `SegmentedRaftLogWorker.run` fails all later writes while the
+/// node remains the leader. These hooks stop the node instead.
 public final class RaftStateMachine extends BaseStateMachine {
 
   private static final String REMOVED =
@@ -63,7 +70,7 @@ public final class RaftStateMachine extends BaseStateMachine {
   private final BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch;
   private final IncomingSnapshot coming = new IncomingSnapshot(this::fetchNewer);
   private volatile Map<String, String> members;
-  private final LogFolderSync logNames;
+  private final LogFolderSync folderSync;
   private volatile boolean closing;
   private ConsensusObserver observer;
 
@@ -87,17 +94,17 @@ public final class RaftStateMachine extends BaseStateMachine {
     this.loaded = loaded;
     this.fetch = fetch;
     this.members = addresses(known);
-    this.logNames = new LogFolderSync(folder.raftCurrent());
+    this.folderSync = new LogFolderSync(folder.raftCurrent());
   }
 
-  // Start, and the end.
+  // Starting and stopping.
 
   /// Called before Ratis starts.
   void report(ConsensusObserver observer) {
     this.observer = observer;
   }
 
-  /// Ratis has its files and has not yet talked to anyone.
+  /// Ratis calls this when it has opened its files, and before it contacts any other node.
   @Override
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
@@ -109,12 +116,13 @@ public final class RaftStateMachine extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }
 
-  /// From here on Ratis may close without that being a failure.
+  /// Announces a regular stop. If Ratis closes without this announcement, that is a failure.
   public void expectClose() {
     closing = true;
   }
 
-  /// Ratis reports the reason after it has closed, if it knows one, so this waits for it.
+  /// Stops the node if Ratis has closed itself. Ratis reports the reason only after this call, if
+  /// at all, so the general message waits for a better one.
   @Override
   public void close() throws IOException {
     if (!closing) {
@@ -130,8 +138,8 @@ public final class RaftStateMachine extends BaseStateMachine {
     super.close();
   }
 
-  /// Ratis closes the server of this group alone for one reason: it stood for election, and learned
-  /// that it is no member any more.
+  /// Ratis closes a single group of its server for only one reason: the node asked for votes, and
+  /// learned that it is no longer a member.
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
     if (allServers) {
@@ -252,11 +260,11 @@ public final class RaftStateMachine extends BaseStateMachine {
         "its term and its vote could not be written; check the disk", Optional.of(cause));
   }
 
-  /// The log is about to be synchronised, and its new entries acknowledged after that.
+  /// Ratis calls this before it syncs the log and acknowledges the new entries.
   @Override
   public CompletableFuture<Void> flush(long index) {
     try {
-      logNames.beforeSync();
+      folderSync.beforeSync();
       return CompletableFuture.completedFuture(null);
     } catch (IOException e) {
       throw stopped("the Raft folder could not be synchronised; check the disk", e);
@@ -265,7 +273,7 @@ public final class RaftStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Void> truncate(long index) {
-    logNames.beforeTruncate();
+    folderSync.beforeTruncate();
     return CompletableFuture.completedFuture(null);
   }
 
@@ -282,13 +290,17 @@ public final class RaftStateMachine extends BaseStateMachine {
 
   // Snapshots.
 
-  /// A leader calls this where its log lacks what this node needs next, and for every member that
-  /// is new to it. A node whose own log leads into the leader's needs no snapshot: this sets up to
-  /// where Ratis' log is good, and Ratis reports that to the leader when it asks again.
+  /// Called when the leader's log lacks the entries that this node needs next, and whenever this
+  /// node is new to the leader.
   ///
-  /// While Ratis waits for a snapshot it refuses all entries, and after a change of leader it may
-  /// wait for ever. So this answers that there is no snapshot until there is one. Only a node that
-  /// has nothing yet waits, and is spared a long log.
+  /// The defect is that `SnapshotInstallationHandler` refuses all entries until the returned future
+  /// has completed and a leader has sent another notification. A new leader that has the missing
+  /// entries sends none, so the node could wait for ever. This method therefore fetches the
+  /// snapshot in the background, and returns "no snapshot" until it has arrived. Only a node with
+  /// an empty log waits, which saves it from receiving a long log.
+  ///
+  /// A node that has applied everything before the leader's first entry needs no snapshot. This
+  /// method then raises Ratis' snapshot index, which Ratis reports when the leader asks again.
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
@@ -306,7 +318,7 @@ public final class RaftStateMachine extends BaseStateMachine {
         toInstall(coming.ifHere(leader, Math.max(first - 1, applied + 1)).filter(this::isAhead)));
   }
 
-  /// The newest snapshot of `leader`, if it has more than this node.
+  /// Fetches the newest snapshot of `leader`, if it reaches at least the index `least`.
   private CompletableFuture<Optional<Snapshot>> fetchNewer(RaftPeerProto leader, long least) {
     return fetch
         .apply(leader, least)
@@ -348,7 +360,7 @@ public final class RaftStateMachine extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
-  /// Ratis has dropped the log up to the snapshot; from here on its state is ours.
+  /// Loads the fetched snapshot, after Ratis has dropped the log up to it.
   @Override
   public void reinitialize() {
     try {
@@ -372,5 +384,63 @@ public final class RaftStateMachine extends BaseStateMachine {
 
   private static TermIndex termIndex(LogPosition at) {
     return TermIndex.valueOf(at.term(), at.index());
+  }
+
+  /// Gives Ratis the position of the newest snapshot, but no files. Holdfast copies snapshots
+  /// itself, because Ratis' `SnapshotManager` does not sync the files that it installs.
+  private record AnnouncedSnapshot(SnapshotTaker snapshotTaker) implements StateMachineStorage {
+
+    @Override
+    public SnapshotInfo getLatestSnapshot() {
+      return snapshotTaker
+          .announced()
+          .map(snapshot ->
+              new FileListSnapshotInfo(
+                  List.of(), TermIndex.valueOf(snapshot.at().term(), snapshot.at().index())))
+          .orElse(null);
+    }
+
+    @Override
+    public void init(RaftStorage storage) {
+      // NodeFolder has created the folder of the snapshots.
+    }
+
+    @Override
+    public void format() {
+      // A new data folder has no snapshots to delete.
+    }
+
+    @Override
+    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
+      // SnapshotTaker deletes old snapshots when it has written a new one.
+    }
+  }
+
+  /// The snapshot that this node is fetching in the background. The leader repeats its request to
+  /// install a snapshot until this one has arrived.
+  private static final class IncomingSnapshot {
+
+    private final BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch;
+    private CompletableFuture<Optional<Snapshot>> coming =
+        CompletableFuture.completedFuture(Optional.empty());
+
+    /// @param fetch gets the newest snapshot of a leader, if it is of a given index or a later one
+    IncomingSnapshot(BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch) {
+      this.fetch = fetch;
+    }
+
+    /// The snapshot, if it is here and of index `least` or a later one. If no such snapshot is here
+    /// or on its way, begins to fetch that of `leader`.
+    synchronized Optional<Snapshot> ifHere(RaftPeerProto leader, long least) {
+      if (!coming.isDone()) {
+        return Optional.empty();
+      }
+      Optional<Snapshot> here =
+          coming.exceptionally(_ -> Optional.empty()).join().filter(it -> it.at().index() >= least);
+      if (here.isEmpty()) {
+        coming = fetch.apply(leader, least);
+      }
+      return here;
+    }
   }
 }

@@ -2,8 +2,11 @@ package dev.holdfast.replica.ratis;
 
 import dev.holdfast.replica.FatalErrorHandler;
 
-/// The threads of the Raft server. If an uncaught exception ends one of them, the server would
-/// continue without it and only look alive; this stops the node instead.
+/// The thread group of the Raft server. It stops the node when an uncaught exception ends one of
+/// its threads.
+///
+/// Ratis does not restart such a thread. With its exit handler disabled by [ProcessExits], the
+/// server would continue without the thread, and would only appear to work.
 final class RaftThreads extends ThreadGroup {
 
   private final FatalErrorHandler halt;

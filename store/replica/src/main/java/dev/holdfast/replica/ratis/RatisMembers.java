@@ -5,12 +5,15 @@ import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.MemberHealth;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.MembershipRefusedException;
 import dev.holdfast.replica.membership.MembershipRules;
 import dev.holdfast.replica.membership.Progress;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +39,8 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Changes of the members through the Raft server of this process, one at a time, each step against
-/// the very configuration it was judged on.
+/// Changes the members through the Raft server of this process. Only one change runs at a time, and
+/// each of its steps succeeds only if no other change has come in between.
 public final class RatisMembers implements Members {
 
   private static final Logger LOG = LoggerFactory.getLogger(RatisMembers.class);
@@ -45,7 +48,7 @@ public final class RatisMembers implements Members {
   private final ReplicaConfig config;
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final CommitNotifier news;
+  private final CommitNotifier commits;
   private final ClientId client;
   private final Executor completions;
   private final AtomicLong calls = new AtomicLong();
@@ -60,13 +63,13 @@ public final class RatisMembers implements Members {
       ReplicaConfig config,
       RaftServer server,
       RaftServer.Division division,
-      CommitNotifier news,
+      CommitNotifier commits,
       ClientId client,
       Executor completions) {
     this.config = config;
     this.server = server;
     this.division = division;
-    this.news = news;
+    this.commits = commits;
     this.client = client;
     this.completions = completions;
   }
@@ -82,12 +85,13 @@ public final class RatisMembers implements Members {
       return List.of();
     }
     long last = division.getRaftLog().getNextIndex() - 1;
-    return news.followers().stream().map(follower -> progress(follower, last)).toList();
+    return commits.followers().stream().map(follower -> progress(follower, last)).toList();
   }
 
   private static Progress progress(FollowerInfo follower, long last) {
     long match = follower.getMatchIndex();
-    // Ratis lets both begin with the same moment, and sets them apart with the first answer.
+    // FollowerInfo has no flag for a follower that has never answered. Ratis initialises these two
+    // times with the same value, and they differ after the first answer.
     boolean heard =
         !follower.getLastRpcResponseTime().equals(follower.getLastRespondedAppendEntriesSendTime());
     return new Progress(
@@ -153,10 +157,10 @@ public final class RatisMembers implements Members {
         });
   }
 
-  /// Makes `change` while no other is under way; a second call for the same change waits for the
-  /// first.
+  /// Runs the `steps` of `change`, unless another change is under way. A second call for the same
+  /// change waits for the first one.
   private CompletableFuture<Configuration> alone(
-      MembershipChange change, Supplier<CompletableFuture<Configuration>> deed) {
+      MembershipChange change, Supplier<CompletableFuture<Configuration>> steps) {
     CompletableFuture<Configuration> made = new CompletableFuture<>();
     Optional<UnderWay> other =
         underWay.getAndUpdate(
@@ -168,7 +172,8 @@ public final class RatisMembers implements Members {
           .orElseGet(() -> CompletableFuture.failedFuture(changeUnderWay()));
     }
     try {
-      deed.get()
+      steps
+          .get()
           .whenComplete((configuration, failure) -> {
             underWay.set(Optional.empty());
             if (failure == null) {
@@ -208,7 +213,7 @@ public final class RatisMembers implements Members {
     return walked;
   }
 
-  /// Takes one step, against the configuration as it is now.
+  /// Changes the members from the current configuration to `next`.
   public CompletableFuture<Configuration> step(Configuration next) {
     RaftConfiguration now = division.getRaftConf();
     SetConfigurationRequest request =
@@ -314,5 +319,58 @@ public final class RatisMembers implements Members {
     }
     throw new NotLeaderException(
         "the lead was not handed over: " + RaftFailures.sentence(reply.getException()));
+  }
+
+  /// Checks that a new member's port answers, before the members change. Raft would wait for the
+  /// member longer than most callers do, and they would not learn the outcome.
+  private static final class ReachabilityCheck {
+
+    /// Enough for a node that was started a moment ago, and less than callers wait.
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private ReachabilityCheck() {}
+
+    /// Returns when the member's Raft address accepts a connection.
+    ///
+    /// @throws MembershipRefusedException if it does not
+    static void at(Member member) {
+      long deadline = System.nanoTime() + TIMEOUT.toNanos();
+      while (true) {
+        long left = deadline - System.nanoTime();
+        try (Socket socket = new Socket()) {
+          InetSocketAddress address = member.raftAddress();
+          socket.connect(
+              new InetSocketAddress(address.getHostString(), address.getPort()),
+              Math.max(1, (int) Duration.ofNanos(left).toMillis()));
+          return;
+        } catch (IOException silent) {
+          if (left <= PAUSE.toNanos() || !slept()) {
+            throw nobody(member, silent);
+          }
+        }
+      }
+    }
+
+    private static boolean slept() {
+      try {
+        Thread.sleep(PAUSE);
+        return true;
+      } catch (InterruptedException closing) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+
+    private static MembershipRefusedException nobody(Member member, IOException silent) {
+      return new MembershipRefusedException(
+          "not-heard-of",
+          member.id(),
+          "an answer within %d ms".formatted(TIMEOUT.toMillis()),
+          "none",
+          "%s cannot be reached at its Raft address %s (%s), and nothing was changed; start it first, with 'join: true'"
+              .formatted(member.id(), member.raft(), silent.getMessage()));
+    }
   }
 }

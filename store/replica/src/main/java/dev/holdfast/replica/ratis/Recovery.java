@@ -39,21 +39,24 @@ public record Recovery(
   /// @throws StorageException if log and snapshots are incomplete
   public static Recovery run(
       NodeFolder folder, SnapshotFolder snapshots, Optional<LogPosition> applied) {
-    Optional<LogExtent> log = LogCheck.run(folder.raftCurrent(), applied);
+    Optional<LogCheck.Extent> log = LogCheck.run(folder.raftCurrent(), applied);
     Recovery recovered = newestReadable(snapshots, log);
     requireReach(folder, recovered, applied);
     log.filter(recovered::isPast).ifPresent(needless -> dropLog(folder, needless));
     return recovered;
   }
 
-  private boolean isPast(LogExtent log) {
+  private boolean isPast(LogCheck.Extent log) {
     return snapshot.filter(it -> it.at().index() > log.last()).isPresent();
   }
 
-  /// The snapshot came from another node, and this one stopped before Raft had dropped the log that
-  /// ends before it. At a start Raft would keep the file that was being written last, and refuse
-  /// every entry behind the snapshot for the gap between them.
-  private static void dropLog(NodeFolder folder, LogExtent log) {
+  /// Deletes a log that ends before the snapshot. A node has such a log if it fetched a snapshot
+  /// and stopped before Ratis had purged the log.
+  ///
+  /// The defect is that `SegmentedRaftLog.loadLogSegments` purges only closed segments in this
+  /// case. It would keep the open one, and then refuse every entry after the snapshot because of
+  /// the gap.
+  private static void dropLog(NodeFolder folder, LogCheck.Extent log) {
     try {
       LogSegments.in(folder.raftCurrent()).delete();
       folder.syncRaft();
@@ -69,7 +72,7 @@ public record Recovery(
     }
   }
 
-  private static Recovery newestReadable(SnapshotFolder snapshots, Optional<LogExtent> log) {
+  private static Recovery newestReadable(SnapshotFolder snapshots, Optional<LogCheck.Extent> log) {
     List<Snapshot> damaged = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (Snapshot snapshot : snapshots.newestFirst()) {
@@ -97,12 +100,13 @@ public record Recovery(
         terms(Optional.empty(), log));
   }
 
-  private static List<LogPosition> terms(Optional<Snapshot> snapshot, Optional<LogExtent> log) {
+  private static List<LogPosition> terms(
+      Optional<Snapshot> snapshot, Optional<LogCheck.Extent> log) {
     Optional<LogPosition> newer =
         snapshot
             .map(Snapshot::at)
             .filter(at -> log.filter(it -> it.last() >= at.index()).isEmpty());
-    return newer.map(List::of).orElseGet(() -> log.map(LogExtent::terms).orElse(List.of()));
+    return newer.map(List::of).orElseGet(() -> log.map(LogCheck.Extent::terms).orElse(List.of()));
   }
 
   /// The last entry that snapshot and log hold; empty where there is neither.
@@ -113,7 +117,7 @@ public record Recovery(
   /// The log must hold the entry after the snapshot, or, behind the newest snapshot, nothing at
   /// all.
   private static void requireNoGap(
-      Optional<Snapshot> snapshot, Optional<LogExtent> log, List<String> reasons) {
+      Optional<Snapshot> snapshot, Optional<LogCheck.Extent> log, List<String> reasons) {
     long next = snapshot.map(it -> it.at().index() + 1).orElse(0L);
     boolean reaches = log.map(it -> it.first() <= next).orElse(reasons.isEmpty());
     if (!reaches) {

@@ -14,8 +14,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Applies again what this node had applied before it stopped, without waiting for a leader to
-/// confirm that it is committed. So DNS answers never go back.
+/// Applies the entries again that this node had applied before it stopped, so that its DNS answers
+/// never go back.
+///
+/// Ratis cannot be given the commit index at a start. Without its metadata entries, which cost a
+/// disk write for each commit, it applies nothing after the snapshot until a leader reports the
+/// commit index. So this class calls `RaftLog.updateCommitIndex` itself.
 public final class Replay {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
@@ -23,17 +27,18 @@ public final class Replay {
 
   private Replay() {}
 
-  /// Returns when all of it has been applied. The mark counts only if the log holds that very
-  /// entry; equal term and index mean an equal log up to there.
+  /// Returns when the log is applied up to `mark`. The mark is ignored unless the log has an entry
+  /// with its term and index, which proves that the log is the same up to there.
   public static void upTo(LogPosition mark, RaftLog log, AppliedStates publication) {
     if (mark.index() > publication.applied().index() && holds(log, mark)) {
-      // False where a leader has already committed further; the wait below is the same.
+      // This returns false if a leader has committed more already. The wait is needed in both
+      // cases.
       log.updateCommitIndex(mark.index(), mark.term(), false);
       await(publication.await(mark.index()), mark, publication);
     }
   }
 
-  /// Logs progress, because a long log takes its time.
+  /// Logs the progress, because applying a long log takes a while.
   private static void await(
       CompletableFuture<Applied> there, LogPosition mark, AppliedStates publication) {
     while (true) {

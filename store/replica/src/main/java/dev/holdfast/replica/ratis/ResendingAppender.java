@@ -6,15 +6,21 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.Timestamp;
 
-/// Sends a follower the last entry again if its acknowledgement was lost.
+/// Sends the last entry to a follower again if its acknowledgement was lost.
 ///
-/// When a connection breaks, Ratis forgets the replies that it waits for. If the follower has the
-/// entries, heartbeats succeed and acknowledge nothing, so only a further entry would commit them.
-/// None comes: changes wait for the entries before them, and a new leader for its first one.
+/// The defect is in `GrpcLogAppender.resetClient`. When a connection breaks, it forgets the
+/// requests that wait for a reply, but keeps the index of the next entry to send. If the follower
+/// has the entries, later heartbeats succeed and acknowledge nothing, so only a further entry would
+/// commit them. That entry may never come, because changes wait for the entries before them, and a
+/// new leader waits for its first entry.
+///
+/// Known limit: an entry that other followers have committed is not sent again. The leader then
+/// counts this follower as behind until the next change, and a transfer of leadership to it times
+/// out.
 final class ResendingAppender extends GrpcLogAppender {
 
-  /// The entry that nobody waits for a reply to, and when that was noticed. Of the appender's
-  /// thread.
+  /// The index of the entry whose reply was lost, or -1. Only the appender's thread uses this field
+  /// and the next.
   private long unanswered = -1;
 
   private Timestamp noticed = Timestamp.currentTime();
@@ -23,10 +29,11 @@ final class ResendingAppender extends GrpcLogAppender {
     super(server, state, follower);
   }
 
-  /// Ratis asks this before each message, on the thread that sends them.
+  /// Ratis calls this before each message, on the thread that sends the messages.
   ///
-  /// The entry goes again once the follower has answered a later heartbeat. By then it can be
-  /// reached, and a reply that was just being processed has counted.
+  /// The entry is sent again only after the follower has answered a later heartbeat. That answer
+  /// shows that the follower can be reached, and that the missing reply was not merely being
+  /// processed.
   @Override
   public boolean shouldSendAppendEntries() {
     long last = getRaftLog().getNextIndex() - 1;
@@ -42,7 +49,8 @@ final class ResendingAppender extends GrpcLogAppender {
     return super.shouldSendAppendEntries();
   }
 
-  /// A committed entry holds nothing up, and a follower that knows it as committed refuses it.
+  /// Committed entries are left out, because no change waits for them, and a follower refuses an
+  /// entry that it knows to be committed.
   private boolean lacksReplyTo(long last) {
     FollowerInfo follower = getFollower();
     return follower.getMatchIndex() < last

@@ -15,10 +15,13 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /// Acknowledges a leader's entries only once they are synced.
 ///
-/// Ratis waits for the disk when it gets an entry for the first time. A leader that has lost its
-/// connection sends its last entries again, and Ratis acknowledges those at once, even if they are
-/// still in the queue of the log. The leader could then commit an entry that a power cut removes
-/// here.
+/// The defect is in `SegmentedRaftLog.appendImpl`, which waits for the disk only for entries that
+/// are new to the log. A leader that has lost its connection sends its last entries again, and
+/// Ratis acknowledges them at once, even if they are still in the queue for the disk. The leader
+/// could then commit an entry that a power cut removes from this node.
+///
+/// Known limit: while a truncation of the log is queued, Ratis' flush index still refers to the old
+/// entries. An entry that replaces one of them and arrives twice is then acknowledged too early.
 ///
 /// @param <Q> the type of the leader's requests
 /// @param <R> the type of the replies
@@ -71,7 +74,7 @@ final class SyncedReplies<Q, R> extends SimpleForwardingServerCall<Q, R> {
         || answer.getMatchIndex() <= synced.getAsLong();
   }
 
-  /// The leader sends entries again that it got no reply for.
+  /// Waiting replies may be dropped, because the leader sends entries again if it gets no reply.
   @Override
   public synchronized void close(Status status, Metadata trailers) {
     waiting.clear();

@@ -11,14 +11,16 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
-/// The newest term this node knows, and its vote in it: synced to disk before any other node learns
-/// of them.
+/// Stores the newest term that this node knows, and its vote in that term. Both are synced before
+/// any other node learns of them. This class replaces Ratis' own writer, which has three defects.
 ///
-/// Ratis writes them from two threads that do not exclude each other: the one that stands for
-/// election and the one that answers candidates. An older term can then replace a newer one, and a
-/// node can vote for itself and for a candidate in the same term. Here writes are serialised, and
-/// the first vote of a term stays. Ratis also leaves its file empty where the disk is full, so it
-/// only reads it.
+/// - `LeaderElection.askForVotes` locks a wrapper of the server, and `RaftServerImpl.requestVote`
+///   locks the server itself, so both can write at once. An older term can then replace a newer
+///   one, and a node can vote for itself and for another candidate in the same term. Here the
+///   writes are serialised, and the first vote of a term stays.
+/// - `RaftStorageMetadataFileImpl.atomicWrite` renames the new file over the old one even after a
+///   failed write, so a full disk leaves the file empty.
+/// - It does not sync the folder, so a power cut can bring the previous vote back.
 final class VoteStore implements RaftStorageMetadataFile {
 
   private static final RaftPeerId NOBODY = RaftStorageMetadata.valueOf(0, null).getVotedFor();
@@ -43,15 +45,15 @@ final class VoteStore implements RaftStorageMetadataFile {
     this.failed = failed;
   }
 
-  /// Takes the place of Ratis' own writer in `storage`. Ratis has no place for that.
+  /// Replaces the writer in `storage`. This needs reflection, because Ratis has no hook for it.
   static void guard(
       RaftStorage storage,
       VoteFile file,
       Consumer<RaftStorageMetadata> saved,
       Consumer<IOException> failed)
       throws IOException {
-    VoteStore ballot = new VoteStore(file, storage.getMetadataFile().getMetadata(), saved, failed);
-    replace(storage, _ -> ballot);
+    VoteStore store = new VoteStore(file, storage.getMetadataFile().getMetadata(), saved, failed);
+    replace(storage, _ -> store);
   }
 
   @SuppressWarnings("unchecked")
@@ -76,10 +78,10 @@ final class VoteStore implements RaftStorageMetadataFile {
     return kept;
   }
 
-  /// Writes `next`, unless that would take something back.
+  /// Writes `next`, unless it has an older term or would withdraw the vote of the current term.
   ///
-  /// @throws IOException also if this node has voted for another one in that term; Ratis then sends
-  ///   no vote
+  /// @throws IOException if the write fails, or if this node has voted for another node in that
+  ///   term. Ratis then sends no vote.
   @Override
   public synchronized void persist(RaftStorageMetadata next) throws IOException {
     boolean newVote =

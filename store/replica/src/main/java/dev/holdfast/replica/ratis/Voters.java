@@ -26,8 +26,8 @@ public record Voters(Set<String> current, Set<String> previous) {
     return all;
   }
 
-  /// Whether these are enough to elect a leader or to commit an entry: a majority, while a change
-  /// is under way of both. So no leader can have been elected without one of them.
+  /// Whether `nodes` are enough to elect a leader or to commit an entry. During a change of
+  /// members, they must be a majority of both the old and the new voters.
   public boolean areMajority(Set<String> nodes) {
     return isMajority(nodes, current) && (previous.isEmpty() || isMajority(nodes, previous));
   }

@@ -7,11 +7,11 @@ import java.util.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raft's term and the vote given in it, in the file and the format in which Ratis reads them at a
+/// Raft's term and the vote in that term, in the file and the format in which Ratis reads them at a
 /// start.
 ///
-/// Ratis writes this file itself unless it is kept from it, and then a full disk leaves it empty:
-/// its writer closes the new file after a failed write, which puts it over the old one.
+/// Holdfast writes this file in place of Ratis. `VoteStore` in [dev.holdfast.replica.ratis] gives
+/// the reasons.
 public final class VoteFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
@@ -61,11 +61,13 @@ public final class VoteFile {
     file.write("%s=%d\n%s=%s\n".formatted(TERM, vote.term(), VOTED_FOR, vote.votedFor()));
   }
 
-  /// Makes up for a file that cannot be read, as a full disk leaves it under earlier releases.
+  /// Replaces a file that cannot be read, such as the empty one that earlier releases left on a
+  /// full disk.
   ///
-  /// The node must not vote in a term in which it may have voted. Every term with a leader has an
-  /// entry in the log, and one without takes an election's time; so a term far behind the log's
-  /// last is newer than any that this node can have known. It counts as voted in.
+  /// The node must not vote again in a term in which it may have voted. Every term that had a
+  /// leader has an entry in the log, and every other term takes at least the time of an election.
+  /// So a term far above the last one in the log is newer than any that this node can have known.
+  /// The node continues in that term, as if it had voted for itself.
   ///
   /// @param end the end of the log
   public void repair(String node, Optional<LogPosition> end) throws IOException {

@@ -64,7 +64,7 @@ class LogSegmentFuzzTest {
     Files.deleteIfExists(copy);
     Files.write(file, octets);
 
-    Optional<LogExtent> extent;
+    Optional<LogCheck.Extent> extent;
     try {
       extent = run(applied);
     } catch (StorageException refused) {
@@ -73,7 +73,7 @@ class LogSegmentFuzzTest {
       return;
     }
 
-    long last = extent.map(LogExtent::last).orElse(-1L);
+    long last = extent.map(LogCheck.Extent::last).orElse(-1L);
     byte[] kept = Files.readAllBytes(file);
     assertThat(Arrays.copyOf(octets, kept.length)).isEqualTo(kept);
     if (kept.length < octets.length) {
@@ -87,7 +87,7 @@ class LogSegmentFuzzTest {
     }
   }
 
-  private Optional<LogExtent> run(long applied) {
+  private Optional<LogCheck.Extent> run(long applied) {
     return LogCheck.run(
         folder, applied < 0 ? Optional.empty() : Optional.of(new LogPosition(1, applied)));
   }

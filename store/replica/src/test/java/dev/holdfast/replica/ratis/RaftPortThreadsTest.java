@@ -31,9 +31,9 @@ class RaftPortThreadsTest {
   private final CountDownLatch called = new CountDownLatch(1);
 
   /// A server that never answers, and so never ends by itself while a caller waits.
-  private Server silent(RaftPortThreads loops) throws IOException {
+  private Server silent(RaftPortThreads portThreads) throws IOException {
     NettyServerBuilder builder = NettyServerBuilder.forAddress(address);
-    loops.serve(builder);
+    portThreads.serve(builder);
     return builder
         .addService(
             ServerServiceDefinition.builder(TermService.ASK.getServiceName())
@@ -51,8 +51,8 @@ class RaftPortThreadsTest {
   @Test
   @Timeout(60)
   void closesOpenConnections() throws Exception {
-    RaftPortThreads loops = new RaftPortThreads("n1");
-    Server server = silent(loops);
+    RaftPortThreads portThreads = new RaftPortThreads("n1");
+    Server server = silent(portThreads);
     ManagedChannel caller = NettyChannelBuilder.forAddress(address).usePlaintext().build();
     try {
       Future<TermReply> answer =
@@ -61,7 +61,7 @@ class RaftPortThreadsTest {
               TermRequest.getDefaultInstance());
       called.await();
 
-      loops.close(() -> {
+      portThreads.close(() -> {
         server.shutdown();
         awaitEnd(server);
       });
