@@ -49,7 +49,7 @@ public interface Replica extends AutoCloseable {
   /// Which format version is in use.
   FormatStanding formats();
 
-  /// How this node's snapshots have fared.
+  /// How many snapshots this node has taken, and how many have failed.
   SnapshotCounts snapshots();
 
   /// The result of the last check: whether all members' copies are equal and whether there is room.

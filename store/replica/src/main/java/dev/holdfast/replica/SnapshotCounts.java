@@ -2,12 +2,13 @@ package dev.holdfast.replica;
 
 import java.time.Duration;
 
-/// How the snapshots of a node have fared since it started.
+/// Statistics of the snapshots that a node has taken since it started.
 ///
 /// @param taken how many it took
 /// @param failed how many it could not write
-/// @param lastIndex the last log entry in the newest snapshot, taken here or fetched; 0 before one
-/// @param lastTook how long writing the last one took; zero before one
+/// @param lastIndex the last log entry in the newest snapshot, whether taken here or fetched, or 0
+///   if there is none
+/// @param lastTook how long it took to write the last snapshot, or zero if there is none
 public record SnapshotCounts(long taken, long failed, long lastIndex, Duration lastTook) {
 
   public static final SnapshotCounts NONE = new SnapshotCounts(0, 0, 0, Duration.ZERO);

@@ -50,7 +50,8 @@ public final class AppliedStates {
     release(published);
   }
 
-  /// A listener that breaks its promise must not stop the log on one node and not on another.
+  /// An exception of a listener is only logged. Otherwise a bug in a listener could stop one node
+  /// from applying an entry that the others apply.
   private static void call(Consumer<Replica.Step> listener, Replica.Step step) {
     try {
       listener.accept(step);
@@ -84,7 +85,7 @@ public final class AppliedStates {
     return () -> listeners.remove(listener);
   }
 
-  /// Fails all waiting calls: no further entry will be applied.
+  /// Fails all calls that wait for an index, because no further entry will be applied.
   public void close(RuntimeException reason) {
     synchronized (waiters) {
       waiters.forEach(waiter -> waiter.future().completeExceptionally(reason));

@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/// Applies log entries, in their order, on one thread: the only place where a node's state changes.
+/// Applies log entries in their order, on one thread. This is the only place where the state of a
+/// node changes.
 public final class Applier {
 
   private final AppliedStates publication;
@@ -66,14 +67,14 @@ public final class Applier {
     return publication.applied();
   }
 
-  /// Reads an entry as it lies in the log.
+  /// Decodes the bytes of a log entry.
   public LogEntry read(ByteString octets) {
     return LogEntry.decode(octets.asReadOnlyByteBuffer(), formats.newest());
   }
 
   /// Applies the entry at `at` and returns the outcomes of its requests.
   ///
-  /// @throws RuntimeException if this node cannot apply what the others can; it must stop then
+  /// @throws RuntimeException if this node cannot apply the entry. The node must then stop.
   public EntryOutcomes apply(LogPosition at, LogEntry entry) throws IOException {
     long begun = System.nanoTime();
     formats.met(entry.formatVersion(), () -> "the log entry at " + at);
@@ -94,15 +95,16 @@ public final class Applier {
     return new EntryOutcomes(at.index(), replies, Duration.ofNanos(System.nanoTime() - begun));
   }
 
-  /// Notes an entry of Raft's own, which changes nothing here but counts.
+  /// Passes over an entry of Raft's own, such as a change of members. It leaves the state as it is,
+  /// but advances the applied index.
   public void skip(LogPosition at) throws IOException {
     State state = publication.applied().state();
     publish(at, state, List.of());
     sums.applied(at.index(), state, state);
   }
 
-  /// Continues from a state that another node applied. Listeners get one step whose `before` is the
-  /// new state too.
+  /// Replaces the state with that of a snapshot from another node. Listeners get one step in which
+  /// both `before` and `after` are the new state.
   public void install(LogPosition at, SnapshotFolder.Content content) throws IOException {
     formats.met(content.header().formatVersion(), () -> "the snapshot at " + at);
     State state = content.state();

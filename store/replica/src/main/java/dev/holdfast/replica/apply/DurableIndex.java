@@ -10,17 +10,18 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The applied state that survives a power cut, even if the node then starts alone. DNS answers
-/// from it, so that no answer is older than an earlier one.
+/// The newest applied state that survives a power cut, even if the node then starts without the
+/// others. DNS answers from this state, so that no answer is older than an earlier one.
 ///
-/// It follows the applied state at a short distance. Raft applies only entries that are synced in
-/// this node's own log; this syncs the mark with the applied index.
+/// Raft applies only entries that are synced in this node's own log. What a restart would lack is
+/// the knowledge that they were committed. So a thread syncs the [AppliedMark], and only then
+/// publishes the state that the mark refers to.
 public final class DurableIndex implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DurableIndex.class);
 
-  /// Between two synchronisations. Under load one then serves many entries, and the log, which
-  /// shares the disk, hardly notices; an entry that comes alone does not wait for it.
+  /// The pause after each sync. Under load, one sync then covers many entries and leaves the disk
+  /// to the log. An entry that arrives at an idle node is synced at once.
   private static final Duration PACE = Duration.ofMillis(20);
 
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(10);
@@ -36,7 +37,7 @@ public final class DurableIndex implements AutoCloseable {
   private volatile boolean halted;
 
   /// @param start the state that is on disk already
-  /// @param synced receives each index from which this begins to answer
+  /// @param synced receives each synced index, just before its state is published
   public DurableIndex(
       String node, AppliedMark mark, Applied start, LongConsumer synced, FatalErrorHandler halt) {
     this.mark = mark;
@@ -45,12 +46,13 @@ public final class DurableIndex implements AutoCloseable {
     this.durable = start;
     this.newest = start;
     this.writer =
-        RepeatedWork.thread("syncing what DNS answers at " + node, this::isOpen, this::keepNext);
+        RepeatedWork.thread("syncing what DNS answers at " + node, this::isOpen, this::syncNext);
   }
 
-  /// Begins with the state that was applied again from this node's own disk, up to the mark.
+  /// Syncs and publishes the state that the node has applied again after its start, and starts the
+  /// thread.
   public void begin() throws IOException {
-    keep(newest());
+    sync(newest());
     writer.start();
   }
 
@@ -58,7 +60,7 @@ public final class DurableIndex implements AutoCloseable {
     return durable;
   }
 
-  /// Called when this has been applied, and the mark written.
+  /// Called when an entry has been applied, and its position has been written to the mark.
   synchronized void follow(Applied applied) {
     newest = applied;
     if (!pausing) {
@@ -70,15 +72,15 @@ public final class DurableIndex implements AutoCloseable {
     return newest;
   }
 
-  /// Also after it was closed, until all that was applied is on disk.
+  /// The thread continues after [#close] until the last applied index is synced.
   private synchronized boolean isOpen() {
     return !halted && (!closed || newest.index() > durable.index());
   }
 
-  private void keepNext() throws InterruptedException {
+  private void syncNext() throws InterruptedException {
     try {
       if (awaitNewer()) {
-        keep(newest());
+        sync(newest());
         pause();
       }
     } catch (IOException e) {
@@ -95,7 +97,7 @@ public final class DurableIndex implements AutoCloseable {
     return newest.index() > durable.index();
   }
 
-  private void keep(Applied applied) throws IOException {
+  private void sync(Applied applied) throws IOException {
     if (applied.index() > durable.index()) {
       mark.force();
       synced.accept(applied.index());
@@ -114,7 +116,8 @@ public final class DurableIndex implements AutoCloseable {
     pausing = false;
   }
 
-  /// Syncs the last applied index and ends. Does not wait for a disk that does not answer.
+  /// Syncs the last applied index and stops the thread. If the disk does not respond, this returns
+  /// after [#CLOSE_WAIT].
   @Override
   public void close() {
     synchronized (this) {

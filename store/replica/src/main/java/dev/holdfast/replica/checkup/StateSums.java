@@ -29,11 +29,11 @@ public final class StateSums implements AutoCloseable {
   /// Entries that may wait for their checksum; with more, the apply thread waits.
   private static final int QUEUE = 1024;
 
-  /// How long entries gather after the last one was summed up: waking the thread for each of them
-  /// costs more than the sum of a small change.
+  /// The thread sleeps for this long when its queue is empty, because waking it for each entry
+  /// costs more than the checksum of a small change.
   private static final Duration GATHER = Duration.ofMillis(10);
 
-  /// Sums that are kept.
+  /// The number of recent log indices whose checksums are kept.
   private static final int KEPT = 8192;
 
   private sealed interface Work {}
@@ -230,7 +230,7 @@ public final class StateSums implements AutoCloseable {
         : Optional.empty();
   }
 
-  /// The same as one value to compare.
+  /// The checksum at `index`, as one value that members can compare.
   public Optional<Digest> digestAt(long index) {
     return at(index).map(StateSum::digest);
   }
@@ -240,7 +240,7 @@ public final class StateSums implements AutoCloseable {
     return recounted;
   }
 
-  /// How often counting found something else than was carried.
+  /// How often a full count has differed from the running checksum.
   public synchronized long miscounts() {
     return miscounts;
   }

@@ -25,7 +25,7 @@ public final class StoreClock {
   /// that elected it, so they answer.
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /// Before this a store has no stamp yet that its time could go on from.
+  /// A store whose time is before this instant has never stamped an entry.
   private static final Instant FIRST_STAMP = Instant.EPOCH.plus(Duration.ofDays(365));
 
   /// A stamp, and when this node first saw the store at it.
@@ -54,7 +54,7 @@ public final class StoreClock {
     this.reached.set(new Reached(Instant.EPOCH, nanos.getAsLong()));
   }
 
-  /// Of a store of one node.
+  /// The clock of a store that has only one node.
   public static StoreClock alone(String node, InstantSource wall) {
     return new StoreClock(wall, System::nanoTime, MemberClocks.alone(node, wall));
   }
@@ -74,11 +74,12 @@ public final class StoreClock {
     return later(timeOfDay(), goingOn());
   }
 
-  /// The stamp of a log entry that this node appends as the leader. A leader that has just started
-  /// waits for the members' clocks, once; while they do not come, its own clock takes the store no
-  /// further ahead than the tolerance. For one thread.
+  /// The stamp of a log entry that this node appends as the leader. Only one thread may call this.
   ///
-  /// @param ask has the members asked now
+  /// Before its first stamp, a node waits once for the clocks of the other members. As long as no
+  /// majority answers, its own clock can move the store's time ahead by no more than the tolerance.
+  ///
+  /// @param ask sends a request for their clocks to the members
   public Instant stamp(Runnable ask) {
     boolean heard =
         confirmed.isPresent() ? members.haveMajority() : members.awaitMajority(timeout, ask);

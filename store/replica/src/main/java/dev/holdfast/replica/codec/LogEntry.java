@@ -14,8 +14,8 @@ import java.util.List;
 /// @param formatVersion needed to read it
 public record LogEntry(int formatVersion, Instant stamp, List<Request> requests) {
 
-  /// What an entry adds, at most, to the octets of each of its requests and to the entry as a
-  /// whole.
+  /// The most octets that an entry adds to each of its requests, and also the most that it needs
+  /// for itself.
   public static final int ENVELOPE_OCTETS = 64;
 
   /// What the log holds.
@@ -29,7 +29,7 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
     requests = List.copyOf(requests);
   }
 
-  /// An entry of the oldest version that has all of it.
+  /// An entry in the oldest format version that can hold all of `requests`.
   public LogEntry(Instant stamp, List<Request> requests) {
     this(
         requests.stream()
@@ -39,7 +39,7 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
         requests);
   }
 
-  /// The same of requests whose versions are known.
+  /// Like the constructor, for requests whose format versions are known already.
   public static LogEntry of(Instant stamp, List<EncodedRequest> requests) {
     return new LogEntry(
         version(requests), stamp, requests.stream().map(EncodedRequest::request).toList());
@@ -49,14 +49,13 @@ public record LogEntry(int formatVersion, Instant stamp, List<Request> requests)
     return requests.stream().mapToInt(EncodedRequest::formatVersion).max().orElse(Formats.OLDEST);
   }
 
-  /// The stored form of a barrier of a version that may be newer than it needs: from it on the log
-  /// is of that version.
+  /// Encodes an entry without requests that raises the log to `formatVersion`.
   public static byte[] encode(int formatVersion, Instant stamp) {
     return Codec.encode(new Stored(formatVersion, stamp, List.of())).toByteArray();
   }
 
-  /// Encodes an entry in the oldest version that has all of it, so that members of older releases
-  /// can read it until a newer feature is used.
+  /// Encodes an entry in the oldest format version that can hold all of `requests`, so that members
+  /// with older releases can read the log until a newer feature is used.
   public static byte[] encode(Instant stamp, List<EncodedRequest> requests) {
     List<ByteString> octets = requests.stream().map(EncodedRequest::octets).toList();
     return Codec.encode(new Stored(version(requests), stamp, octets)).toByteArray();

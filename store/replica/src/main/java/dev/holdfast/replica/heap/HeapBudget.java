@@ -21,16 +21,18 @@ public final class HeapBudget {
   /// The share of a heap that state and requests may use. The collector needs the rest.
   private static final double USABLE = 0.85;
 
-  /// The same for repairs such as roll-backs: they are refused only where they would crash a node.
+  /// The share for repairs such as roll-backs, which are refused only if they would crash a node.
   private static final double USABLE_IN_NEED = 0.95;
 
   /// The heap of a node without any state: class metadata, the end of the log, open calls.
   private static final long IDLE = 48L << 20;
 
-  /// Heaps that differ by less are alike: collectors give different figures for one -Xmx.
+  /// A heap with at least this share of the largest one counts as equal to it, because different
+  /// collectors report different sizes for the same `-Xmx`.
   private static final double ALIKE = 0.9;
 
-  /// Measuring costs as much as has changed, and a name that changed often counts once.
+  /// A measurement costs in proportion to the names that have changed since the last one. Measuring
+  /// rarely is cheaper, because a name that has changed many times counts only once.
   private static final Duration MEASURE_EVERY = Duration.ofMinutes(1);
 
   private final Supplier<State> state;
@@ -40,15 +42,16 @@ public final class HeapBudget {
   private boolean isKnown;
   private long measuredNanos;
 
-  /// Of requests that were admitted and have not been applied.
+  /// The octets reserved for requests that were admitted and have not been applied yet.
   private long underWay;
 
   /// Ids of those requests.
   private final Set<String> ids = new HashSet<>();
 
-  /// Of all requests that were applied, and of those that the last measurement includes.
+  /// The octets reserved for all requests that have been applied.
   private long applied;
 
+  /// The part of `applied` that the last measurement includes.
   private long measured;
 
   /// @param state the newest one
@@ -83,8 +86,8 @@ public final class HeapBudget {
     return applied;
   }
 
-  /// Measures the state regularly where this node leads or has led: the state measured last stays
-  /// in memory, with everything the store has dropped since.
+  /// Measures the state regularly if this node leads or has led. The state that was measured last
+  /// stays in memory until then, with everything that the store has dropped since.
   public void refresh(boolean leads) {
     if (isDue(leads)) {
       look();
@@ -110,10 +113,11 @@ public final class HeapBudget {
                 .formatted(heap >> 20, largest >> 20));
   }
 
-  /// Takes room for a request until [#applied], unless some member lacks it.
+  /// Reserves heap for a request until [#applied] is called, unless some member has too little.
   ///
-  /// @param octets of the request in the log
-  /// @param inNeed whether it puts harm right or makes room
+  /// @param octets the size of the request in the log
+  /// @param inNeed whether the request repairs harm or frees memory, and may therefore use more of
+  ///   the heap
   public synchronized Room admit(Request request, int octets, boolean inNeed) {
     Optional<String> id = request.key().map(Request.Key::id);
     if (id.filter(ids::contains).isPresent()) {

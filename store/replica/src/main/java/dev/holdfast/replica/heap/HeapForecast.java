@@ -5,14 +5,15 @@ import dev.holdfast.protocol.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks the heap before an entry of the log is applied. A log written by an older release without
-/// limits, or by members with larger heaps, may need more than this node has. The message then
-/// names the heap to configure, which an OutOfMemoryError would not. For one thread.
+/// Checks the heap before an entry of the log is applied. A log that was written by an older
+/// release without limits, or by members with larger heaps, may need more heap than this node has.
+/// The error then names the heap size to configure, which an OutOfMemoryError would not. Only the
+/// apply thread uses this class.
 public final class HeapForecast {
 
   private static final Logger LOG = LoggerFactory.getLogger(HeapForecast.class);
 
-  /// Endpoints written or staged that are worth counting the whole state for.
+  /// The heap is checked whenever this many endpoints have been staged, or are written at once.
   private static final int MANY = 100_000;
 
   /// The share of the heap that may be needed without a warning.
@@ -21,7 +22,7 @@ public final class HeapForecast {
   private final long maxHeap;
   private int staged;
 
-  /// @param maxHeap octets there can be
+  /// @param maxHeap the largest size of this node's heap, in octets
   public HeapForecast(long maxHeap) {
     this.maxHeap = maxHeap;
   }
@@ -48,7 +49,7 @@ public final class HeapForecast {
     }
   }
 
-  /// Counts the state only where memory could run out: no entry waits for that in ordinary times.
+  /// Measures the state only if memory could run out, so that entries do not usually wait for that.
   ///
   /// @param added octets that are needed permanently
   /// @param meanwhile octets that may be needed in addition while the command is applied

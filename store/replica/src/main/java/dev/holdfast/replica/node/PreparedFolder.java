@@ -19,20 +19,26 @@ import dev.holdfast.replica.storage.SeenFolderStates;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.trace.ConsensusRecorder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// The data folder of a node that starts: repaired after a crash, and compared with what the other
-/// members have seen of it.
+/// The data folder of a node, after it has been repaired from a crash and compared with what the
+/// other members have seen of it.
 ///
-/// @param acquaintances other members that have ever run
+/// @param halt stops the node, and gives a missing data folder as the reason if that is the cause
+/// @param acquaintances the other members that have ever run
 /// @param seen what this node knows of the folders of other members
 /// @param vitals asks the other members for their status
 /// @param mark how far the log was applied
-/// @param known the members this node begins with
+/// @param known the members with which this node starts
 /// @param copies continues the comparison with members that answer later
 record PreparedFolder(
-    GuardedFolder guarded,
+    NodeFolder folder,
+    Path path,
+    FatalErrorHandler halt,
     KnownNodeIds acquaintances,
     SeenFolderStates seen,
     MemberStatusClient vitals,
@@ -41,6 +47,8 @@ record PreparedFolder(
     Recovery recovered,
     Configuration known,
     StaleFolderCheck copies) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PreparedFolder.class);
 
   /// @param stop ends the node when it cannot continue safely
   static PreparedFolder open(
@@ -63,7 +71,9 @@ record PreparedFolder(
         StaleFolderCheck.begin(
             config, folder, known, vitals, recovered.end(), mark.before(), strangers);
     return new PreparedFolder(
-        new GuardedFolder(folder, config.dataFolder(), halt),
+        folder,
+        config.dataFolder(),
+        halt,
         acquaintances,
         seen,
         vitals,
@@ -84,12 +94,24 @@ record PreparedFolder(
         config.mayInitialise() || config.joining());
   }
 
-  NodeFolder folder() {
-    return guarded.folder();
+  /// The free space of the folder's disk. Stops the node if the folder is gone.
+  long freeOctets() {
+    if (folder.isGone()) {
+      halt.now("it has no data folder");
+      return Long.MAX_VALUE;
+    }
+    return path.toFile().getUsableSpace();
   }
 
-  FatalErrorHandler halt() {
-    return guarded.halt();
+  /// Stops this node at once and for good. Its copy differs from the cluster's, so it may neither
+  /// answer nor vote. The data stays in the folder for an investigation.
+  void takeOutOfService(String reason) {
+    try {
+      folder.condemn(reason);
+    } catch (IOException e) {
+      LOG.error("The data folder could not be marked as out of service", e);
+    }
+    halt.now("it takes itself out of service: " + reason);
   }
 
   /// The state of the newest snapshot, from which the log continues.

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.node;
 
+import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
@@ -9,51 +10,119 @@ import dev.holdfast.replica.FormatStanding;
 import dev.holdfast.replica.HeapShortageException;
 import dev.holdfast.replica.Members;
 import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.RequestTooLargeException;
 import dev.holdfast.replica.SnapshotCounts;
+import dev.holdfast.replica.apply.AppliedStates;
+import dev.holdfast.replica.apply.Applier;
+import dev.holdfast.replica.apply.DurableIndex;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.AlarmGate;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.checkup.MemoryUse;
+import dev.holdfast.replica.checkup.OwnAlarms;
+import dev.holdfast.replica.checkup.StateSums;
+import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.EncodedRequest;
+import dev.holdfast.replica.format.FormatGate;
+import dev.holdfast.replica.format.FormatRaiser;
+import dev.holdfast.replica.format.FormatRounds;
 import dev.holdfast.replica.heap.HeapBudget;
+import dev.holdfast.replica.heap.HeapForecast;
 import dev.holdfast.replica.heap.HeapShortage;
+import dev.holdfast.replica.port.NodeChannels;
+import dev.holdfast.replica.port.PeerChannels;
+import dev.holdfast.replica.queue.LogBatcher;
 import dev.holdfast.replica.queue.PendingRequest;
 import dev.holdfast.replica.queue.Priority;
 import dev.holdfast.replica.queue.ProposalQueue;
+import dev.holdfast.replica.ratis.EmbeddedRaft;
+import dev.holdfast.replica.ratis.LeaderContact;
 import dev.holdfast.replica.ratis.LogSyncTime;
+import dev.holdfast.replica.ratis.Proposal;
+import dev.holdfast.replica.ratis.Proposals;
+import dev.holdfast.replica.ratis.RaftStateMachine;
 import dev.holdfast.replica.ratis.RatisMembers;
+import dev.holdfast.replica.ratis.Replay;
+import dev.holdfast.replica.read.PeerTerms;
+import dev.holdfast.replica.read.ReadConfirmer;
+import dev.holdfast.replica.read.RecordedReads;
+import dev.holdfast.replica.read.TermAnswers;
+import dev.holdfast.replica.read.TermService;
+import dev.holdfast.replica.snapshot.SnapshotFetcher;
+import dev.holdfast.replica.snapshot.SnapshotLeases;
+import dev.holdfast.replica.snapshot.SnapshotService;
+import dev.holdfast.replica.snapshot.SnapshotTaker;
+import dev.holdfast.replica.status.CheckupRounds;
+import dev.holdfast.replica.status.ClockWatch;
+import dev.holdfast.replica.status.MemberStatusService;
+import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.NodeFolder;
+import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.replica.trace.ConsensusRecorder;
+import dev.holdfast.replica.trace.ConsensusTrace;
+import dev.holdfast.replica.trace.Recorder;
+import dev.holdfast.replica.trace.TraceRecorder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/// A replica kept equal to the others by Apache Ratis, inside this process.
+/// A replica that Apache Ratis keeps equal to the others, inside this process.
 ///
-/// A request goes through [dev.holdfast.replica.queue.LogBatcher] into a log entry, through Ratis
-/// to a majority, and through [dev.holdfast.replica.apply.Applier] into the state that
-/// [dev.holdfast.replica.apply.AppliedStates] shows; the reply comes back the same way. A read at
-/// the leader is confirmed by asking the others, without the log; see
-/// [dev.holdfast.replica.read.ReadConfirmation].
+/// [#submit] checks a request against the alarms, the format version and the heap budget.
+/// [LogBatcher] then puts it into a log entry, and Ratis replicates the entry to a majority.
+/// [Applier] applies it, [AppliedStates] publishes the new state, and the reply returns the same
+/// way. A read does not use the log: [ReadConfirmer] asks the other voters whether this node still
+/// leads.
 public final class RatisReplica implements Replica {
 
+  /// A system property that limits the node to an older format, as if it ran an older release.
+  /// Tests of rolling upgrades use it.
+  private static final String NEWEST_FORMAT = "holdfast.newest-format";
+
   private final ReplicaConfig config;
-  private final RaftNode node;
+  private final Parts parts = new Parts();
+  private final StoreClock storeClock;
+  private final AppliedStates publication;
+  private final DurableIndex durable;
+  private final RaftServer.Division division;
+  private final RatisMembers members;
+  private final LogBatcher batcher;
+  private final LeaderContact contact;
+  private final ReadConfirmer confirmer;
+  private final RecordedReads reads;
+  private final SnapshotTaker snapshotTaker;
+  private final CheckupRounds checkups;
+  private final HeapBudget heap;
+  private final FormatGate formats;
+  private final FormatRounds formatRounds;
 
-  private RatisReplica(ReplicaConfig config, RaftNode node) {
-    this.config = config;
-    this.node = node;
-  }
-
-  /// Starts this node's replica; returns when it takes part, which may be before there is a leader.
+  /// Starts this node's replica. It returns when the node takes part in Raft, which may be before
+  /// there is a leader.
   ///
-  /// @throws dev.holdfast.replica.storage.StorageException if the data on the disk cannot be used
+  /// @throws StorageException if the data on the disk cannot be used
   /// @throws IllegalArgumentException if the configuration is invalid
   public static RatisReplica start(ReplicaConfig config) {
     return start(config, () -> MemoryUse.UNKNOWN, _ -> {});
@@ -66,22 +135,16 @@ public final class RatisReplica implements Replica {
   ///   applied again before this returns
   public static RatisReplica start(
       ReplicaConfig config, Supplier<MemoryUse> memory, Consumer<Step> listener) {
-    return start(config, FatalErrorHandler.process(), InstantSource.system(), memory, listener);
+    return new RatisReplica(
+        config, FatalErrorHandler.process(), InstantSource.system(), memory, listener);
   }
 
   public static RatisReplica start(
       ReplicaConfig config, FatalErrorHandler halt, InstantSource clock) {
-    return start(config, halt, clock, () -> MemoryUse.UNKNOWN, _ -> {});
+    return new RatisReplica(config, halt, clock, () -> MemoryUse.UNKNOWN, _ -> {});
   }
 
-  private static RatisReplica start(
-      ReplicaConfig config,
-      FatalErrorHandler halt,
-      InstantSource clock,
-      Supplier<MemoryUse> memory,
-      Consumer<Step> listener) {
-    return new RatisReplica(config, new RaftNode(config, halt, clock, memory, listener));
-  }
+  // Writing.
 
   @Override
   public CompletableFuture<Committed> submit(Request request) {
@@ -96,63 +159,65 @@ public final class RatisReplica implements Replica {
     if (alarm.isPresent()) {
       return CompletableFuture.failedFuture(new AlarmException(alarm.get()));
     }
-    return notYet(request, encoded).isEmpty()
-        ? writeIfHeld(request, encoded)
-        : node.formatRounds()
+    return formatRefusal(request, encoded).isEmpty()
+        ? writeIfHeapAllows(request, encoded)
+        : formatRounds
             .now(config.timing().submit())
             .thenCompose(_ ->
-                notYet(request, encoded)
+                formatRefusal(request, encoded)
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> writeIfHeld(request, encoded)));
+                    .orElseGet(() -> writeIfHeapAllows(request, encoded)));
   }
 
   /// Writes the request, unless some voter's heap is too small for it.
-  private CompletableFuture<Committed> writeIfHeld(Request request, EncodedRequest encoded) {
-    if (!node.division().getInfo().isLeaderReady() || isRepeated(request)) {
+  private CompletableFuture<Committed> writeIfHeapAllows(Request request, EncodedRequest encoded) {
+    if (!division.getInfo().isLeaderReady() || isRepeated(request)) {
       return write(request, encoded);
     }
-    boolean inNeed =
+    boolean isRepair =
         !request.command().addsData() || AlarmGate.isFailOver(request, applied().state());
-    return switch (node.heap().admit(request, encoded.size(), inNeed)) {
+    return switch (heap.admit(request, encoded.size(), isRepair)) {
       case HeapBudget.Room.Lacking(HeapShortage shortage) ->
           CompletableFuture.failedFuture(new HeapShortageException(shortage));
       case HeapBudget.Room.Taken taken -> {
         // A dependent future wraps its failure, so callers get the original one.
         CompletableFuture<Committed> written = write(request, encoded);
-        written.whenComplete((_, _) -> node.heap().applied(taken));
+        written.whenComplete((_, _) -> heap.applied(taken));
         yield written;
       }
     };
   }
 
   private CompletableFuture<Committed> write(Request request, EncodedRequest encoded) {
-    PendingRequest submission =
+    PendingRequest pending =
         new PendingRequest(encoded, Priority.of(request.command()), config.timing().submit());
-    if (node.division().getInfo().isLeaderReady()) {
-      node.batcher().add(submission);
+    if (division.getInfo().isLeaderReady()) {
+      batcher.add(pending);
     } else {
-      submission.notDone(standing().whyItDoesNotLead());
+      pending.notDone(standing().whyItDoesNotLead());
     }
-    return submission.future();
+    return pending.future();
   }
 
-  /// The reply to a command that some member cannot read yet. It does not get into the log.
-  private Optional<Committed> notYet(Request request, EncodedRequest encoded) {
+  /// The refusal of a command that some member cannot read yet. Such a command must not enter the
+  /// log.
+  private Optional<Committed> formatRefusal(Request request, EncodedRequest encoded) {
     Applied applied = applied();
-    return node.division().getInfo().isLeaderReady()
-        ? node.formats()
+    return division.getInfo().isLeaderReady()
+        ? formats
             .refusal(
                 encoded, request.command().getClass().getSimpleName(), applied.state().revision())
             .map(reply -> new Committed(Math.max(0, applied.index()), 0, reply, Duration.ZERO))
         : Optional.empty();
   }
 
-  /// An alarm of any voter that refuses the request, because all of them must hold what is in the
-  /// log. A request that was applied before is exempt: it only gets its reply again.
+  /// The alarm that refuses the request, if there is one. The alarm of any voter counts, because
+  /// all voters must store the log. A repeated request is exempt, because it only gets its earlier
+  /// reply again.
   private Optional<Alarm> alarmAgainst(Request request, EncodedRequest encoded) {
     return isRepeated(request)
         ? Optional.empty()
-        : node.checkups().gate().refusal(request, encoded.size(), applied().state());
+        : checkups.gate().refusal(request, encoded.size(), applied().state());
   }
 
   private boolean isRepeated(Request request) {
@@ -162,82 +227,313 @@ public final class RatisReplica implements Replica {
         .isPresent();
   }
 
+  // Reading.
+
   @Override
   public Checkup checkup() {
-    return node.checkups().last();
+    return checkups.last();
   }
 
   @Override
   public Optional<String> heapWarning() {
-    return node.heap().warning(config.node());
+    return heap.warning(config.node());
   }
 
   @Override
   public CompletableFuture<Long> confirm() {
-    return node.confirm();
+    return reads.confirm(confirmer::confirm);
   }
 
   @Override
   public Applied applied() {
-    return node.publication().applied();
+    return publication.applied();
   }
 
   @Override
   public Applied durable() {
-    return node.durable().applied();
+    return durable.applied();
   }
 
   @Override
   public CompletableFuture<Applied> awaitApplied(long index) {
-    return node.publication().await(index);
+    return publication.await(index);
   }
 
   @Override
   public NodeStanding standing() {
-    return NodeStanding.of(config.node(), node.division(), node.contact().since());
+    return NodeStanding.of(config.node(), division, contact.since());
   }
 
-  /// Ratis' side of this node.
+  /// This node's Raft server, for tests that inspect or drive it.
   public RaftServer.Division division() {
-    return node.division();
+    return division;
   }
 
   @Override
   public Members members() {
-    return node.members();
+    return members;
   }
 
   public RatisMembers raftMembers() {
-    return node.members();
+    return members;
   }
 
   @Override
   public FormatStanding formats() {
-    return node.formats().standing();
+    return formats.standing();
   }
 
   @Override
   public SnapshotCounts snapshots() {
-    return node.snapshotTaker().tally();
+    return snapshotTaker.tally();
   }
 
   @Override
   public Duration logSync() {
-    return LogSyncTime.percentile99(node.division());
+    return LogSyncTime.percentile99(division);
   }
 
   @Override
   public StoreClock clock() {
-    return node.storeClock();
+    return storeClock;
   }
 
   @Override
   public AutoCloseable listen(Consumer<Step> listener) {
-    return node.publication().listen(listener);
+    return publication.listen(listener);
   }
 
   @Override
   public void close() {
-    node.close();
+    parts.close();
+  }
+
+  // Starting.
+
+  /// Starts the parts of the node, each after those that it needs. [#close] stops them in reverse
+  /// order.
+  ///
+  /// @throws StorageException if the data on the disk cannot be used
+  private RatisReplica(
+      ReplicaConfig config,
+      FatalErrorHandler stop,
+      InstantSource clock,
+      Supplier<MemoryUse> memory,
+      Consumer<Step> listener) {
+    this.config = config;
+    try {
+      MemberClocks clocks =
+          new MemberClocks(config.node(), clock, System::nanoTime, () -> voters());
+      storeClock = new StoreClock(clock, System::nanoTime, clocks);
+      PreparedFolder data = PreparedFolder.open(config, clocks, stop, parts);
+      ConsensusRecorder consensus = parts.add(ConsensusTrace.open(config.node(), config.trace()));
+      consensus.found(data.found());
+      ExecutorService completions = Executors.newVirtualThreadPerTaskExecutor();
+      parts.add(completions::shutdownNow);
+      formats =
+          new FormatGate(
+              Integer.getInteger(NEWEST_FORMAT, Formats.NEWEST), data.recovered().formatVersion());
+
+      Applied start = data.start();
+      Recorder recorder = parts.add(TraceRecorder.open(config.node(), config.trace()));
+      recorder.begin(start.index(), start.state());
+      publication = publish(config, start, listener, completions);
+      durable =
+          parts.add(
+              new DurableIndex(config.node(), data.mark(), start, consensus::durable, data.halt()));
+      StateSums sums = parts.add(new StateSums(config.node(), start.index(), start.state()));
+
+      EmbeddedRaft raft =
+          new EmbeddedRaft(
+              config,
+              data.folder(),
+              data.known(),
+              data.copies()::lostNothing,
+              consensus,
+              data.halt());
+      SnapshotLeases leases = new SnapshotLeases(System::nanoTime);
+      snapshotTaker =
+          parts.add(
+              new SnapshotTaker(
+                  config, data.snapshots(), leases, data.recovered().snapshot(), raft::dropLog));
+      Applier applier =
+          new Applier(
+              publication,
+              data.mark(),
+              durable,
+              recorder,
+              sums,
+              formats,
+              new HeapForecast(memory.get().maxOctets()),
+              raft::spreadCommit);
+      NodeChannels ports = new NodeChannels(config.tls());
+      RaftStateMachine machine = stateMachine(config, data, applier, ports, completions);
+      OwnAlarms alarms =
+          new OwnAlarms(
+              config.node(),
+              config.safeguards().freeSpaceAlarm(),
+              config.safeguards().stateQuota());
+      parts.add(raft);
+      parts.add(machine::expectClose);
+      division =
+          raft.start(
+              machine,
+              List.of(
+                  SnapshotService.of(config.cluster(), data.snapshots(), leases, formats.newest()),
+                  TermService.of(config.cluster(), config.node(), raft::term),
+                  MemberStatusService.of(
+                      config,
+                      sums,
+                      alarms,
+                      data.acquaintances(),
+                      data.seen(),
+                      clock,
+                      memory.get().maxOctets())));
+      members = raft.members(completions);
+      follow(data);
+
+      contact =
+          new LeaderContact(
+              () -> division.getInfo().getRoleInfoProto(),
+              id -> members.configuration().isVoter(id),
+              Duration.between(data.mark().writtenAt(), Instant.now()));
+      PeerChannels channels = parts.add(new PeerChannels(ports, raft::others));
+      TermAnswers answers = new TermAnswers();
+      reads = new RecordedReads(consensus, division, answers);
+      confirmer =
+          new ReadConfirmer(
+              config,
+              division,
+              new PeerTerms(config.cluster(), channels, answers),
+              () -> NodeStanding.of(config.node(), division, contact.since()).whyItDoesNotLead(),
+              completions);
+
+      heap = new HeapBudget(() -> publication.applied().state());
+      checkups =
+          parts.add(
+              new CheckupRounds(
+                  config,
+                  sums,
+                  alarms,
+                  heap,
+                  data.vitals(),
+                  data::freeOctets,
+                  memory,
+                  () -> checkedMembers(config.node()),
+                  () -> division.getInfo().getLeaderId() != null,
+                  data::takeOutOfService));
+      // All proposals must share this instance, because it numbers the calls by which Ratis
+      // recognises repeated requests.
+      Proposals proposals = raft.proposals(completions);
+      formatRounds =
+          parts.add(
+              formatRounds(
+                  config,
+                  channels,
+                  () -> others(raft),
+                  version -> proposals.propose(Proposal.raising(version, storeClock.now()))));
+      batcher =
+          parts.add(
+              new LogBatcher(
+                  config.node(), proposals::propose, () -> storeClock.stamp(checkups::askNow)));
+      parts.add(
+          new ClockWatch(config, storeClock, () -> division.getInfo().isLeaderReady(), members));
+    } catch (IOException e) {
+      close();
+      throw new StorageException(
+          "node %s cannot start with data folder %s: %s"
+              .formatted(config.node(), config.dataFolder(), e.getMessage()),
+          e);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /// Creates the publisher of applied states, with the store's clock and `listener` as its first
+  /// listeners.
+  private AppliedStates publish(
+      ReplicaConfig config, Applied start, Consumer<Step> listener, ExecutorService completions) {
+    AppliedStates states = new AppliedStates(start, completions);
+    storeClock.reached(start.state().clock());
+    states.listen(step -> storeClock.reached(step.after().clock()));
+    states.listen(listener);
+    parts.add(
+        () -> states.close(new NotLeaderException("node %s has stopped".formatted(config.node()))));
+    return states;
+  }
+
+  private RaftStateMachine stateMachine(
+      ReplicaConfig config,
+      PreparedFolder data,
+      Applier applier,
+      NodeChannels ports,
+      ExecutorService completions) {
+    SnapshotFetcher fetcher =
+        new SnapshotFetcher(config.cluster(), data.snapshots(), ports, completions);
+    return new RaftStateMachine(
+        data.folder(),
+        data.snapshots(),
+        snapshotTaker,
+        applier,
+        data.halt(),
+        data.recovered().snapshot(),
+        data.known(),
+        (leader, least) -> fetcher.fetch(leader.getAddress(), least));
+  }
+
+  /// Applies the log as far as it was applied before the stop, and then starts the tasks that keep
+  /// the data folder up to date.
+  private void follow(PreparedFolder data) throws IOException {
+    data.mark().before().ifPresent(at -> Replay.upTo(at, division.getRaftLog(), publication));
+    durable.begin();
+    data.vitals().sendFolderState(() -> state(data.folder()));
+    data.vitals().listen(it -> data.copies().look(it, data::takeOutOfService));
+    snapshotTaker.begin();
+  }
+
+  private FormatRounds formatRounds(
+      ReplicaConfig config,
+      PeerChannels channels,
+      Supplier<Set<String>> others,
+      IntFunction<CompletableFuture<?>> append) {
+    return new FormatRounds(
+        config,
+        channels,
+        others,
+        new FormatRaiser(config.node(), formats, division.getInfo()::isLeaderReady, append));
+  }
+
+  /// All other members, learners included.
+  private Set<String> others(EmbeddedRaft raft) {
+    Set<String> others = new TreeSet<>(raft.others().keySet());
+    division
+        .getRaftConf()
+        .getAllPeers(RaftPeerRole.LISTENER)
+        .forEach(learner -> others.add(learner.getId().toString()));
+    return others;
+  }
+
+  private CheckupRounds.Members checkedMembers(String self) {
+    RaftConfiguration known = division.getRaftConf();
+    Map<String, String> others = new TreeMap<>();
+    Stream.concat(known.getAllPeers().stream(), known.getAllPeers(RaftPeerRole.LISTENER).stream())
+        .filter(peer -> !peer.getId().toString().equals(self))
+        .forEach(peer -> others.put(peer.getId().toString(), peer.getAddress()));
+    return new CheckupRounds.Members(others, voters());
+  }
+
+  private SortedSet<String> voters() {
+    SortedSet<String> voters = new TreeSet<>();
+    division.getRaftConf().getCurrentPeers().forEach(peer -> voters.add(peer.getId().toString()));
+    return voters;
+  }
+
+  private FolderState state(NodeFolder folder) {
+    try {
+      return folder.state(durable.applied().index());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -10,28 +10,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
-/// Puts waiting requests into log entries, on one thread, in order of arrival; those of the fast
-/// [Priority] first.
+/// Puts waiting requests into log entries, on one thread and in the order that [ProposalQueue]
+/// gives.
 ///
-/// The cost is in the entries, so requests that arrive while an entry is being appended share the
-/// next one. A request that finds none waiting goes alone and at once.
+/// An entry costs much more than one more request in it, so the requests that arrive while an entry
+/// is being appended share the next entry. A request that arrives at an idle node is sent at once.
 public final class LogBatcher implements AutoCloseable {
 
-  /// Entries that may be on their way at a time.
-  private static final int ENTRIES_UNDER_WAY = 8;
+  /// The most entries that may be proposed and not yet applied.
+  private static final int ENTRIES_IN_FLIGHT = 8;
 
-  /// Requests in one entry: bounds how long one entry holds up the apply thread.
+  /// This limits how long one entry occupies the apply thread.
   private static final int REQUESTS_PER_ENTRY = 512;
 
   private final Function<Proposal, CompletableFuture<EntryOutcomes>> log;
   private final InstantSource clock;
   private final ProposalQueue waiting = new ProposalQueue();
-  private final Semaphore underWay = new Semaphore(ENTRIES_UNDER_WAY);
+  private final Semaphore inFlight = new Semaphore(ENTRIES_IN_FLIGHT);
   private final Thread sender;
   private volatile boolean closed;
 
   /// @param log puts an entry into the log, as [dev.holdfast.replica.ratis.Proposals#propose] does
-  /// @param clock the leader's stamps
+  /// @param clock gives each entry its time stamp
   public LogBatcher(
       String node, Function<Proposal, CompletableFuture<EntryOutcomes>> log, InstantSource clock) {
     this.log = log;
@@ -39,16 +39,16 @@ public final class LogBatcher implements AutoCloseable {
     this.sender = RepeatedWork.start("appending changes at " + node, () -> !closed, this::sendNext);
   }
 
-  /// Takes a submission on its way into the log.
-  public void add(PendingRequest submission) {
-    waiting.add(submission);
+  /// Queues `request`. Its future reports the outcome, or the reason why it was not queued.
+  public void add(PendingRequest request) {
+    waiting.add(request);
   }
 
   private void sendNext() throws InterruptedException {
-    underWay.acquire();
+    inFlight.acquire();
     List<PendingRequest> batch = waiting.take(REQUESTS_PER_ENTRY, ProposalQueue.MAX_REQUEST_OCTETS);
     if (batch.isEmpty()) {
-      underWay.release();
+      inFlight.release();
     } else {
       send(batch);
     }
@@ -58,11 +58,11 @@ public final class LogBatcher implements AutoCloseable {
     List<EncodedRequest> requests = batch.stream().map(PendingRequest::request).toList();
     Proposal proposal = Proposal.of(clock.instant(), requests);
     append(proposal)
-        .whenComplete((replies, failure) -> {
-          underWay.release();
-          waiting.landed(batch);
+        .whenComplete((outcomes, failure) -> {
+          inFlight.release();
+          waiting.finished(batch);
           if (failure == null) {
-            settle(batch, replies);
+            settle(batch, outcomes);
           } else {
             batch.forEach(it -> it.failed(proposal.mayHaveBeenAppended(), failure));
           }
@@ -77,9 +77,9 @@ public final class LogBatcher implements AutoCloseable {
     }
   }
 
-  private static void settle(List<PendingRequest> batch, EntryOutcomes replies) {
+  private static void settle(List<PendingRequest> batch, EntryOutcomes outcomes) {
     for (int offset = 0; offset < batch.size(); offset++) {
-      batch.get(offset).done(replies, offset);
+      batch.get(offset).done(outcomes, offset);
     }
   }
 

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A request that waits for a log entry. It knows how far it has come, so that a failure says
-/// either that nothing happened or that the outcome is unknown.
+/// A request that waits for a log entry. It records whether it has been taken into an entry, so
+/// that a failure can report either that nothing happened or that the outcome is unknown.
 public final class PendingRequest {
 
   private enum Stage {
@@ -24,11 +24,11 @@ public final class PendingRequest {
   private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
   private final CompletableFuture<Committed> future = new CompletableFuture<>();
   private final EncodedRequest request;
-  private final Priority lane;
+  private final Priority priority;
 
-  public PendingRequest(EncodedRequest request, Priority lane, Duration timeout) {
+  public PendingRequest(EncodedRequest request, Priority priority, Duration timeout) {
     this.request = request;
-    this.lane = lane;
+    this.priority = priority;
     Timeouts.unlessDone(future, timeout, () -> expired(timeout));
   }
 
@@ -52,23 +52,23 @@ public final class PendingRequest {
     return request.size();
   }
 
-  /// The queue that it waits in.
-  Priority lane() {
-    return lane;
+  Priority priority() {
+    return priority;
   }
 
-  /// Takes this for an entry, unless it has been given up.
+  /// Marks this request as part of an entry. Returns false if it has timed out already.
   boolean take() {
     return stage.compareAndSet(Stage.WAITING, Stage.TAKEN);
   }
 
-  /// The entry was applied; this request's reply is the one at `offset`.
-  void done(EntryOutcomes replies, int offset) {
+  /// Completes this request with the reply at `offset` of the applied entry.
+  void done(EntryOutcomes outcomes, int offset) {
     future.complete(
-        new Committed(replies.index(), offset, replies.replies().get(offset), replies.applying()));
+        new Committed(
+            outcomes.index(), offset, outcomes.replies().get(offset), outcomes.applying()));
   }
 
-  /// The entry's way ended without a reply.
+  /// Fails this request, because its entry has failed without a reply.
   void failed(boolean mayHaveBeenAppended, Throwable cause) {
     if (mayHaveBeenAppended) {
       unknown("this node lost the lead before the cluster had answered");
@@ -77,12 +77,12 @@ public final class PendingRequest {
     }
   }
 
-  /// Nothing has happened, for this reason.
+  /// Fails this request with the assurance that it has changed nothing.
   public void notDone(String why) {
     fail(new NotLeaderException("nothing was done: " + why));
   }
 
-  /// The entry may be in the log or not.
+  /// Fails this request without that assurance, because its entry may be in the log.
   private void unknown(String why) {
     fail(
         new OutcomeUnknownException(

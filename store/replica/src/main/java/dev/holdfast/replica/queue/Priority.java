@@ -2,21 +2,23 @@ package dev.holdfast.replica.queue;
 
 import dev.holdfast.protocol.Command;
 
-/// The priority of a request for the log. Repairs go first: an operator's roll-back must not wait
-/// behind the plan that made it necessary. Nor does a small change wait behind all parts of a plan.
+/// The priority of a request for the log. Repairs go first, because an operator's roll-back must
+/// not wait behind the plan that made it necessary. A small change does not wait behind all parts
+/// of a large plan either.
 public enum Priority {
-  /// Goes into the next entry before all others.
+  /// An urgent request goes into the next entry, before all others.
   FAST(8L << 20),
+  /// An ordinary request shares an entry with other requests.
   BULK(64L << 20),
-  /// Takes long to apply: goes into an entry of its own, in turns with the others.
+  /// A request that takes long to apply gets an entry of its own, in turns with the bulk requests.
   LARGE(64L << 20);
 
-  /// Endpoints that are made live about as fast as an entry is committed.
+  /// Making this many endpoints live takes about as long as committing an entry.
   private static final int FEW_ENDPOINTS = 100;
 
   private final long octets;
 
-  /// @param octets of all submissions that may wait in it
+  /// @param octets the total size of the requests that may wait with this priority
   Priority(long octets) {
     this.octets = octets;
   }
@@ -32,8 +34,9 @@ public enum Priority {
     return isLarge(command) ? LARGE : BULK;
   }
 
-  /// Chunks are large, whatever their size, and so is what is sent right behind them without
-  /// waiting: an import seals, uses and abandons its plan, and they must stay in their order.
+  /// Every chunk of a plan counts as large, whatever its size. So do the commands that seal, import
+  /// or abandon a plan: a client sends them right after the chunks without waiting, and only
+  /// requests in the same queue keep their order.
   private static boolean isLarge(Command command) {
     return switch (command) {
       case Command.StageRecordSets _, Command.SealPlan _ -> true;

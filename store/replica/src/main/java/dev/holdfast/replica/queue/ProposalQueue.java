@@ -8,156 +8,160 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// Requests that wait for a log entry, in one bounded queue for each [Priority]. A request for a
-/// full queue is refused at once. Each queue keeps its order.
+/// The requests that wait for a log entry, in one bounded queue for each [Priority]. Each queue
+/// keeps its order, and a full queue refuses a request at once.
 ///
-/// Entries commit in order, so bulk requests are held back while too many octets are in flight, and
-/// large ones while two are; otherwise urgent and small requests would queue behind them.
+/// An entry is *in flight* from when it is taken until it has been applied or has failed. Entries
+/// are committed in order, so an urgent request has to wait for all entries in flight. To keep that
+/// wait short, only a limited amount of bulk and large requests may be in flight.
 public final class ProposalQueue {
 
-  /// The largest stored form of a request: a message of 1 MiB, and what the log adds.
+  /// The largest encoded request: a message of 1 MiB, plus the fields that the log adds to it.
   public static final int MAX_REQUEST_OCTETS = (1 << 20) + 4096;
 
   private static final String STOPPING = "this node is stopping";
 
-  /// Octets of bulk work that may be under way: the two largest requests there can be.
-  private static final long BULK_UNDER_WAY = 2L * MAX_REQUEST_OCTETS;
+  /// This leaves room for two requests of the largest size.
+  private static final long BULK_OCTETS_IN_FLIGHT = 2L * MAX_REQUEST_OCTETS;
 
-  /// Entries with bulk requests that may be in flight: one that is being committed, and one that is
-  /// written and sent meanwhile. More would only be smaller, and the cost is in the entries. The
-  /// second goes once it holds as many requests as the first: a smaller one would only be followed
-  /// by smaller ones, and its requests wait at most until the first has landed.
-  private static final int BULK_ENTRIES_UNDER_WAY = 2;
+  /// One entry with bulk requests is being committed while a second one is written and sent.
+  /// Allowing more entries would only make each of them smaller.
+  ///
+  /// The second entry waits until it has as many requests as the first, because many small entries
+  /// cost more than a few large ones. At the longest, it waits until the first entry has finished.
+  private static final int BULK_ENTRIES_IN_FLIGHT = 2;
 
-  /// Entries with a large request that may be in flight: one that is being applied, and one that is
-  /// committed meanwhile.
-  private static final int LARGE_ENTRIES_UNDER_WAY = 2;
+  /// One entry with a large request is being applied while a second one is committed.
+  private static final int LARGE_ENTRIES_IN_FLIGHT = 2;
 
-  private final Map<Priority, Queue> lanes = new EnumMap<>(Priority.class);
-  private long bulkUnderWay;
-  private int bulkEntriesUnderWay;
-  private int bulkRequestsUnderWay;
-  private int largeUnderWay;
+  private final Map<Priority, Queue> queues = new EnumMap<>(Priority.class);
+  private long bulkOctetsInFlight;
+  private int bulkEntriesInFlight;
+  private int bulkRequestsInFlight;
+  private int largeInFlight;
   private boolean largeIsNext;
   private boolean closed;
 
   ProposalQueue() {
-    for (Priority lane : Priority.values()) {
-      lanes.put(lane, new Queue(lane.octets()));
+    for (Priority priority : Priority.values()) {
+      queues.put(priority, new Queue(priority.octets()));
     }
   }
 
-  synchronized void add(PendingRequest submission) {
+  synchronized void add(PendingRequest request) {
     if (closed) {
-      submission.notDone(STOPPING);
-    } else if (lanes.get(submission.lane()).add(submission) && mayTake()) {
-      // Under load most requests come while none may be taken; then [#landed] wakes the taker.
+      request.notDone(STOPPING);
+    } else if (queues.get(request.priority()).add(request) && mayTake()) {
+      // Under load, most requests arrive while no entry may be taken. Waking the batcher for them
+      // would be wasted, and finished() wakes it later.
       notifyAll();
     }
   }
 
-  /// Waits for requests and takes as many as one entry may hold, the fast queue's first; or one
-  /// large request, in turns with bulk requests. Requests that were given up are left out, because
-  /// their callers have been informed that nothing was done. The taken ones are in flight until
-  /// [#landed].
-  synchronized List<PendingRequest> take(int submissions, long octets) throws InterruptedException {
+  /// Waits for requests and takes those of the next entry, which is in flight until [#finished] is
+  /// called.
+  ///
+  /// An entry has either the fast requests followed by bulk requests, or a single large request.
+  /// Large and bulk requests take turns. Requests that have timed out are left out, because their
+  /// callers have received the error that nothing was done.
+  synchronized List<PendingRequest> take(int maxRequests, long octets) throws InterruptedException {
     while (!mayTake()) {
       wait();
     }
-    if (mayTakeLarge() && lanes.get(Priority.FAST).isEmpty() && (largeIsNext || !mayTakeBulk())) {
+    if (mayTakeLarge() && queues.get(Priority.FAST).isEmpty() && (largeIsNext || !mayTakeBulk())) {
       return takeLarge(octets);
     }
     largeIsNext = true;
-    Batch batch = new Batch(submissions, octets);
-    lanes.get(Priority.FAST).moveTo(batch);
+    Batch batch = new Batch(maxRequests, octets);
+    queues.get(Priority.FAST).moveTo(batch);
     if (mayTakeBulk()) {
-      lanes.get(Priority.BULK).moveTo(batch);
+      queues.get(Priority.BULK).moveTo(batch);
     }
-    bulkUnderWay += bulkOctets(batch.taken);
-    bulkEntriesUnderWay += bulkEntries(batch.taken);
-    bulkRequestsUnderWay += bulkRequests(batch.taken);
+    bulkOctetsInFlight += bulkOctets(batch.taken);
+    bulkEntriesInFlight += bulkEntries(batch.taken);
+    bulkRequestsInFlight += bulkRequests(batch.taken);
     return batch.taken;
   }
 
   private List<PendingRequest> takeLarge(long octets) {
     largeIsNext = false;
     Batch batch = new Batch(1, octets);
-    lanes.get(Priority.LARGE).moveTo(batch);
-    largeUnderWay += batch.taken.size();
+    queues.get(Priority.LARGE).moveTo(batch);
+    largeInFlight += batch.taken.size();
     return batch.taken;
   }
 
   private boolean mayTake() {
-    return !lanes.get(Priority.FAST).isEmpty() || mayTakeBulk() || mayTakeLarge();
+    return !queues.get(Priority.FAST).isEmpty() || mayTakeBulk() || mayTakeLarge();
   }
 
   private boolean mayTakeLarge() {
-    return !lanes.get(Priority.LARGE).isEmpty() && largeUnderWay < LARGE_ENTRIES_UNDER_WAY;
+    return !queues.get(Priority.LARGE).isEmpty() && largeInFlight < LARGE_ENTRIES_IN_FLIGHT;
   }
 
   private boolean mayTakeBulk() {
-    Queue bulk = lanes.get(Priority.BULK);
+    Queue bulk = queues.get(Priority.BULK);
     return !bulk.isEmpty()
-        && bulkEntriesUnderWay < BULK_ENTRIES_UNDER_WAY
-        && bulk.count() >= bulkRequestsUnderWay
-        && bulkUnderWay + bulk.first().size() <= BULK_UNDER_WAY;
+        && bulkEntriesInFlight < BULK_ENTRIES_IN_FLIGHT
+        && bulk.count() >= bulkRequestsInFlight
+        && bulkOctetsInFlight + bulk.first().size() <= BULK_OCTETS_IN_FLIGHT;
   }
 
-  /// The entry of the `taken` requests is no longer in flight, whatever its outcome.
-  synchronized void landed(List<PendingRequest> taken) {
-    bulkUnderWay -= bulkOctets(taken);
-    bulkEntriesUnderWay -= bulkEntries(taken);
-    bulkRequestsUnderWay -= bulkRequests(taken);
-    largeUnderWay -= taken.getFirst().lane() == Priority.LARGE ? 1 : 0;
+  /// Called when the entry of the `taken` requests has been applied or has failed.
+  synchronized void finished(List<PendingRequest> taken) {
+    bulkOctetsInFlight -= bulkOctets(taken);
+    bulkEntriesInFlight -= bulkEntries(taken);
+    bulkRequestsInFlight -= bulkRequests(taken);
+    largeInFlight -= taken.getFirst().priority() == Priority.LARGE ? 1 : 0;
     if (mayTake()) {
       notifyAll();
     }
   }
 
   private static int bulkEntries(List<PendingRequest> taken) {
-    return taken.stream().anyMatch(submission -> submission.lane() == Priority.BULK) ? 1 : 0;
+    return taken.stream().anyMatch(request -> request.priority() == Priority.BULK) ? 1 : 0;
   }
 
   private static int bulkRequests(List<PendingRequest> taken) {
-    return (int) taken.stream().filter(submission -> submission.lane() == Priority.BULK).count();
+    return (int) taken.stream().filter(request -> request.priority() == Priority.BULK).count();
   }
 
   private static long bulkOctets(List<PendingRequest> taken) {
     return taken.stream()
-        .filter(submission -> submission.lane() == Priority.BULK)
+        .filter(request -> request.priority() == Priority.BULK)
         .mapToLong(PendingRequest::size)
         .sum();
   }
 
-  /// Lets no more in.
+  /// Refuses all further requests.
   synchronized void close() {
     closed = true;
   }
 
   /// Fails all waiting requests.
   synchronized void clear() {
-    lanes.values().forEach(Queue::clear);
+    queues.values().forEach(Queue::clear);
   }
 
   private static final class Batch {
     private final List<PendingRequest> taken = new ArrayList<>();
-    private final int places;
+    private final int maxRequests;
     private long octetsLeft;
 
-    Batch(int places, long octetsLeft) {
-      this.places = places;
+    Batch(int maxRequests, long octetsLeft) {
+      this.maxRequests = maxRequests;
       this.octetsLeft = octetsLeft;
     }
 
-    /// The first one always fits.
-    boolean hasRoomFor(PendingRequest submission) {
-      return taken.isEmpty() || (taken.size() < places && submission.size() <= octetsLeft);
+    /// The first request always fits, so that no request can block its queue.
+    boolean hasRoomFor(PendingRequest request) {
+      return taken.isEmpty() || (taken.size() < maxRequests && request.size() <= octetsLeft);
     }
 
-    void add(PendingRequest submission) {
-      if (submission.take()) {
-        taken.add(submission);
-        octetsLeft -= submission.size();
+    void add(PendingRequest request) {
+      if (request.take()) {
+        taken.add(request);
+        octetsLeft -= request.size();
       }
     }
   }
@@ -184,16 +188,16 @@ public final class ProposalQueue {
     }
 
     /// @return whether there was room
-    boolean add(PendingRequest submission) {
-      if (octets + submission.size() > limitOctets) {
-        submission.fail(
+    boolean add(PendingRequest request) {
+      if (octets + request.size() > limitOctets) {
+        request.fail(
             new OverloadedException(
                 "%d octets of requests wait for the log and at most %d may; try again shortly"
                     .formatted(octets, limitOctets)));
         return false;
       }
-      octets += submission.size();
-      return waiting.add(submission);
+      octets += request.size();
+      return waiting.add(request);
     }
 
     void moveTo(Batch batch) {
@@ -205,7 +209,7 @@ public final class ProposalQueue {
     }
 
     void clear() {
-      waiting.forEach(submission -> submission.notDone(STOPPING));
+      waiting.forEach(request -> request.notDone(STOPPING));
       waiting.clear();
       octets = 0;
     }

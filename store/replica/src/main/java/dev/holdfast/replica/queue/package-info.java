@@ -1,5 +1,6 @@
-/// Requests on their way into the log: admission, two priorities, and batching into log entries.
+/// Requests on their way into the log: their priorities, their queues, and the batching into log
+/// entries.
 ///
 /// Invariant: a request that leaves the queue without an entry has changed nothing, and its caller
-/// gets an error with that information.
+/// gets an error that says so.
 package dev.holdfast.replica.queue;

@@ -13,9 +13,12 @@ import java.util.function.Function;
 
 /// One round in which a leader proves that reads may be answered from the log up to an index.
 ///
-/// It reads its term and its commit index, and then asks the voters for the newest term they know.
-/// Once a majority, itself included, has answered with that same term, every write acknowledged
-/// before the round began is within the index:
+/// This replaces Ratis' linearizable reads. Their defect is that `ReadIndexHeartbeats` never
+/// confirms the same commit index twice, so a leader that is cut off keeps answering from it.
+///
+/// The leader reads its term and its commit index, and then asks the voters for the newest term
+/// they know. Once a majority, itself included, has answered with that same term, every write
+/// acknowledged before the round began is within the index:
 ///
 /// - a write of an earlier term, because the leader had it when it became ready;
 /// - a write of its own term, because the leader knew it to be committed before it was

@@ -89,9 +89,9 @@ public final class SnapshotTaker implements AutoCloseable {
             LowPriority.threads("snapshot-" + config.node()));
   }
 
-  /// Called when this node has applied again what it had applied before it stopped. No snapshot is
-  /// taken earlier, because the node's answers wait for this, and the existing snapshot has nearly
-  /// as much.
+  /// Starts checking for due snapshots. Called when the node has applied its log again after a
+  /// start. An earlier snapshot would delay the node's first answers, and would add little to the
+  /// existing one.
   public void begin() {
     writer.scheduleWithFixedDelay(
         new RepeatedWork("taking snapshots", this::look),
@@ -114,8 +114,8 @@ public final class SnapshotTaker implements AutoCloseable {
     due.applied(requests, entryOctets, nanos);
   }
 
-  /// Takes a snapshot if one is due. Its version is that of its state: entries behind it may have
-  /// raised the one in use since, and those before them go by the old rules.
+  /// Takes a snapshot if one is due. The snapshot gets the format version of its state and not the
+  /// version in use, because later entries may have raised that since.
   void look() {
     if (due.take(lastWork)) {
       Applied last = newest;
@@ -140,7 +140,8 @@ public final class SnapshotTaker implements AutoCloseable {
       Duration took = Duration.ofNanos(System.nanoTime() - start);
       tally.updateAndGet(before -> before.withTaken(header.at().index(), took));
       LOG.info("Took a snapshot at {} in {} ms", header.at(), took.toMillis());
-      // A leader names the entry before those that it sends: the last one of the snapshot stays.
+      // The last entry of the snapshot stays in the log, because a leader has to name the entry
+      // before those that it sends.
       dropLog.accept(needed.first() - 1);
     } catch (IOException | RuntimeException e) {
       tally.updateAndGet(SnapshotCounts::withFailed);
@@ -158,7 +159,7 @@ public final class SnapshotTaker implements AutoCloseable {
     note(finished, snapshot);
   }
 
-  /// The newest counts, whichever was finished last.
+  /// Keeps the snapshot with the higher index, whichever was finished last.
   private static void note(AtomicReference<Optional<Snapshot>> newest, Snapshot snapshot) {
     newest.updateAndGet(known ->
         known.filter(it -> it.at().index() > snapshot.at().index()).isPresent()

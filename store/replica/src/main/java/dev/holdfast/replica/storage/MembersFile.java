@@ -20,7 +20,8 @@ public final class MembersFile {
   private static final String VOTER = "voter.";
   private static final String LEARNER = "learner.";
 
-  /// A node cannot start without; the port's range is looked at when the address is made.
+  /// A node cannot start without the Raft addresses. [Member#raftAddress] checks the range of the
+  /// port.
   private static final Pattern RAFT_ADDRESS = Pattern.compile(".+:\\d{1,5}");
 
   private final SmallFile file;
