@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.Notificatio
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -53,6 +54,15 @@ record SimulatedLeader(String id, long term, RaftServer.Division follower) {
       request.setPreviousLog(TermIndex.valueOf(previous, first - 1).toProto());
     }
     return request.build();
+  }
+
+  /// The request for a vote in this term, from a candidate whose log is empty.
+  RequestVoteRequestProto voteForAnEmptyLog() {
+    return RequestVoteRequestProto.newBuilder()
+        .setServerRequest(caller())
+        .setCandidateTerm(term)
+        .setCandidateLastEntry(TermIndex.valueOf(0, -1).toProto())
+        .build();
   }
 
   /// Asks the follower to take over the lead; its log ends with the entry `last` of this leader.

@@ -1,0 +1,300 @@
+package dev.holdfast.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import dev.holdfast.replica.membership.Configuration;
+import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.replica.storage.FailingDisk;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The patches of Ratis take effect in a real node. Each test fails if its patch is removed, or if
+/// a new release of Ratis bypasses it. `docs/consensus.md` lists the tests of the other patches.
+class RatisPatchesTest {
+
+  /// Neither an election nor a regular heartbeat happens during a test.
+  private static final ReplicaConfig.Timing NO_TIMEOUTS =
+      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Cluster.TIMEOUT);
+
+  /// Ratis runs injected code with this name when it begins to process a leader's message.
+  private static final String ON_APPEND = "RaftServerImpl.appendEntries";
+
+  @TempDir Path folder;
+  private Cluster cluster;
+
+  @BeforeEach
+  void prepare() {
+    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
+    Cluster.NODES.forEach(cluster::memberNeverStarted);
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private RatisReplica start(String node) {
+    return cluster.start(node, config -> config.with(NO_TIMEOUTS));
+  }
+
+  private int port(String node) {
+    return cluster.config(node).address().getPort();
+  }
+
+  /// The folder in which Ratis keeps the log of `node`.
+  private Path logFolder(String node) throws IOException {
+    try (Stream<Path> files = Files.walk(cluster.folder(node))) {
+      return files.filter(file -> file.endsWith("current")).findFirst().orElseThrow();
+    }
+  }
+
+  /// Ratis' own writer does not use the failing disk, so it would store the term.
+  @Test
+  void ratisWritesANewTermThroughTheVoteStore() {
+    SimulatedLeader leader = new SimulatedLeader("n2", 1, start("n1").division());
+
+    try (FailingDisk _ = FailingDisk.fullAt("WRITE", "raft-meta")) {
+      assertThatThrownBy(() -> leader.append(0, 0, 0, -1))
+          .hasRootCauseMessage("No space left on device");
+    }
+
+    assertThat(cluster.halts)
+        .containsExactly("n1: its term and its vote could not be written; check the disk");
+  }
+
+  /// The candidate lacks the entry that the node is about to acknowledge, so it must not get the
+  /// vote.
+  @Test
+  void aVoteWaitsUntilAnEntryInProgressIsInTheLog() throws Exception {
+    RatisReplica node = start("n1");
+    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", port("n1")).usePlaintext().build();
+    CodeInjectionForTesting.put(
+        ON_APPEND,
+        (_, _, _) -> {
+          arrived.complete(null);
+          released.join();
+          return true;
+        });
+    try {
+      RaftServerProtocolServiceGrpc.newStub(channel)
+          .appendEntries(new IgnoredReplies())
+          .onNext(new SimulatedLeader("n2", 1, node.division()).entries(0, 0, 0, -1));
+      assertThat(arrived).succeedsWithin(Cluster.TIMEOUT);
+
+      Future<RequestVoteReplyProto> vote =
+          RaftServerProtocolServiceGrpc.newFutureStub(channel)
+              .requestVote(new SimulatedLeader("n3", 2, node.division()).voteForAnEmptyLog());
+      await().during(Duration.ofSeconds(1)).atMost(Cluster.TIMEOUT).until(() -> !vote.isDone());
+      released.complete(null);
+
+      RequestVoteReplyProto reply = vote.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      assertThat(reply.getLastEntry().getTerm()).isEqualTo(1);
+      assertThat(reply.getServerReply().getSuccess()).isFalse();
+    } finally {
+      released.complete(null);
+      CodeInjectionForTesting.remove(ON_APPEND);
+      channel.shutdownNow();
+    }
+  }
+
+  private static final class IgnoredReplies implements StreamObserver<AppendEntriesReplyProto> {
+    @Override
+    public void onNext(AppendEntriesReplyProto reply) {}
+
+    @Override
+    public void onError(Throwable failure) {}
+
+    @Override
+    public void onCompleted() {}
+  }
+
+  /// `RaftPortFilter` would pass a new call on unchanged. Somebody has to decide whether that call
+  /// needs the lock of `RaftCallSerializer`.
+  @Test
+  void theRaftServiceHasOnlyTheKnownCalls() {
+    assertThat(RaftServerProtocolServiceGrpc.getServiceDescriptor().getMethods())
+        .extracting(MethodDescriptor::getBareMethodName)
+        .containsExactlyInAnyOrder(
+            "requestVote", "startLeaderElection", "appendEntries", "installSnapshot", "readIndex");
+  }
+
+  @Test
+  void theServerRunsWithTheSettingsThatSafetyDependsOn() {
+    RaftProperties used = start("n1").division().getRaftServer().getProperties();
+
+    assertThat(RaftServerConfigKeys.Log.appendEntriesComposeEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Log.unsafeFlushEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Log.asyncFlushEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Log.corruptionPolicy(used))
+        .isEqualTo(RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
+    assertThat(RaftServerConfigKeys.Log.Appender.installSnapshotEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Read.leaderLeaseEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.LeaderElection.preVote(used)).isTrue();
+  }
+
+  /// The JDK's flight recorder reports each sync with its path.
+  @Test
+  void theFolderOfANewLogFileIsSyncedBeforeTheAcknowledgement() throws IOException {
+    SimulatedLeader leader = new SimulatedLeader("n2", 1, start("n1").division());
+    // Storing a new term syncs the folder too, so a heartbeat brings the term beforehand.
+    assertThat(leader.append(0, 0, -1, -1)).isEqualTo(AppendResult.SUCCESS);
+    Path recorded = folder.resolve("syncs.jfr");
+
+    try (Recording syncs = new Recording()) {
+      syncs.enable("jdk.FileForce").withoutThreshold();
+      syncs.start();
+      assertThat(leader.append(0, 0, 0, -1)).isEqualTo(AppendResult.SUCCESS);
+      syncs.stop();
+      syncs.dump(recorded);
+    }
+
+    assertThat(RecordingFile.readAllEvents(recorded))
+        .filteredOn(event -> event.getEventType().getName().equals("jdk.FileForce"))
+        .extracting(event -> event.getString("path"))
+        .contains(logFolder("n1").toString());
+  }
+
+  /// Regular heartbeats are 5 s apart. If the follower had to wait for one after each change, the
+  /// 30 changes would take five times as long as the test waits.
+  @Test
+  void aFollowerLearnsOfACommitWithoutARegularHeartbeat() throws IOException {
+    var timing =
+        new ReplicaConfig.Timing(Duration.ofSeconds(10), Duration.ofSeconds(11), Cluster.TIMEOUT);
+    for (String node : List.of("n2", "n3")) {
+      cluster.start(node, config -> config.with(timing));
+    }
+    for (RatisReplica node : cluster.all()) {
+      new SimulatedLeader("n1", 1, node.division()).append(0, 0, 0, -1);
+    }
+    new SimulatedLeader("n1", 1, cluster.node("n2").division()).handOver(0);
+    cluster.submit(Story.createZone(Story.ZONE));
+    RatisReplica follower = cluster.node(cluster.followers().getFirst());
+
+    assertTimeoutPreemptively(
+        Cluster.TIMEOUT,
+        () -> {
+          for (int i = 0; i < 30; i++) {
+            follower.awaitApplied(cluster.submit(Story.put(Story.endpoint(1), i)).index()).get();
+          }
+        });
+  }
+
+  /// Ratis' file has a configuration from before n3 was added, as it does after a failed write. The
+  /// log has no newer configuration that would correct it.
+  @Test
+  void anOutdatedFileOfTheMembersIsNotUsed() throws IOException {
+    RatisReplica node = start("n1");
+    Configuration members = node.members().configuration();
+    LogEntryProto.Builder older =
+        LogProtoUtils.toLogEntryProto(node.division().getRaftConf(), 1L, 3).toBuilder();
+    node.division()
+        .getStateMachine()
+        .event()
+        .notifyConfigurationChanged(1, 7, older.getConfigurationEntry());
+    cluster.stop("n1");
+    int third =
+        older.getConfigurationEntry().getPeersList().stream()
+            .map(peer -> peer.getId().toStringUtf8())
+            .toList()
+            .indexOf("n3");
+    older.getConfigurationEntryBuilder().removePeers(third);
+    Files.write(logFolder("n1").resolve("raft-meta.conf"), older.build().toByteArray());
+
+    assertThat(start("n1").members().configuration()).isEqualTo(members);
+  }
+
+  @Test
+  void thePortRefusesConnectionsAboveItsLimit() throws IOException {
+    start("n1");
+    List<Socket> sockets = new ArrayList<>();
+    try {
+      do {
+        sockets.add(new Socket(InetAddress.getLoopbackAddress(), port("n1")));
+      } while (isServed(sockets.getLast()) && sockets.size() < 256);
+
+      assertThat(sockets).hasSizeBetween(129, 255);
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
+    }
+  }
+
+  /// Begins HTTP/2 with its preface and an empty frame of settings, and waits for the server's
+  /// first byte.
+  private static boolean isServed(Socket socket) throws IOException {
+    String preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0";
+    socket.setSoTimeout((int) Cluster.TIMEOUT.toMillis());
+    try {
+      socket.getOutputStream().write(preface.getBytes(StandardCharsets.US_ASCII));
+      return socket.getInputStream().read() >= 0;
+    } catch (SocketException reset) {
+      return false;
+    }
+  }
+
+  @Test
+  void anUncaughtExceptionInAThreadOfRatisStopsTheNode() throws InterruptedException {
+    Thread.ofPlatform()
+        .group(start("n1").division().getThreadGroup())
+        .name("appender")
+        .start(() -> {
+          throw new IllegalStateException("a bug");
+        })
+        .join();
+
+    assertThat(cluster.halts).containsExactly("n1: the Raft thread appender died");
+  }
+
+  @Test
+  void noThreadMonitorsPauses() {
+    List<Thread> before = pauseMonitors();
+
+    start("n1");
+
+    await().atMost(Cluster.TIMEOUT).until(() -> before.containsAll(pauseMonitors()));
+  }
+
+  private static List<Thread> pauseMonitors() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("JvmPauseMonitor"))
+        .toList();
+  }
+}
