@@ -16,6 +16,7 @@
   <description>The product: the protocol and what stands on it.</description>
 
   <modules>
+    <module>process</module>
     <module>testing</module>
     <module>protocol</module>
     <module>dns</module>

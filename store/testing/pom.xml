@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-process</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

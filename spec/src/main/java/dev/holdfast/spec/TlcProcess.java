@@ -1,14 +1,15 @@
 package dev.holdfast.spec;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.CodeSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
@@ -45,15 +46,15 @@ final class TlcProcess implements AutoCloseable {
   static final List<String> SHORT =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:SoftRefLRUPolicyMSPerMB=0");
 
-  private final Process process;
+  private final ChildProcess process;
 
-  private TlcProcess(Process process) {
+  private TlcProcess(ChildProcess process) {
     this.process = process;
   }
 
   /// @param options of its JVM, beside the usual ones
   static TlcProcess start(List<String> options) throws IOException {
-    return new TlcProcess(new ProcessBuilder(command(options)).redirectErrorStream(true).start());
+    return new TlcProcess(Program.of(command(options)).start());
   }
 
   /// Runs TLC in `folder`, which has the module and the configuration, and waits for its end.
@@ -65,7 +66,7 @@ final class TlcProcess implements AutoCloseable {
     MessageReader messages = new MessageReader();
     FutureTask<OptionalInt> reading = new FutureTask<>(() -> read(messages, states));
     Thread.ofVirtual().start(reading);
-    BufferedWriter runs = process.outputWriter(StandardCharsets.UTF_8);
+    BufferedWriter runs = process.input();
     runs.write(folder + TlcHost.SEPARATOR + String.join(TlcHost.SEPARATOR, arguments) + "\n");
     runs.flush();
     try {
@@ -79,7 +80,7 @@ final class TlcProcess implements AutoCloseable {
 
   /// Returns the exit code of the run; empty if the JVM ended before.
   private OptionalInt read(MessageReader messages, LongConsumer states) throws IOException {
-    BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
+    BufferedReader output = process.output();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.startsWith(TlcHost.ENDED)) {
         return OptionalInt.of(Integer.parseInt(line.substring(TlcHost.ENDED.length())));
@@ -99,18 +100,12 @@ final class TlcProcess implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 
   private static List<String> command(List<String> options) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM);
-    command.addAll(options);
-    command.add("-cp");
-    command.add(classPath());
-    command.add(TlcHost.class.getName());
-    return command;
+    List<String> all = Stream.concat(JVM.stream(), options.stream()).toList();
+    return JavaCommand.of(all, classPath(), TlcHost.class, List.of());
   }
 
   /// The class path of this package and TLC. TLC needs nothing else.

@@ -2,7 +2,11 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -170,19 +174,12 @@ class CheckerIT {
 
   @Test
   void aTerminatedProgramLeavesNoTlcAndNoFilesBehind(@TempDir Path temporary) throws Exception {
-    Process program =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djava.io.tmpdir=" + temporary,
-                "-cp",
-                System.getProperty("java.class.path"),
-                LongRun.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    assertThat(program.inputReader().readLine()).as("progress").isNotNull();
-    List<ProcessHandle> tlcs = program.descendants().toList();
-    program.destroy();
-    program.waitFor();
+    List<String> options = List.of("-Djava.io.tmpdir=" + temporary);
+    ChildProcess program =
+        Program.of(JavaCommand.of(options, LongRun.class, List.of())).showErrors().start();
+    assertThat(program.output().readLine()).as("progress").isNotNull();
+    List<ProcessHandle> tlcs = program.handle().descendants().toList();
+    assertThat(program.stop(Duration.ofMinutes(2))).as("ended by SIGTERM").isTrue();
     assertThat(tlcs).isNotEmpty().noneMatch(ProcessHandle::isAlive);
     assertThat(temporary).isEmptyDirectory();
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.bench;
 
 import dev.holdfast.chaos.cluster.ClusterException;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -19,12 +20,8 @@ final class Processors {
   /// Binds all threads of a process to `processors`, such as `0` or `0-1`.
   static void bind(long pid, String processors) throws InterruptedException {
     try {
-      Process taskset =
-          new ProcessBuilder("taskset", "-a", "-c", "-p", processors, Long.toString(pid))
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      if (taskset.waitFor() != 0) {
+      Program taskset = Program.of("taskset", "-a", "-c", "-p", processors, Long.toString(pid));
+      if (taskset.run().exitCode() != 0) {
         throw new ClusterException(
             "taskset could not bind a process to processor %s; two are needed"
                 .formatted(processors));

@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.cluster;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,9 +11,9 @@ public final class AgentProcess {
 
   private final String name;
   private final Path log;
-  private final Process process;
+  private final ChildProcess process;
 
-  private AgentProcess(String name, Path log, Process process) {
+  private AgentProcess(String name, Path log, ChildProcess process) {
     this.name = name;
     this.log = log;
     this.process = process;
@@ -19,13 +21,7 @@ public final class AgentProcess {
 
   static AgentProcess start(String name, List<String> command, Path log) {
     try {
-      return new AgentProcess(
-          name,
-          log,
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start());
+      return new AgentProcess(name, log, Program.of(command).logTo(log).start());
     } catch (IOException problem) {
       throw new ClusterException("cannot start " + name, problem);
     }
@@ -36,7 +32,7 @@ public final class AgentProcess {
     if (!process.isAlive()) {
       throw new ClusterException(
           "%s ended by itself with code %d%n%s"
-              .formatted(name, process.exitValue(), LogTail.of(name, log)));
+              .formatted(name, process.exitCode(), LogTail.of(name, log)));
     }
   }
 
@@ -46,6 +42,6 @@ public final class AgentProcess {
   }
 
   void kill() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 }

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// The last lines of a process's log, for messages.
-final class LogTail {
+public final class LogTail {
 
   private static final int LINES = 12;
 
   private LogTail() {}
 
-  static String of(String process, Path log) {
+  public static String of(String process, Path log) {
     try {
       List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
       List<String> last = lines.subList(Math.max(0, lines.size() - LINES), lines.size());

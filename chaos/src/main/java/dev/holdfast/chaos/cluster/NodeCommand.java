@@ -1,11 +1,10 @@
 package dev.holdfast.chaos.cluster;
 
 import dev.holdfast.cli.Main;
+import dev.holdfast.process.JavaCommand;
 import java.io.File;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,32 +41,23 @@ final class NodeCommand {
 
   private static List<String> holdfast(
       List<Path> classes, List<String> jvm, List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // With a class cache, the JVM ignores classes in folders.
-    inherited()
-        .filter(option -> classes.isEmpty() || !option.startsWith(CLASS_CACHE))
-        .forEach(command::add);
-    command.addAll(jvm);
-    command.add("-cp");
-    command.add(
+    Stream<String> inherited =
+        JavaCommand.ownOptions(option -> INHERITED.stream().anyMatch(option::startsWith)).stream()
+            .filter(option -> classes.isEmpty() || !option.startsWith(CLASS_CACHE));
+    String classPath =
         Stream.concat(classes.stream(), classPath())
             .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator)));
-    command.add(Main.class.getName());
-    command.addAll(arguments);
-    return command;
+            .collect(Collectors.joining(File.pathSeparator));
+    return JavaCommand.of(
+        Stream.concat(inherited, jvm.stream()).toList(), classPath, Main.class, arguments);
   }
 
-  /// This JVM's class path, jars first: a class cache fits a path that begins with its jars.
+  /// This JVM's class path with the jars first, because the JVM uses a class cache only if the path
+  /// begins with the jars that the cache was made from.
   private static Stream<Path> classPath() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(Path::of)
         .sorted(Comparator.comparing(Files::isDirectory));
-  }
-
-  private static Stream<String> inherited() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> INHERITED.stream().anyMatch(option::startsWith));
   }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.cluster;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.Digest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// One node of a [Cluster]. It may be stopped and started again; its data stays.
 public final class NodeProcess {
@@ -28,7 +29,7 @@ public final class NodeProcess {
   private final List<String> command;
   private final HttpClient http;
   private final Optional<ClusterCertificates> certificates;
-  private Process process;
+  private ChildProcess process;
 
   NodeProcess(
       String id,
@@ -81,7 +82,7 @@ public final class NodeProcess {
     return folder.resolve("data");
   }
 
-  /// Has the cluster's secret, unless a test removes it.
+  /// The file with the cluster's secret. A test may remove it.
   public Path secretFile() {
     return folder.resolve("secret");
   }
@@ -93,7 +94,7 @@ public final class NodeProcess {
   void writeConfig(Map<String, NodePorts> members, NodeFile.Start start, ClusterOptions options)
       throws IOException {
     Files.createDirectories(folder);
-    // The same at all nodes; it protects only keys that end with the cluster.
+    // All nodes need the same secret. It may be guessable, because its keys end with the cluster.
     Files.writeString(
         secretFile(), Digest.ofContent(options.name().getBytes(StandardCharsets.UTF_8)) + "\n");
     Files.writeString(configFile(), NodeFile.text(id, members, start, options, certificates));
@@ -105,11 +106,7 @@ public final class NodeProcess {
       throw new ClusterException("node %s is already running".formatted(id));
     }
     try {
-      process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
-              .start();
+      process = Program.of(command).logTo(logFile()).start();
     } catch (IOException problem) {
       throw new ClusterException("cannot start node " + id, problem);
     }
@@ -120,31 +117,30 @@ public final class NodeProcess {
   }
 
   /// @throws ClusterException if it does not run
-  public synchronized long pid() {
+  public long pid() {
+    return running().pid();
+  }
+
+  private synchronized ChildProcess running() {
     if (!isAlive()) {
       throw new ClusterException("node %s is not running".formatted(id));
     }
-    return process.pid();
+    return process;
   }
 
   /// Stops it, and waits for its end.
   public synchronized void stop() {
-    if (isAlive()) {
-      process.destroy();
-      if (!awaitEnd()) {
-        kill();
-        throw new ClusterException(
-            "node %s did not stop within %d s and was killed%n%s"
-                .formatted(id, GRACE.toSeconds(), tail()));
-      }
+    if (isAlive() && !process.stop(GRACE)) {
+      throw new ClusterException(
+          "node %s did not stop within %d s and was killed%n%s"
+              .formatted(id, GRACE.toSeconds(), tail()));
     }
   }
 
   /// Ends it as `kill -9` does, and waits until the process is gone.
   public synchronized void kill() {
     if (isAlive()) {
-      process.destroyForcibly();
-      awaitEnd();
+      process.kill();
     }
   }
 
@@ -160,7 +156,7 @@ public final class NodeProcess {
 
   private void signal(String name) {
     try {
-      new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
+      running().signal(name);
     } catch (IOException problem) {
       throw new ClusterException("cannot signal node " + id, problem);
     } catch (InterruptedException _) {
@@ -173,25 +169,16 @@ public final class NodeProcess {
   /// @return its exit code
   /// @throws ClusterException if it still runs after `timeout`
   public int awaitExit(Duration timeout) throws InterruptedException {
-    Process ending = running();
-    if (!ending.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
+    ChildProcess ending = lastStarted();
+    if (!ending.endsWithin(timeout)) {
       throw new ClusterException(
           "node %s still runs after %d s%n%s".formatted(id, timeout.toSeconds(), tail()));
     }
-    return ending.exitValue();
+    return ending.exitCode();
   }
 
-  private synchronized Process running() {
+  private synchronized ChildProcess lastStarted() {
     return process;
-  }
-
-  private boolean awaitEnd() {
-    try {
-      return process.waitFor(GRACE.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return !process.isAlive();
-    }
   }
 
   public boolean isReady() throws InterruptedException {

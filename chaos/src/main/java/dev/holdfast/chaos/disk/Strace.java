@@ -1,22 +1,22 @@
 package dev.holdfast.chaos.disk;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Attaches strace to a running process, to record its system calls and to make some of them fail.
 public final class Strace implements AutoCloseable {
 
-  private final Process process;
+  private final ChildProcess process;
   private final Path output;
 
-  private Strace(Process process, Path output) {
+  private Strace(ChildProcess process, Path output) {
     this.process = process;
     this.output = output;
   }
@@ -30,22 +30,21 @@ public final class Strace implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("strace", "-f", "-y", "-o", output.toString()));
     command.addAll(options);
     command.addAll(List.of("-p", Long.toString(pid)));
-    Process process = new ProcessBuilder(command).start();
-    BufferedReader says =
-        new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-    String line = says.readLine();
+    ChildProcess process = Program.of(command).start();
+    BufferedReader messages = process.output();
+    String line = messages.readLine();
     if (line == null || !line.contains("attached")) {
-      process.destroyForcibly().waitFor();
+      process.kill();
       throw new IOException("strace did not attach: " + line);
     }
-    Thread.ofVirtual().start(() -> readAway(says));
+    Thread.ofVirtual().start(() -> discard(messages));
     return new Strace(process, output);
   }
 
   /// Reads the output, so that the pipe does not fill up.
-  private static void readAway(BufferedReader says) {
-    try (says) {
-      while (says.readLine() != null) {
+  private static void discard(BufferedReader messages) {
+    try (messages) {
+      while (messages.readLine() != null) {
         // Messages about threads that start or end.
       }
     } catch (IOException closed) {
@@ -61,14 +60,6 @@ public final class Strace implements AutoCloseable {
   /// Detaches from the process if it still runs.
   @Override
   public void close() {
-    process.destroy();
-    try {
-      if (!process.waitFor(10, TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
-      }
-    } catch (InterruptedException _) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    process.close();
   }
 }

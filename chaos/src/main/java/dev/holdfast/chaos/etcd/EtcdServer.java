@@ -4,6 +4,8 @@ import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.etcd.api.MaintenanceGrpc;
 import dev.holdfast.chaos.etcd.api.StatusRequest;
 import dev.holdfast.chaos.etcd.api.StatusResponse;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -27,7 +29,7 @@ public final class EtcdServer implements AutoCloseable {
   private final String peerUrl;
   private final ManagedChannel channel;
   private List<String> command = List.of();
-  private Process process;
+  private ChildProcess process;
 
   EtcdServer(String name, Path folder, int clientPort, int peerPort) {
     this.name = name;
@@ -73,12 +75,7 @@ public final class EtcdServer implements AutoCloseable {
   /// @throws ClusterException if etcd is not installed
   public void start() {
     try {
-      process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(
-                  ProcessBuilder.Redirect.appendTo(folder.resolve(name + ".log").toFile()))
-              .start();
+      process = Program.of(command).logTo(folder.resolve(name + ".log")).start();
     } catch (IOException missing) {
       throw new ClusterException(
           "etcd cannot be started; install it, as with 'apt-get install etcd-server' ("
@@ -113,8 +110,7 @@ public final class EtcdServer implements AutoCloseable {
   /// Ends its process as `kill -9` does, and waits until it is gone.
   public void kill() {
     if (process != null) {
-      process.destroyForcibly();
-      process.onExit().join();
+      process.kill();
     }
   }
 

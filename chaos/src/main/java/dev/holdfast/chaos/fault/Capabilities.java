@@ -2,6 +2,8 @@ package dev.holdfast.chaos.fault;
 
 import dev.holdfast.chaos.disk.Strace;
 import dev.holdfast.chaos.net.OwnNamespaces;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -63,14 +65,9 @@ public record Capabilities(Map<Need, String> missing) {
 
   /// Some systems let only root trace a process that is not a child.
   private static boolean tracesOthers() {
-    try {
-      Process other = new ProcessBuilder("sleep", "10").start();
-      try (Strace _ =
-          Strace.attach(other.pid(), Path.of("/dev/null"), List.of("-e", "trace=none"))) {
-        return true;
-      } finally {
-        other.destroyForcibly();
-      }
+    try (ChildProcess other = Program.of("sleep", "10").start();
+        Strace _ = Strace.attach(other.pid(), Path.of("/dev/null"), List.of("-e", "trace=none"))) {
+      return true;
     } catch (IOException _) {
       return false;
     } catch (InterruptedException _) {

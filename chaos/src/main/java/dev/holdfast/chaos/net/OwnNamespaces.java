@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.net;
 
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,16 +41,13 @@ public final class OwnNamespaces {
       }
     }
     try {
-      Process process =
-          new ProcessBuilder(command(List.of("ip", "link", "add", "br0", "type", "bridge")))
-              .redirectErrorStream(true)
-              .start();
-      String said = new String(process.getInputStream().readAllBytes()).strip();
-      return process.waitFor() == 0
+      Program.Result result =
+          Program.of(command(List.of("ip", "link", "add", "br0", "type", "bridge"))).run();
+      return result.exitCode() == 0
           ? Optional.empty()
           : Optional.of(
               "no namespaces can be made (%s); run as root, or allow unprivileged user namespaces"
-                  .formatted(said));
+                  .formatted(result.output().strip()));
     } catch (IOException problem) {
       return Optional.of(problem.getMessage());
     } catch (InterruptedException _) {

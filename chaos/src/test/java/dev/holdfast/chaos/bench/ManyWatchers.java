@@ -4,6 +4,8 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.Selection;
@@ -167,11 +169,9 @@ final class ManyWatchers {
 
   /// The live heap of the watched node, without garbage.
   private long heapAfterCollection() throws IOException, InterruptedException {
-    String jcmd = System.getProperty("java.home") + "/bin/jcmd";
+
     String pid = Long.toString(cluster.nodes().getFirst().pid());
-    if (new ProcessBuilder(jcmd, pid, "GC.run").start().waitFor() != 0) {
-      throw new IOException("jcmd could not run the node's garbage collector");
-    }
+    Program.of(JavaCommand.tool("jcmd"), pid, "GC.run").output();
     return cluster.nodes().getFirst().memory().heapBytes();
   }
 }

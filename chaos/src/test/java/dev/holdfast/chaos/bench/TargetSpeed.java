@@ -10,6 +10,7 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.EnactMode;
@@ -193,17 +194,14 @@ final class TargetSpeed {
     commands.append("send\n");
     Path file = Files.writeString(key.resolveSibling("commands"), commands);
     long start = System.nanoTime();
-    int code =
-        new ProcessBuilder("nsupdate", "-v", "-k", key.toString(), file.toString())
-            .inheritIO()
-            .start()
-            .waitFor();
+    Program.Result result =
+        Program.of("nsupdate", "-v", "-k", key.toString(), file.toString()).run();
     double seconds = (System.nanoTime() - start) / 1e9;
     check(
-        code == 0
+        result.exitCode() == 0
             && address(server, label(0) + "." + PLAIN_ZONE).equals(address(plan))
             && address(server, label(endpoints - 1) + "." + PLAIN_ZONE).equals(address(plan)),
-        "nsupdate failed");
+        "nsupdate failed: " + result.output());
     return seconds;
   }
 

@@ -1,9 +1,11 @@
 package dev.holdfast.chaos.disk;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /// Mounts a file system of a given size over a folder.
 final class SmallDisk implements AutoCloseable {
@@ -55,9 +57,8 @@ final class SmallDisk implements AutoCloseable {
   }
 
   private static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).inheritIO().start();
-    try {
-      if (!process.waitFor(30, TimeUnit.SECONDS) || process.exitValue() != 0) {
+    try (ChildProcess process = Program.of(command).discardOutput().showErrors().start()) {
+      if (!process.endsWithin(Duration.ofSeconds(30)) || process.exitCode() != 0) {
         throw new IOException("failed: " + String.join(" ", command));
       }
     } catch (InterruptedException e) {

@@ -1,11 +1,13 @@
 package dev.holdfast.chaos.net;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,26 +29,21 @@ final class NamespaceClient {
 
   public static void main(String[] arguments) throws Exception {
     try (Network network = Network.here()) {
-      Process host = start(network, "a", Host.class);
-      host.inputReader().readLine();
+      ChildProcess host = start(network, "a", Host.class);
+      host.output().readLine();
       if (arguments[0].equals("stay")) {
         System.out.println("ready");
         host.waitFor();
       }
       visit(network);
-      host.destroyForcibly();
+      host.kill();
     }
   }
 
-  private static Process start(Network network, String where, Class<?> program) throws IOException {
-    List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            program.getName(),
-            network.host("a"));
-    return new ProcessBuilder(network.at(where, command)).redirectErrorStream(true).start();
+  private static ChildProcess start(Network network, String where, Class<?> program)
+      throws IOException {
+    List<String> command = JavaCommand.of(List.of(), program, List.of(network.host("a")));
+    return Program.of(network.at(where, command)).start();
   }
 
   private static void visit(Network network) throws Exception {
@@ -72,7 +69,7 @@ final class NamespaceClient {
 
   /// The neighbour's result.
   private static String neighbour(Network network) throws IOException {
-    return start(network, "b", Neighbour.class).inputReader().readLine();
+    return start(network, "b", Neighbour.class).output().readLine();
   }
 
   /// The time in milliseconds to receive a large response.

@@ -2,8 +2,9 @@ package dev.holdfast.chaos.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,28 +16,19 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class NetworkIT {
 
-  private static List<String> program(String... arguments) {
-    List<String> program = new ArrayList<>();
-    program.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.startsWith("--"))
-        .forEach(program::add);
+  private static Program client(String task) {
+    List<String> options =
+        new ArrayList<>(JavaCommand.ownOptions(option -> option.startsWith("--")));
     // A run in parallel also has process id 1, and would use the same performance data file.
-    program.addAll(List.of("-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
-    program.add(NamespaceClient.class.getName());
-    program.addAll(List.of(arguments));
-    return program;
+    options.add("-XX:-UsePerfData");
+    return Program.of(
+        OwnNamespaces.command(JavaCommand.of(options, NamespaceClient.class, List.of(task))));
   }
 
   @Test
   void obstaclesAffectTrafficUntilTheyAreRemoved() throws Exception {
-    Process process =
-        new ProcessBuilder(OwnNamespaces.command(program("visit")))
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes());
+    String output = client("visit").output();
 
-    assertThat(process.waitFor()).as(output).isZero();
     assertThat(output.lines())
         .containsSubsequence(
             "open: heard",
@@ -52,15 +44,12 @@ class NetworkIT {
 
   @Test
   void processesInANamespaceEndWithTheirParent() throws Exception {
-    Process process =
-        new ProcessBuilder(OwnNamespaces.command(program("stay")))
-            .redirectErrorStream(true)
-            .start();
-    assertThat(process.inputReader().readLine()).isEqualTo("ready");
-    List<ProcessHandle> below = process.descendants().toList();
+    ChildProcess process = client("stay").start();
+    assertThat(process.output().readLine()).isEqualTo("ready");
+    List<ProcessHandle> below = process.handle().descendants().toList();
     assertThat(below).hasSizeGreaterThan(1);
 
-    process.destroyForcibly();
+    process.kill();
 
     for (ProcessHandle each : below) {
       each.onExit().get(20, TimeUnit.SECONDS);

@@ -3,9 +3,9 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.BearerToken;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -91,19 +91,17 @@ class AccessCommandsIT {
 
   private static String dig(Path key) throws Exception {
     InetSocketAddress node = LiveNodes.cluster().nodes().getFirst().dnsAddress();
-    Process dig =
-        new ProcessBuilder(
-                "dig",
-                "-k",
-                key.toString(),
-                "@" + node.getAddress().getHostAddress(),
-                "-p",
-                Integer.toString(node.getPort()),
-                "tsig.test.",
-                "SOA")
-            .redirectErrorStream(true)
-            .start();
-    return new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return Program.of(
+            "dig",
+            "-k",
+            key.toString(),
+            "@" + node.getAddress().getHostAddress(),
+            "-p",
+            Integer.toString(node.getPort()),
+            "tsig.test.",
+            "SOA")
+        .run()
+        .output();
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.process.Program;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -122,12 +123,6 @@ class FollowedSignaturesIT {
   }
 
   private void run(String... command) throws Exception {
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("printed").toFile())
-            .start();
-    assertThat(process.waitFor()).as(String.join(" ", command)).isZero();
+    Program.of(command).in(folder).output();
   }
 }

@@ -2,13 +2,15 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// nothing.
 @Tag("thorough")
 class LargeFilesIT {
+
+  /// The options with which the distribution starts a command.
+  private static final List<String> JVM =
+      List.of(
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseCompactObjectHeaders",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow");
 
   private static final int OCTETS = 200 << 20;
 
@@ -80,34 +92,14 @@ class LargeFilesIT {
     return file;
   }
 
+  /// Runs the command in a JVM of its own. No server runs at its default address.
   private Run run(String... arguments) throws InterruptedException {
-    Path out = folder.resolve("out");
-    Path err = folder.resolve("err");
     try {
-      Process process =
-          new ProcessBuilder(Stream.concat(Stream.of(java()), Stream.of(arguments)).toList())
-              .redirectOutput(out.toFile())
-              .redirectError(err.toFile())
-              .start();
-      return new Run(process.waitFor(), Files.readString(out), Files.readString(err));
+      Program.Result result =
+          Program.of(JavaCommand.of(JVM, Main.class, List.of(arguments))).runWithSeparateErrors();
+      return new Run(result.exitCode(), result.output(), result.errors());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-  }
-
-  /// The command as the distribution starts it. No server runs at its default address.
-  private static String[] java() {
-    return new String[] {
-      Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-      "-Xmx256m",
-      "-XX:+UseSerialGC",
-      "-XX:TieredStopAtLevel=1",
-      "-XX:+UseCompactObjectHeaders",
-      "--enable-native-access=ALL-UNNAMED",
-      "--sun-misc-unsafe-memory-access=allow",
-      "-cp",
-      System.getProperty("java.class.path"),
-      Main.class.getName()
-    };
   }
 }

@@ -3,7 +3,6 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.NodeProcess;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +108,7 @@ class OutageIT {
     NodeProcess leader = leader();
     followers.remove(leader);
     String[] put = {"records", "put", "www.unknown.test.", "60", "A", "192.0.2.1"};
-    signal("STOP", followers);
+    followers.forEach(NodeProcess::hold);
     Cli unknown;
     try {
       unknown =
@@ -117,7 +116,7 @@ class OutageIT {
               LiveNodes.with(
                   put, "--server", leader.grpcAddress(), "--timeout", "1500ms", "--caller", "ada"));
     } finally {
-      signal("CONT", followers);
+      followers.forEach(NodeProcess::release);
     }
     assertThat(unknown.exitCode()).isEqualTo(3);
     assertThat(unknown.err()).contains("outcome is unknown", "--request-id");
@@ -136,12 +135,5 @@ class OutageIT {
                         && line.contains("\"role\":\"ROLE_LEADER\"")))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static void signal(String signal, List<NodeProcess> nodes)
-      throws IOException, InterruptedException {
-    for (NodeProcess node : nodes) {
-      new ProcessBuilder("kill", "-" + signal, Long.toString(node.pid())).start().waitFor();
-    }
   }
 }

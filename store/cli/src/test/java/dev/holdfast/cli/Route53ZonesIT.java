@@ -3,9 +3,11 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.dns.HostedZoneServer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,26 +41,19 @@ class Route53ZonesIT {
     server.close();
   }
 
-  private Process start(String... arguments) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-    command.addAll(List.of(arguments));
+  private Program holdfast(String... arguments) {
+    List<String> options =
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
+    List<String> command = new ArrayList<>(JavaCommand.of(options, Main.class, List.of(arguments)));
     command.addAll(List.of("--route53", "--zone", ZONE, "--caller", "ada"));
     command.addAll(List.of("--server", String.join(",", LiveNodes.cluster().grpcAddresses())));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
     String none = folder.resolve("none").toString();
-    builder
-        .environment()
-        .putAll(
+    return Program.of(command)
+        .withoutVariables(name -> name.startsWith("AWS_"))
+        .withVariables(
             Map.of(
                 "AWS_ACCESS_KEY_ID",
                 "test",
@@ -72,14 +67,10 @@ class Route53ZonesIT {
                 none,
                 "AWS_SHARED_CREDENTIALS_FILE",
                 none));
-    return builder.start();
   }
 
   private String done(String... arguments) throws IOException, InterruptedException {
-    Process process = start(arguments);
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    return output;
+    return holdfast(arguments).output();
   }
 
   @Test
@@ -89,15 +80,11 @@ class Route53ZonesIT {
 
     assertThat(done("target", "adopt", TARGET)).contains("+ 60 A 192.0.2.1", "Nothing was changed");
     assertThat(done("target", "adopt", TARGET, "--yes")).contains("2 endpoints written");
-    Process enactor = start("enactor", "--target", TARGET);
-    try {
+    try (ChildProcess _ = holdfast("enactor", "--target", TARGET).start()) {
       LiveNodes.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.2");
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> done("target", "show", TARGET).contains("60 A 192.0.2.2"));
-    } finally {
-      enactor.destroy();
-      enactor.waitFor();
     }
     assertThat(done("target", "release", TARGET)).contains("1 marker removed");
   }

@@ -7,8 +7,8 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.Tool;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
@@ -217,8 +217,9 @@ class SigningIT {
 
   private String delv() throws IOException, InterruptedException {
     String port = Integer.toString(steady.dnsAddress().getPort());
-    return Tool.run(
-        folder, "delv", "-a", "delv.conf", "+root=example.", "@127.0.0.1", "-p", port, WWW);
+    return Program.of("delv", "-a", "delv.conf", "+root=example.", "@127.0.0.1", "-p", port, WWW)
+        .in(folder)
+        .output();
   }
 
   private Signing signing(String zone) {

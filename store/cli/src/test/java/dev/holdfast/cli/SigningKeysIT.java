@@ -7,7 +7,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.dns.signer.ClusterSecret;
-import dev.holdfast.testing.Tool;
+import dev.holdfast.process.Program;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,7 +201,7 @@ class SigningKeysIT {
   }
 
   private String tool(String line) throws Exception {
-    return Tool.run(folder, line.split(" ", -1));
+    return Program.of(line.split(" ", -1)).in(folder).output();
   }
 
   private static Cli run(String... arguments) {

@@ -3,10 +3,11 @@ package dev.holdfast.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,29 +36,28 @@ class ForegroundEndToEnd {
   void reportsADeadNodeAndStopsAllOnCtrlC() throws Exception {
     Path printed = folder.resolve("printed");
     // A build in the background ignores SIGINT, and its children inherit that.
-    Process up =
-        new ProcessBuilder(
+    ChildProcess up =
+        Program.of(
                 "env",
                 "--default-signal=INT",
                 terminal.launcher().toString(),
                 "up",
                 "--base-port",
                 Integer.toString(terminal.basePort()))
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(printed.toFile())
+            .in(folder)
+            .logTo(printed)
             .start();
     try {
       awaitPrinted(printed, "Holdfast is up");
       terminal.process("node-3").destroyForcibly();
       awaitPrinted(printed, "node-3 (process");
-      new ProcessBuilder("kill", "-INT", Long.toString(up.pid())).start().waitFor();
-      assertThat(up.waitFor(60, TimeUnit.SECONDS)).isTrue();
-      assertThat(up.exitValue()).isEqualTo(130);
+      up.signal("INT");
+      assertThat(up.endsWithin(Duration.ofSeconds(60))).isTrue();
+      assertThat(up.exitCode()).isEqualTo(130);
       assertThat(Files.readString(printed)).contains("node-3.log", "The cluster has stopped");
       terminal.nothingRuns();
     } finally {
-      up.destroyForcibly();
+      up.kill();
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.distribution;
 
+import dev.holdfast.process.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,22 +36,15 @@ record Script(Path file, Path folder, Map<String, String> environment) {
   }
 
   private Run run(List<String> command) throws IOException, InterruptedException {
-    var err = Files.createTempFile("script-", ".err");
-    try {
-      var builder = new ProcessBuilder(command).directory(folder.toFile());
-      environment.forEach((variable, value) -> {
-        builder.environment().remove(variable);
-        if (!value.isEmpty()) {
-          builder.environment().put(variable, value);
-        }
-      });
-      var process = builder.redirectError(err.toFile()).start();
-      process.getOutputStream().close();
-      var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Run(process.waitFor(), out, Files.readString(err));
-    } finally {
-      Files.delete(err);
-    }
+    var variables = new HashMap<>(environment);
+    variables.values().removeIf(String::isEmpty);
+    var result =
+        Program.of(command)
+            .in(folder)
+            .withoutVariables(environment::containsKey)
+            .withVariables(variables)
+            .runWithSeparateErrors();
+    return new Run(result.exitCode(), result.output(), result.errors());
   }
 
   /// The top of the tree that the tests run in.

@@ -30,6 +30,7 @@ interface Rule {
         new MarkdownJavadoc(),
         new UnskippableTest(),
         new UnguardedThread(),
+        new OwnProcessStart(),
         new ScheduledTest());
   }
 }

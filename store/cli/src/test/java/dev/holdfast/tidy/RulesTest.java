@@ -117,6 +117,22 @@ class RulesTest {
   }
 
   @Test
+  void processesThatAreStartedOutsideTheirModuleAreFound() throws IOException {
+    String text =
+        "new Process"
+            + "Builder(command).start();\n"
+            + "Runtime.getRuntime()."
+            + "exec(command);\n"
+            + "Program.of(command).start();\n";
+    write("store/process/src/main/java/A.java", text);
+    write("chaos/src/test/java/A.java", text);
+
+    assertThat(breaches(new OwnProcessStart()))
+        .extracting(finding -> finding.substring(0, finding.indexOf(' ')))
+        .containsExactly("chaos/src/test/java/A.java:1", "chaos/src/test/java/A.java:2");
+  }
+
+  @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
     String table = "| part 1 | `A` |\n| part 2 | `B` |\n";
     write("CONTRIBUTING.md", table);

@@ -1,8 +1,10 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.replica.node.RatisReplica;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,29 +16,21 @@ import java.util.TreeMap;
 /// A node in a process of its own, which a test can kill or pause. Its election timeouts are short.
 public final class SeparateNode implements AutoCloseable {
 
-  private final Process process;
+  private final ChildProcess process;
 
-  private SeparateNode(Process process) {
+  private SeparateNode(ChildProcess process) {
     this.process = process;
   }
 
   /// @param config only its cluster, id, folder and member addresses are used
   public static SeparateNode start(ReplicaConfig config) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(it -> it.startsWith("--"))
-        .forEach(command::add);
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add(SeparateNode.class.getName());
-    command.addAll(List.of(config.cluster(), config.node(), config.dataFolder().toString()));
-    config.members().forEach((id, member) -> command.add(id + "=" + member.raft()));
-    return new SeparateNode(
-        new ProcessBuilder(command)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start());
+    List<String> options = new ArrayList<>(JavaCommand.ownOptions(it -> it.startsWith("--")));
+    options.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    List<String> arguments =
+        new ArrayList<>(List.of(config.cluster(), config.node(), config.dataFolder().toString()));
+    config.members().forEach((id, member) -> arguments.add(id + "=" + member.raft()));
+    List<String> command = JavaCommand.of(options, SeparateNode.class, arguments);
+    return new SeparateNode(Program.of(command).discardOutput().showErrors().start());
   }
 
   /// Runs until its standard input ends, as it does when the test's process is gone.
@@ -60,16 +54,16 @@ public final class SeparateNode implements AutoCloseable {
   }
 
   public void kill() {
-    process.destroyForcibly();
+    process.kill();
   }
 
   /// Suspends the process: its sockets stay open, and nothing answers.
   public void pause() throws IOException, InterruptedException {
-    new ProcessBuilder("kill", "-STOP", Long.toString(process.pid())).start().waitFor();
+    process.pause();
   }
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.kill();
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.process.Program;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.FreezeRequest;
@@ -98,13 +99,7 @@ class DnsUpdateTest {
             folder.resolve("input"),
             "server 127.0.0.1 %d\nzone updated.\n%s\nsend\nanswer\n"
                 .formatted(node.config().self().dns().port(), String.join("\n", commands)));
-    Process process =
-        new ProcessBuilder("nsupdate", "-k", key.toString(), input.toString())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes());
-    process.waitFor();
-    return output;
+    return Program.of("nsupdate", "-k", key.toString(), input.toString()).run().output();
   }
 
   private static Message send(RunningNode node, Message message, TSIG key) throws IOException {

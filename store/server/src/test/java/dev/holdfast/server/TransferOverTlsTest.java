@@ -3,6 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.process.Program;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.transfer.Secondaries;
@@ -17,7 +18,6 @@ import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ class TransferOverTlsTest {
                 .build());
   }
 
-  private static String dig(TlsFiles files) throws IOException {
+  private static String dig(TlsFiles files) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -96,12 +96,11 @@ class TransferOverTlsTest {
         .ifPresent(own ->
             command.addAll(
                 List.of("+tls-certfile=" + own.certificate(), "+tls-keyfile=" + own.key())));
-    Process dig = new ProcessBuilder(command).redirectErrorStream(true).start();
-    return new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return Program.of(command).run().output();
   }
 
   @Test
-  void theCallerInTheCertificateNeedsARoleOverTheZone() throws IOException {
+  void theCallerInTheCertificateNeedsARoleOverTheZone() throws Exception {
     assertThat(dig(CERTIFICATES.caller("ns2"))).contains("192.0.2.1", "XFR size");
     assertThat(dig(CERTIFICATES.caller("ada"))).contains("Transfer failed");
     assertThat(dig(CERTIFICATES.nobody())).contains("Transfer failed");

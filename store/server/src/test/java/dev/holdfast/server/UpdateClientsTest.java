@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.ServerProcess;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.TsigAlgorithm;
@@ -22,7 +23,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,16 +77,12 @@ class UpdateClientsTest {
     return Files.writeString(folder.resolve(name), text);
   }
 
-  private ServerProcess start(String... command) throws IOException {
-    return ServerProcess.start(List.of(command), folder.resolve(command[0] + ".log"));
+  private ChildProcess start(String... command) throws IOException {
+    return Program.of(command).logTo(folder.resolve(command[0] + ".log")).start();
   }
 
   private void run(Map<String, String> environment, String... command) throws Exception {
-    Path log = folder.resolve("run.log");
-    ProcessBuilder program = new ProcessBuilder(command).directory(folder.toFile());
-    program.environment().putAll(environment);
-    int exitCode = program.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
-    assertThat(exitCode).as("%s: %s", command[0], Files.readString(log)).isZero();
+    Program.of(command).in(folder).withVariables(environment).output();
   }
 
   private void update(int server, String name) throws Exception {
@@ -135,7 +131,7 @@ class UpdateClientsTest {
             setSecurityPollSuffix("")
             """
                 .formatted(front, port));
-    try (ServerProcess _ = start("dnsdist", "--supervised", "-C", config.toString())) {
+    try (ChildProcess _ = start("dnsdist", "--supervised", "-C", config.toString())) {
       awaitPort(front);
       update(front, "dnsdist.example.");
       assertThat(values("dnsdist.example.")).containsExactly("192.0.2.7");
@@ -161,7 +157,7 @@ class UpdateClientsTest {
             };
             """
                 .formatted(Files.readString(keyFile), folder, secondary, port));
-    try (ServerProcess named = start("named", "-g", "-n", "1", "-c", config.toString())) {
+    try (ChildProcess named = start("named", "-g", "-n", "1", "-c", config.toString())) {
       await().atMost(TIMEOUT).until(() -> named.printed().contains("Transfer completed"));
       update(secondary, "forwarded.example.");
       assertThat(values("forwarded.example.")).containsExactly("192.0.2.7");
@@ -184,12 +180,12 @@ class UpdateClientsTest {
               "reverse-ddns": {}}}
             """
                 .formatted(leases, KEY, port));
-    ProcessBuilder program = new ProcessBuilder("kea-dhcp-ddns", "-c", config.toString());
-    program.environment().put("KEA_PIDFILE_DIR", folder.toString());
-    program.environment().put("KEA_LOCKFILE_DIR", folder.toString());
-    Path log = folder.resolve("kea.log");
-    program.redirectErrorStream(true).redirectOutput(log.toFile());
-    try (ServerProcess _ = new ServerProcess(program.start(), log);
+    Program kea =
+        Program.of("kea-dhcp-ddns", "-c", config.toString())
+            .withVariables(
+                Map.of("KEA_PIDFILE_DIR", folder.toString(), "KEA_LOCKFILE_DIR", folder.toString()))
+            .logTo(folder.resolve("kea.log"));
+    try (ChildProcess _ = kea.start();
         DatagramSocket server = new DatagramSocket()) {
       await()
           .atMost(TIMEOUT)
@@ -245,7 +241,7 @@ class UpdateClientsTest {
               "certificate": "%s/tls.pem", "privateKey": "%s/tls.key", "httpPort": 1, "tlsPort": 1}}
             """
                 .formatted(authority, FreePorts.next(), folder, folder));
-    try (ServerProcess _ =
+    try (ChildProcess _ =
         start(
             "pebble", "-config", config.toString(), "-dnsserver", "127.0.0.1:%d".formatted(port))) {
       awaitPort(authority);

@@ -2,11 +2,13 @@ package dev.holdfast.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,16 +23,16 @@ class FreePortsTest {
   @Test
   void returnsEachPortOnceEvenAcrossJvms() throws IOException, InterruptedException {
     List<Integer> returned = new ArrayList<>(many());
-    List<Process> others = List.of(other(), other());
-    for (Process other : others) {
-      BufferedReader printed = other.inputReader();
+    List<ChildProcess> others = List.of(other(), other());
+    for (ChildProcess other : others) {
+      BufferedReader printed = other.output();
       for (int i = 0; i < MANY; i++) {
         returned.add(Integer.valueOf(printed.readLine()));
       }
     }
     // Another JVM may reuse the ports of one that has ended, so all run until here.
-    for (Process other : others) {
-      other.getOutputStream().close();
+    for (ChildProcess other : others) {
+      other.input().close();
       assertThat(other.waitFor()).isZero();
     }
 
@@ -54,14 +56,8 @@ class FreePortsTest {
     return IntStream.range(0, MANY).mapToObj(_ -> FreePorts.next()).toList();
   }
 
-  private static Process other() throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            Other.class.getName())
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
+  private static ChildProcess other() throws IOException {
+    return Program.of(JavaCommand.of(List.of(), Other.class, List.of())).showErrors().start();
   }
 
   static final class Other {

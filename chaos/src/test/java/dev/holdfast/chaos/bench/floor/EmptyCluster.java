@@ -6,10 +6,11 @@ import dev.holdfast.chaos.cluster.TemporaryFolder;
 import dev.holdfast.chaos.etcd.EtcdTarget;
 import dev.holdfast.cli.load.Result;
 import dev.holdfast.cli.load.Work;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,20 +35,18 @@ final class EmptyCluster implements AutoCloseable {
 
   private final TemporaryFolder folder = TemporaryFolder.create("ratis-");
   private final List<Integer> ports = freePorts();
-  private final List<ServerProcess> nodes = new ArrayList<>();
+  private final List<ChildProcess> nodes = new ArrayList<>();
 
   EmptyCluster() throws IOException {
     List<String> raftPorts = freePorts().stream().map(String::valueOf).toList();
     for (int node = 0; node < NODES; node++) {
-      List<String> command = new ArrayList<>();
-      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(List.of(JVM.split("\\s+")));
-      command.addAll(
-          List.of("-cp", System.getProperty("java.class.path"), EmptyNode.class.getName()));
-      command.addAll(
-          List.of("" + node, folder.path().resolve("n" + node).toString(), "" + ports.get(node)));
-      command.addAll(raftPorts);
-      nodes.add(ServerProcess.start(command, folder.path().resolve(node + ".log")));
+      List<String> arguments =
+          new ArrayList<>(
+              List.of(
+                  "" + node, folder.path().resolve("n" + node).toString(), "" + ports.get(node)));
+      arguments.addAll(raftPorts);
+      List<String> command = JavaCommand.of(List.of(JVM.split("\\s+")), EmptyNode.class, arguments);
+      nodes.add(Program.of(command).logTo(folder.path().resolve(node + ".log")).start());
     }
   }
 
@@ -76,7 +75,7 @@ final class EmptyCluster implements AutoCloseable {
   }
 
   List<Long> pids() {
-    return nodes.stream().map(node -> node.process().pid()).toList();
+    return nodes.stream().map(ChildProcess::pid).toList();
   }
 
   void stopAllBut(String address) {
@@ -89,7 +88,7 @@ final class EmptyCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(ServerProcess::close);
+    nodes.forEach(ChildProcess::close);
     folder.delete();
   }
 }

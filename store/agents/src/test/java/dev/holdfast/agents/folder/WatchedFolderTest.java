@@ -3,6 +3,7 @@ package dev.holdfast.agents.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -314,7 +315,7 @@ class WatchedFolderTest extends FolderFixture {
   }
 
   private static Path makePipe(Path path) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("mkfifo", path.toString()).start().waitFor()).isZero();
+    Program.of("mkfifo", path.toString()).output();
     return path;
   }
 }

@@ -8,12 +8,14 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.agents.health.HealthCheck.Options;
 import dev.holdfast.agents.health.HealthCheck.Protocol;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,17 +38,12 @@ class ManyBackendsTest {
 
   @Test
   void checksEachBackendOncePerInterval() throws IOException {
-    Process servers =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                WebServers.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (BufferedReader out = servers.inputReader();
+    try (ChildProcess servers =
+            Program.of(JavaCommand.of(List.of(), WebServers.class, List.of()))
+                .showErrors()
+                .start();
         HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT)) {
-      Set<HealthCheck> all = checks(ports(out));
+      Set<HealthCheck> all = checks(ports(servers.output()));
       long start = System.nanoTime();
       checks.start(List.copyOf(all));
       await().atMost(Duration.ofMinutes(2)).until(() -> areUp(checks, all));
@@ -66,8 +63,6 @@ class ManyBackendsTest {
       // Counted from the start: a late check moves into the next interval, but adds none.
       assertThat(total / intervals).isBetween(BACKENDS * 0.5, BACKENDS * 1.1);
       assertThat(areUp(checks, all)).isTrue();
-    } finally {
-      servers.destroy();
     }
   }
 
@@ -75,10 +70,10 @@ class ManyBackendsTest {
     return all.stream().allMatch(it -> checks.result(it).filter(own -> !own.isDown()).isPresent());
   }
 
-  private static long requests(Process servers) throws IOException {
-    servers.getOutputStream().write('?');
-    servers.getOutputStream().flush();
-    return Long.parseLong(servers.inputReader().readLine());
+  private static long requests(ChildProcess servers) throws IOException {
+    servers.input().write('?');
+    servers.input().flush();
+    return Long.parseLong(servers.output().readLine());
   }
 
   private static long processorTime() {

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.health;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,27 +25,24 @@ record TestCertificate(KeyManager[] own, TrustManager[] trusted) {
   static TestCertificate create(Path folder)
       throws IOException, InterruptedException, GeneralSecurityException {
     Path file = folder.resolve("keys.p12");
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=www.example",
-                "-ext",
-                "san=dns:www.example,dns:*.apps.example",
-                "-alias",
-                "backend",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                new String(PASSWORD),
-                "-keystore",
-                file.toString())
-            .inheritIO()
-            .start();
-    assertThat(keytool.waitFor()).isZero();
+    Program.of(
+            JavaCommand.tool("keytool"),
+            "-genkeypair",
+            "-keyalg",
+            "EC",
+            "-dname",
+            "CN=www.example",
+            "-ext",
+            "san=dns:www.example,dns:*.apps.example",
+            "-alias",
+            "backend",
+            "-storetype",
+            "PKCS12",
+            "-storepass",
+            new String(PASSWORD),
+            "-keystore",
+            file.toString())
+        .output();
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       keys.load(in, PASSWORD);

@@ -1,18 +1,17 @@
 package dev.holdfast.agents.health;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.health.HealthCheck.Options;
 import dev.holdfast.agents.health.HealthCheck.Protocol;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import io.grpc.TlsChannelCredentials;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +28,7 @@ class UnderscoreHostTest {
   @TempDir private Path folder;
 
   private Probe probe;
-  private Process server;
+  private ChildProcess server;
   private int port;
 
   @BeforeEach
@@ -37,26 +36,22 @@ class UnderscoreHostTest {
     TestCertificate certificate = TestCertificate.create(folder);
     probe = new Probe(certificate.context()::getSocketFactory, TlsChannelCredentials::create);
     String command = "pkcs12 -nodes -in keys.p12 -passin pass:changeit -out keys.pem";
-    assertThat(openssl(command).waitFor()).isZero();
+    openssl(command).output();
   }
 
   /// Serves one host and no other.
   private void serve(String host) throws IOException {
     server =
         openssl(
-            "s_server -www -accept 127.0.0.1:0 -cert keys.pem -cert2 keys.pem -servername_fatal"
-                + " -servername "
-                + host);
-    port = port(server.inputReader());
+                "s_server -www -accept 127.0.0.1:0 -cert keys.pem -cert2 keys.pem -servername_fatal"
+                    + " -servername "
+                    + host)
+            .start();
+    port = port(server.output());
   }
 
-  private Process openssl(String arguments) throws IOException {
-    Stream<String> command =
-        Stream.concat(Stream.of("openssl"), Arrays.stream(arguments.split(" ")));
-    return new ProcessBuilder(command.toList())
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .start();
+  private Program openssl(String arguments) {
+    return Program.of(("openssl " + arguments).split(" ")).in(folder);
   }
 
   private static int port(BufferedReader output) {
@@ -67,7 +62,7 @@ class UnderscoreHostTest {
 
   @AfterEach
   void stop() {
-    server.destroy();
+    server.close();
   }
 
   private void check(String host) throws IOException {

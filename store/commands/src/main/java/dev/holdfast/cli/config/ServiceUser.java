@@ -1,9 +1,9 @@
 package dev.holdfast.cli.config;
 
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,21 +34,19 @@ record ServiceUser(String name, Path owned) {
     return System.getProperty("user.name").equals(ROOT) && !name.equals(ROOT);
   }
 
-  /// Runs a command of the same distribution as this user; what it complains of ends this command.
+  /// Runs a command of the same distribution as this user. If that command fails, this one fails
+  /// with the same errors.
   void run(List<String> arguments) {
     String launcher = Path.of(System.getProperty("holdfast.home"), "bin/holdfast").toString();
     List<String> command = new ArrayList<>(List.of("runuser", "-u", name, "--", launcher));
     command.addAll(arguments);
     try {
-      Process process =
-          new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-      String complaint =
-          new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      if (process.waitFor() != 0) {
+      Program.Result result = Program.of(command).discardOutput().runWithSeparateErrors();
+      if (result.exitCode() != 0) {
         throw CommandException.usage(
             ("%1$s%nThe node runs as the user %2$s, the owner of %3$s. Let it read the file:"
                     + " chown %2$s FILE")
-                .formatted(complaint, name, owned));
+                .formatted(result.errors().strip(), name, owned));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the files as the user " + name, e);

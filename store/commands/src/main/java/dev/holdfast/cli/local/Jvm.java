@@ -1,29 +1,35 @@
 package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.Main;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Starts further JVMs like this one: the same Java, the same classes.
+/// Starts the processes of a local cluster, with the Java and the classes of this JVM.
 ///
 /// They ignore SIGINT and SIGHUP, which the terminal sends to all its processes, so that the
 /// command that started them can stop them in order.
 final class Jvm {
 
-  private static final String DEAF = "trap '' INT HUP; exec \"$@\"";
+  private static final String IGNORE_SIGNALS = "trap '' INT HUP; exec \"$@\"";
 
-  /// All processes of a cluster share a small machine: what one gained by more threads it would
-  /// take from the others. There is room for the classes and the code of a start, since this
-  /// collector stops a node for a whole collection when either has filled what it was given. The
-  /// heap begins small: it would fill whatever it is given before its first collection. The class
-  /// cache is at the same address in all of them, so that they share its memory. Nodes that are
-  /// started by themselves have it at a random one, which is harder to attack. The JVM frees unused
-  /// monitors once a minute, and does not look for them four times a second.
+  /// Options for processes that share one small machine.
+  ///
+  /// - More threads for the collector or the compiler would only take time from the other
+  ///   processes.
+  /// - The heap starts small, because a JVM fills its initial heap before the first collection.
+  /// - The metaspace and the code cache are large enough for a start. Whenever one of them fills
+  ///   up, the serial collector stops the node for a full collection.
+  /// - The JVM frees unused monitors once a minute, instead of looking for them four times a
+  ///   second.
+  /// - All processes map the class cache at the same address, so that they share its memory. A node
+  ///   that is started by itself maps it at a random address, which is harder to attack.
   private static final List<String> SMALL =
       List.of(
           "-XX:+UseSerialGC",
@@ -39,7 +45,8 @@ final class Jvm {
 
   private static final String NODES_CACHE = "holdfast.aot";
 
-  /// Has a third of the classes, and most of what planners and enactors need.
+  /// This class cache has a third of the classes of the nodes' cache, and among them most of those
+  /// that planners and enactors need.
   private static final String COMMANDS_CACHE = "commands.aot";
 
   private static final String CACHE = "-XX:AOTCache=";
@@ -57,37 +64,27 @@ final class Jvm {
           "-Dstderr.encoding",
           "-Dholdfast.");
 
-  private final List<String> start;
-
-  Jvm() {
-    start = new ArrayList<>();
-    start.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(argument -> INHERITED.stream().anyMatch(argument::startsWith))
-        .forEach(start::add);
-    start.addAll(SMALL);
-  }
+  private final List<String> inherited =
+      JavaCommand.ownOptions(option -> INHERITED.stream().anyMatch(option::startsWith));
 
   /// Starts `holdfast` with these arguments.
   ///
-  /// @param heap the most it may take, as `256m`
-  /// @param log what it prints is added to this file
-  Process start(String heap, Path log, List<String> arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of("sh", "-c", DEAF, "holdfast"));
+  /// @param heap the maximum size of its heap, such as `256m`
+  /// @param log the file to which its output is appended
+  ChildProcess start(String heap, Path log, List<String> arguments) throws IOException {
     boolean isNode = arguments.getFirst().equals("node");
-    start.stream().map(option -> isNode ? option : withSmallCache(option)).forEach(command::add);
-    command.addAll(List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
-    command.addAll(options());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-    command.addAll(arguments);
-    return new ProcessBuilder(command)
-        .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-        .redirectErrorStream(true)
-        .start();
+    List<String> options = new ArrayList<>();
+    inherited.forEach(option -> options.add(isNode ? option : withSmallCache(option)));
+    options.addAll(SMALL);
+    options.addAll(List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+    options.addAll(optionsOfUser());
+    List<String> command = new ArrayList<>(List.of("sh", "-c", IGNORE_SIGNALS, "holdfast"));
+    command.addAll(JavaCommand.of(options, Main.class, arguments));
+    return Program.of(command).withoutInput().logTo(log).start();
   }
 
-  /// Packages have the nodes' cache alone.
+  /// Replaces the nodes' cache by the smaller one if that exists. Packages contain only the nodes'
+  /// cache.
   private static String withSmallCache(String option) {
     String small = option.replace(NODES_CACHE, COMMANDS_CACHE);
     boolean exists =
@@ -95,7 +92,7 @@ final class Jvm {
     return exists ? small : option;
   }
 
-  private static List<String> options() {
+  private static List<String> optionsOfUser() {
     String options = System.getenv().getOrDefault("HOLDFAST_JAVA_OPTIONS", "");
     return Stream.of(options.split(" ")).filter(option -> !option.isBlank()).toList();
   }

@@ -5,6 +5,7 @@ import dev.holdfast.cli.running.ProcessIdentity;
 import dev.holdfast.cli.running.RunningCluster;
 import dev.holdfast.cli.running.RunningProcess;
 import dev.holdfast.client.Credentials;
+import dev.holdfast.process.ChildProcess;
 import dev.holdfast.tls.TlsFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -110,9 +111,9 @@ final class LocalCluster {
 
   private synchronized void start(String name, String heap, List<String> arguments)
       throws IOException {
-    Process process = jvm.start(heap, folder.log(name), arguments);
+    ChildProcess process = jvm.start(heap, folder.log(name), arguments);
     ProcessIdentity identity =
-        ProcessIdentity.of(process.toHandle())
+        ProcessIdentity.of(process.handle())
             .orElseThrow(() -> new IOException(name + " ended as soon as it was started"));
     processes.removeIf(ended -> ended.name().equals(name));
     processes.add(new RunningProcess(name, identity));

@@ -10,6 +10,7 @@ import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.Program;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.tls.TlsFiles;
@@ -32,7 +33,7 @@ public final class WarmUpRun {
 
   private static final String CALLER = "planner";
 
-  /// Of a node.
+  /// The number of ports of a node.
   private static final int PORTS = 4;
 
   private WarmUpRun() {}
@@ -94,25 +95,30 @@ public final class WarmUpRun {
     }
   }
 
-  /// Has another JVM record what commands need. The launcher makes a cache of it.
+  /// Runs typical commands in another JVM, which records the classes that they load. The launcher
+  /// builds a class cache from that record.
   private static void recordCommands(Path folder, String server)
       throws IOException, InterruptedException {
     Path home = Path.of(System.getProperty("holdfast.home"));
-    ProcessBuilder commands =
-        new ProcessBuilder(home.resolve("bin/holdfast").toString(), "warm-up", "--commands")
-            .directory(home.resolve("cache").toFile())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
     LocalCertificates certificates = new LocalCertificates(folder.resolve("certs"));
     TlsFiles.Own own = certificates.of(LocalCertificates.OPERATOR).own().orElseThrow();
-    Map<String, String> environment = commands.environment();
-    environment.put("HOLDFAST_SERVERS", server);
-    environment.put("HOLDFAST_CA_FILE", certificates.ca().toString());
-    environment.put("HOLDFAST_CERT_FILE", own.certificate().toString());
-    environment.put("HOLDFAST_KEY_FILE", own.key().toString());
-    environment.put(
-        "HOLDFAST_JAVA_OPTIONS", "-XX:AOTMode=record -XX:AOTConfiguration=commands.aot.seen");
-    commands.start().waitFor();
+    Map<String, String> variables =
+        Map.of(
+            "HOLDFAST_SERVERS",
+            server,
+            "HOLDFAST_CA_FILE",
+            certificates.ca().toString(),
+            "HOLDFAST_CERT_FILE",
+            own.certificate().toString(),
+            "HOLDFAST_KEY_FILE",
+            own.key().toString(),
+            "HOLDFAST_JAVA_OPTIONS",
+            "-XX:AOTMode=record -XX:AOTConfiguration=commands.aot.seen");
+    Program.of(home.resolve("bin/holdfast").toString(), "warm-up", "--commands")
+        .in(home.resolve("cache"))
+        .withVariables(variables)
+        .discardOutput()
+        .run();
   }
 
   private static Credentials credentials(Path folder, String name) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cli.running.ProcessIdentity;
 import dev.holdfast.cli.running.RunningProcess;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,12 +16,12 @@ import org.junit.jupiter.api.Test;
 /// Processes get a signal to stop and are killed if they do not. Foreign processes are left alone.
 class ProcessStopperTest {
 
-  private final List<Process> started = new ArrayList<>();
+  private final List<ChildProcess> started = new ArrayList<>();
   private final List<String> reports = new ArrayList<>();
 
   @AfterEach
   void endAll() {
-    started.forEach(Process::destroyForcibly);
+    started.forEach(ChildProcess::kill);
   }
 
   @Test
@@ -32,7 +34,7 @@ class ProcessStopperTest {
 
   @Test
   void killsAProcessThatDoesNotStopAndReportsIt() throws IOException, InterruptedException {
-    Process unresponsive = script("trap '' TERM; echo up; while :; do sleep 1; done");
+    ChildProcess unresponsive = script("trap '' TERM; echo up; while :; do sleep 1; done");
     RunningProcess node = running("node-1", unresponsive);
     new ProcessStopper(Duration.ofMillis(300), reports::add).end(List.of(node));
     assertThat(unresponsive.waitFor()).isEqualTo(137);
@@ -41,7 +43,7 @@ class ProcessStopperTest {
 
   @Test
   void leavesAnotherProcessWithTheSameIdAlone() throws IOException {
-    Process other = new ProcessBuilder("sleep", "60").start();
+    ChildProcess other = Program.of("sleep", "60").start();
     started.add(other);
     RunningProcess node =
         new RunningProcess("node-1", new ProcessIdentity(other.pid(), "another boot/1"));
@@ -52,32 +54,33 @@ class ProcessStopperTest {
 
   @Test
   void stopsAgentsBeforeNodes() throws IOException {
-    Process enactor = script("trap 'sleep 0.3; exit' TERM; echo up; while :; do sleep 0.1; done");
-    Process node =
+    ChildProcess enactor =
+        script("trap 'sleep 0.3; exit' TERM; echo up; while :; do sleep 0.1; done");
+    ChildProcess node =
         script(
             "trap 'kill -0 %d 2>/dev/null && echo early || echo late; exit' TERM; echo up; while :; do sleep 0.1; done"
                 .formatted(enactor.pid()));
     new ProcessStopper(Duration.ofSeconds(10), reports::add)
         .end(List.of(running("node-1", node), running("enactor-1", enactor)));
-    assertThat(node.inputReader().readLine()).isEqualTo("late");
+    assertThat(node.output().readLine()).isEqualTo("late");
     assertThat(reports).isEmpty();
   }
 
   /// A running script that has printed `up`.
-  private Process script(String text) throws IOException {
-    Process process = new ProcessBuilder("sh", "-c", text).start();
+  private ChildProcess script(String text) throws IOException {
+    ChildProcess process = Program.of("sh", "-c", text).start();
     started.add(process);
-    assertThat(process.inputReader().readLine()).isEqualTo("up");
+    assertThat(process.output().readLine()).isEqualTo("up");
     return process;
   }
 
   private RunningProcess start(String name, String command) throws IOException {
-    Process process = new ProcessBuilder(command.split(" ")).start();
+    ChildProcess process = Program.of(command.split(" ")).start();
     started.add(process);
     return running(name, process);
   }
 
-  private static RunningProcess running(String name, Process process) {
-    return new RunningProcess(name, ProcessIdentity.of(process.toHandle()).orElseThrow());
+  private static RunningProcess running(String name, ChildProcess process) {
+    return new RunningProcess(name, ProcessIdentity.of(process.handle()).orElseThrow());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dns.Seed;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.io.IOException;
@@ -86,16 +87,14 @@ class RdataDifferenceIT {
       throws IOException, InterruptedException {
     Path in = Files.writeString(folder.resolve(name), text);
     Path out = folder.resolve(name + ".compiled");
-    Path log = folder.resolve(name + ".log");
+
     List<String> command = new ArrayList<>(List.of("named-compilezone", "-s", "full"));
     for (String check : List.of("-i none", "-k ignore", "-n ignore", "-m ignore", "-r ignore")) {
       command.addAll(List.of(check.split(" ")));
     }
     command.addAll(List.of("-o", out.toString(), "example", in.toString()));
-    Process process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-
-    assertThat(process.waitFor()).as("%s: %s", seedOption(), Files.readString(log)).isZero();
+    Program.Result result = Program.of(command).run();
+    assertThat(result.exitCode()).as("%s: %s", seedOption(), result.output()).isZero();
     try (Stream<String> lines = Files.lines(out)) {
       return lines.filter(line -> !line.startsWith(";")).toList();
     }

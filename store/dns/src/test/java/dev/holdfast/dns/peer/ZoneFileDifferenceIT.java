@@ -7,6 +7,7 @@ import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,12 +77,7 @@ class ZoneFileDifferenceIT {
                     + " zone")
             .flatMap(line -> Stream.of(line.split(" ")))
             .toList();
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("log").toFile())
-            .start();
-    return process.waitFor() == 0 ? Optional.of(ZoneFileReader.read(out, APEX)) : Optional.empty();
+    int exitCode = Program.of(command).in(folder).logTo(folder.resolve("log")).run().exitCode();
+    return exitCode == 0 ? Optional.of(ZoneFileReader.read(out, APEX)) : Optional.empty();
   }
 }

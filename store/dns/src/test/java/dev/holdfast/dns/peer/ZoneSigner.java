@@ -1,9 +1,7 @@
 package dev.holdfast.dns.peer;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.holdfast.process.Program;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -30,18 +28,10 @@ record ZoneSigner(Path folder) {
   }
 
   String run(String... command) throws IOException {
-    Path printed = folder.resolve("printed");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(printed.toFile())
-            .start();
     try {
-      assertThat(process.waitFor()).as(() -> String.join(" ", command) + ": " + printed).isZero();
+      return Program.of(command).in(folder).output().strip();
     } catch (InterruptedException stopped) {
       throw new IllegalStateException(stopped);
     }
-    return Files.readString(printed).strip();
   }
 }

@@ -7,6 +7,8 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.process.JavaCommand;
+import dev.holdfast.process.Program;
 import dev.holdfast.zone.Zones;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,25 +61,22 @@ class TlsConnectionTest {
   @BeforeAll
   static void makeCertificate() throws IOException, InterruptedException, GeneralSecurityException {
     Path file = folder.resolve("front.p12");
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=front",
-                "-alias",
-                "front",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                new String(PASSWORD),
-                "-keystore",
-                file.toString())
-            .inheritIO()
-            .start();
-    assertThat(keytool.waitFor()).isZero();
+    Program.of(
+            JavaCommand.tool("keytool"),
+            "-genkeypair",
+            "-keyalg",
+            "EC",
+            "-dname",
+            "CN=front",
+            "-alias",
+            "front",
+            "-storetype",
+            "PKCS12",
+            "-storepass",
+            new String(PASSWORD),
+            "-keystore",
+            file.toString())
+        .output();
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       keys.load(in, PASSWORD);

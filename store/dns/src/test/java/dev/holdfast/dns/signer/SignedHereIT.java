@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Signing;
-import dev.holdfast.testing.Tool;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
@@ -80,11 +80,12 @@ class SignedHereIT {
   }
 
   private String delv(String question) throws IOException, InterruptedException {
-    return Tool.run(
-        folder,
-        "delv -a delv.conf +root=example. @127.0.0.1 -p %d %s"
-            .formatted(server.address().getPort(), question)
-            .split(" ", -1));
+    return Program.of(
+            "delv -a delv.conf +root=example. @127.0.0.1 -p %d %s"
+                .formatted(server.address().getPort(), question)
+                .split(" ", -1))
+        .in(folder)
+        .output();
   }
 
   @ParameterizedTest
@@ -100,11 +101,14 @@ class SignedHereIT {
           folder.resolve("zone"),
           server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
 
-      assertThat(Tool.run(folder, "dnssec-verify", "-z", "-o", SampleZone.APEX, "zone"))
+      assertThat(
+              Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone").in(folder).output())
           .contains("Zone fully signed");
       if (round == 0) {
         // Knot refuses the names below a DNAME that later rounds have.
-        Tool.run(folder, "kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone");
+        Program.of("kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone")
+            .in(folder)
+            .output();
       }
 
       for (int i = 0; i < 4; i++) {

@@ -1,10 +1,11 @@
 package dev.holdfast.replica.partition;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.JavaCommand;
 import dev.holdfast.testing.net.NetworkLab;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class Fleet implements AutoCloseable {
       throws IOException {
     Fleet fleet = new Fleet(lab);
     for (int number = 1; number <= SIZE; number++) {
-      List<String> command = java();
+      List<String> command = new ArrayList<>(java());
       command.add(Long.toString(fleet.epochNanos));
       command.add(Long.toString(electionMin.toMillis()));
       command.add(Long.toString(electionMax.toMillis()));
@@ -64,20 +65,14 @@ final class Fleet implements AutoCloseable {
   }
 
   private static List<String> java() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(it -> it.startsWith("--"))
-        .forEach(command::add);
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add(PartitionNode.class.getName());
-    return command;
+    List<String> options = new ArrayList<>(JavaCommand.ownOptions(it -> it.startsWith("--")));
+    options.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    return JavaCommand.of(options, PartitionNode.class, List.of());
   }
 
-  private void follow(int number, Process process) {
-    orders.add(new PrintWriter(process.outputWriter(), true));
-    BufferedReader lines = process.inputReader();
+  private void follow(int number, ChildProcess process) {
+    orders.add(new PrintWriter(process.input(), true));
+    BufferedReader lines = process.output();
     Thread.ofVirtual()
         .start(() -> {
           try {

@@ -2,9 +2,9 @@ package dev.holdfast.server.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.process.Program;
 import dev.holdfast.tls.PeerNames;
 import dev.holdfast.tls.Pem;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,14 +25,8 @@ class CertificateAuthorityTest {
   @TempDir private Path folder;
 
   private String openssl(String... arguments) throws Exception {
-    Process process =
-        new ProcessBuilder(Stream.concat(Stream.of("openssl"), Arrays.stream(arguments)).toList())
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    return output;
+    List<String> command = Stream.concat(Stream.of("openssl"), Arrays.stream(arguments)).toList();
+    return Program.of(command).in(folder).output();
   }
 
   private String verified(String certificate, String purpose) throws Exception {

@@ -1,14 +1,14 @@
 package dev.holdfast.testing.dns;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.ServerProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// BIND, Knot or PowerDNS on a loopback port, as a primary that takes updates and transfers with
 /// one key. It sends nothing to other servers.
@@ -42,7 +42,7 @@ public final class NameServer implements AutoCloseable {
       };
     }
 
-    /// What the server logs when it answers for all its zones.
+    /// The text that the server logs when it is ready to answer for all its zones.
     private String ready() {
       return switch (this) {
         case BIND -> "all zones loaded";
@@ -157,7 +157,7 @@ public final class NameServer implements AutoCloseable {
   private final Kind kind;
   private final Path folder;
   private final InetSocketAddress address;
-  private ServerProcess process;
+  private ChildProcess process;
 
   private NameServer(Kind kind, Path folder, InetSocketAddress address) {
     this.kind = kind;
@@ -210,41 +210,36 @@ public final class NameServer implements AutoCloseable {
   }
 
   /// Ends the process as a crash does.
-  public void stop() throws InterruptedException {
-    process.process().destroyForcibly().waitFor();
+  public void stop() {
+    process.kill();
   }
 
-  /// Stops the process for a while with SIGSTOP.
+  /// Suspends the process for a while with SIGSTOP.
   public void pause(long millis) throws IOException, InterruptedException {
-    signal("STOP");
+    process.pause();
     try {
       Thread.sleep(millis);
     } finally {
-      signal("CONT");
+      process.resume();
     }
-  }
-
-  private void signal(String name) throws IOException, InterruptedException {
-    String id = Long.toString(process.process().pid());
-    new ProcessBuilder("kill", "-" + name, id).start().waitFor();
   }
 
   /// Starts the process after [#stop].
   public void run() throws IOException, InterruptedException {
     Path log = folder.resolve("log");
     Files.deleteIfExists(log);
-    process = ServerProcess.start(kind.command(folder.resolve(kind.fileName())), log);
+    process = Program.of(kind.command(folder.resolve(kind.fileName()))).logTo(log).start();
     await(kind.ready());
   }
 
   private void await(String line) throws IOException, InterruptedException {
     long until = System.nanoTime() + START.toNanos();
     while (!process.printed().contains(line)) {
-      if (!process.process().isAlive() || System.nanoTime() > until) {
+      if (!process.isAlive() || System.nanoTime() > until) {
         close();
         throw new IllegalStateException("The server did not start:\n" + process.printed());
       }
-      process.process().waitFor(20, TimeUnit.MILLISECONDS);
+      process.endsWithin(Duration.ofMillis(20));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.testing.dns;
 
-import dev.holdfast.testing.Tool;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ record PowerDnsDatabase(Path folder) {
 
   /// Creates it with the zones' files, which are in the folder.
   void create(List<String> zones) throws IOException, InterruptedException {
-    Tool.run(folder, "sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA);
+    createTables();
     utility("import-tsig-key", "holdfast", "hmac-sha256", NameServer.secret());
     for (String zone : zones) {
       utility("load-zone", zone, folder.resolve(zone + "zone").toString());
@@ -31,7 +31,7 @@ record PowerDnsDatabase(Path folder) {
   /// @param zones their texts, by name
   void load(Map<String, String> zones) throws IOException {
     try {
-      Tool.run(folder, "sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA);
+      createTables();
       for (Map.Entry<String, String> zone : zones.entrySet()) {
         String name = zone.getKey().replaceFirst("\\.$", "");
         utility("load-zone", name, folder.resolve("zones").resolve(name).toString());
@@ -45,9 +45,15 @@ record PowerDnsDatabase(Path folder) {
     }
   }
 
+  private void createTables() throws IOException, InterruptedException {
+    Program.of("sqlite3", folder.resolve("database").toString(), ".read " + SCHEMA)
+        .in(folder)
+        .output();
+  }
+
   private void utility(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("pdnsutil", "--config-dir=" + folder));
     command.addAll(List.of(arguments));
-    Tool.run(folder, command.toArray(String[]::new));
+    Program.of(command).in(folder).output();
   }
 }

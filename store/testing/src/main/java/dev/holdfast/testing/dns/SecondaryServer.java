@@ -1,6 +1,7 @@
 package dev.holdfast.testing.dns;
 
-import dev.holdfast.testing.ServerProcess;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -117,7 +118,7 @@ public final class SecondaryServer implements AutoCloseable {
   private final Kind kind;
   private final Path folder;
   private final InetSocketAddress address;
-  private ServerProcess process;
+  private ChildProcess process;
 
   private SecondaryServer(Kind kind, Path folder, InetSocketAddress address) {
     this.kind = kind;
@@ -149,7 +150,7 @@ public final class SecondaryServer implements AutoCloseable {
   public void start() throws IOException {
     List<String> command = new ArrayList<>(kind.command);
     command.add(folder.resolve("config").toString());
-    process = ServerProcess.start(command, folder.resolve("log"));
+    process = Program.of(command).logTo(folder.resolve("log")).start();
   }
 
   public Kind kind() {

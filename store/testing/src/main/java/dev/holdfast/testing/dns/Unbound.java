@@ -1,13 +1,13 @@
 package dev.holdfast.testing.dns;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /// The validating resolver `unbound` on a loopback port, which asks one server for everything.
 public final class Unbound implements AutoCloseable {
@@ -45,10 +45,10 @@ public final class Unbound implements AutoCloseable {
         stub-addr: 127.0.0.1@%d
       """;
 
-  private final ServerProcess process;
+  private final ChildProcess process;
   private final InetSocketAddress address;
 
-  private Unbound(ServerProcess process, InetSocketAddress address) {
+  private Unbound(ChildProcess process, InetSocketAddress address) {
     this.process = process;
     this.address = address;
   }
@@ -73,8 +73,8 @@ public final class Unbound implements AutoCloseable {
                 + SERVER.formatted(".", parent.getPort())
                 + (above.isEmpty() ? "" : SERVER.formatted(above, parent.getPort()))
                 + SERVER.formatted(zone, server.getPort()));
-    ServerProcess process =
-        ServerProcess.start(List.of("unbound", "-d", "-c", file.toString()), folder.resolve("log"));
+    ChildProcess process =
+        Program.of("unbound", "-d", "-c", file.toString()).logTo(folder.resolve("log")).start();
     return new Unbound(process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -82,7 +82,7 @@ public final class Unbound implements AutoCloseable {
     return address;
   }
 
-  /// What it logs: why it could not answer or validate.
+  /// The resolver's log, which gives the reason when it could not answer or validate.
   public String log() throws IOException {
     return process.printed();
   }

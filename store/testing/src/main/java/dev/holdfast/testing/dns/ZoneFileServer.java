@@ -1,7 +1,8 @@
 package dev.holdfast.testing.dns;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
-import dev.holdfast.testing.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -138,7 +139,7 @@ public final class ZoneFileServer implements AutoCloseable {
     }
   }
 
-  private final ServerProcess process;
+  private final ChildProcess process;
   private final InetSocketAddress address;
 
   /// What follows in the configuration for each zone after the first one.
@@ -168,7 +169,7 @@ public final class ZoneFileServer implements AutoCloseable {
     };
   }
 
-  private ZoneFileServer(ServerProcess process, InetSocketAddress address) {
+  private ZoneFileServer(ChildProcess process, InetSocketAddress address) {
     this.process = process;
     this.address = address;
   }
@@ -205,7 +206,7 @@ public final class ZoneFileServer implements AutoCloseable {
     command.add(kind.program());
     command.addAll(kind.arguments(folder));
     return new ZoneFileServer(
-        ServerProcess.start(command, folder.resolve("log")),
+        Program.of(command).logTo(folder.resolve("log")).start(),
         new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -213,8 +214,8 @@ public final class ZoneFileServer implements AutoCloseable {
     return address;
   }
 
-  public Process process() {
-    return process.process();
+  public ChildProcess process() {
+    return process;
   }
 
   /// What the server has printed.

@@ -1,5 +1,7 @@
 package dev.holdfast.testing.net;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,16 +12,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A network of namespaces: one that holds a bridge, and one for each stand, joined to the bridge
-/// by a cable that can be pulled. Whatever runs at a stand has its network and no other.
+/// A network of Linux namespaces. One namespace holds a bridge. Each numbered host has a namespace
+/// of its own, with a virtual cable to the bridge that a test can unplug. A program that runs on a
+/// host can reach only this network.
 ///
-/// All of it ends with the processes that hold it, so there is nothing to tidy up, whatever becomes
-/// of who made it: each holder reads its input and ends when nobody is left to write to it.
+/// Each namespace is kept open by a process that reads its input. That input ends when this JVM
+/// ends, even in a crash, so no namespace is left behind.
 ///
-/// Root may make such namespaces; others may where the system lets them have one of users too.
+/// Root may create such namespaces. Other users may if the system allows user namespaces.
 public final class NetworkLab implements AutoCloseable {
 
-  /// The number of the process that made a lab around itself.
+  /// The host number of this process in a lab that [#here] has created.
   public static final int HERE = 254;
 
   private static final String SUBNET = "10.77.0.";
@@ -28,8 +31,8 @@ public final class NetworkLab implements AutoCloseable {
 
   private final boolean root = runsAsRoot();
   private final long bridge;
-  private final List<Process> holders = new ArrayList<>();
-  private final Map<Integer, Process> stands = new TreeMap<>();
+  private final List<ChildProcess> holders = new ArrayList<>();
+  private final Map<Integer, ChildProcess> hosts = new TreeMap<>();
 
   private NetworkLab() throws IOException {
     List<String> command = new ArrayList<>(List.of("unshare"));
@@ -44,15 +47,15 @@ public final class NetworkLab implements AutoCloseable {
     bridge = here.pid();
   }
 
-  /// A lab whose bridge stands in a namespace of its own, out of reach for this process.
+  /// Creates a lab whose bridge is in a new namespace. This process cannot reach the hosts.
   public static NetworkLab open() throws IOException {
     NetworkLab lab = new NetworkLab();
     lab.raiseBridge();
     return lab;
   }
 
-  /// A lab whose bridge stands in the namespace of this process, which has to have one to itself;
-  /// it takes part as number [#HERE].
+  /// Creates a lab whose bridge is in the network namespace of this process, which must not share
+  /// that namespace with others. This process is the host with the number [#HERE].
   public static NetworkLab here() {
     NetworkLab lab = new NetworkLab(ProcessHandle.current());
     lab.raiseBridge();
@@ -61,8 +64,8 @@ public final class NetworkLab implements AutoCloseable {
     return lab;
   }
 
-  /// Without an address of its own the bridge takes the lowest of its ports. A new port could
-  /// change it, and hosts would send to the old one for some seconds.
+  /// The bridge gets a fixed MAC address. Otherwise it would use the lowest address of its ports,
+  /// which changes when a port is added, and hosts would send to the old one for some seconds.
   private void raiseBridge() {
     ip(bridge, "link add br0 address 02:00:00:00:00:01 type bridge");
     ip(bridge, "link set br0 up");
@@ -76,54 +79,54 @@ public final class NetworkLab implements AutoCloseable {
     }
   }
 
-  /// Where stand `number` is reached.
+  /// The IP address of a host.
   public static String host(int number) {
     return SUBNET + number;
   }
 
-  /// Makes a stand, and cables it to the bridge.
+  /// Creates a host and connects it to the bridge.
   ///
   /// @param number from 1
   public void add(int number) throws IOException {
-    Process stand = hold(inside(bridge, List.of("unshare", "--net")));
-    stands.put(number, stand);
-    ip(bridge, "link add port%d type veth peer name eth0 netns %d".formatted(number, stand.pid()));
-    ip(stand.pid(), "addr add %s/24 dev eth0".formatted(host(number)));
-    ip(stand.pid(), "link set eth0 up");
-    ip(stand.pid(), "link set lo up");
+    ChildProcess holder = hold(inside(bridge, List.of("unshare", "--net")));
+    hosts.put(number, holder);
+    ip(bridge, "link add port%d type veth peer name eth0 netns %d".formatted(number, holder.pid()));
+    ip(holder.pid(), "addr add %s/24 dev eth0".formatted(host(number)));
+    ip(holder.pid(), "link set eth0 up");
+    ip(holder.pid(), "link set lo up");
     join(number);
   }
 
-  /// Starts what holds a namespace open as long as this process lives.
-  private Process hold(List<String> unshare) throws IOException {
+  /// Starts a process that keeps a new namespace open as long as this process lives.
+  private ChildProcess hold(List<String> unshare) throws IOException {
     List<String> command = new ArrayList<>(unshare);
     command.addAll(HOLD);
-    Process holder = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ChildProcess holder = Program.of(command).start();
     holders.add(holder);
-    String said = holder.inputReader().readLine();
-    if (!"ready".equals(said)) {
+    String firstLine = holder.output().readLine();
+    if (!"ready".equals(firstLine)) {
       throw new IOException(
           "no network namespace can be made here (%s); run this as root, or allow unprivileged user namespaces"
-              .formatted(said));
+              .formatted(firstLine));
     }
     return holder;
   }
 
-  /// The command that runs `command` at a stand, under the same process id.
+  /// The command line that runs `command` on a host. The launcher replaces itself with `command`,
+  /// so signals to the started process reach that program.
   public List<String> at(int number, List<String> command) {
-    return inside(number == HERE ? bridge : stands.get(number).pid(), command);
+    return inside(number == HERE ? bridge : hosts.get(number).pid(), command);
   }
 
-  /// Makes a stand and starts a process there.
-  public Process start(int number, List<String> command, Path errors) throws IOException {
+  /// Creates a host and starts a process on it.
+  public ChildProcess start(int number, List<String> command, Path errors) throws IOException {
     add(number);
-    Process process =
-        new ProcessBuilder(at(number, command)).redirectError(errors.toFile()).start();
+    ChildProcess process = Program.of(at(number, command)).errorsTo(errors).start();
     holders.add(process);
     return process;
   }
 
-  /// Pulls the cable: whatever is sent to or from this stand is lost without a word.
+  /// Unplugs the cable. All packets to and from the host are lost, and the sender gets no error.
   public void cut(int number) {
     ip(bridge, "link set port%d nomaster".formatted(number));
   }
@@ -138,9 +141,9 @@ public final class NetworkLab implements AutoCloseable {
     run(inside(where, words), command);
   }
 
-  /// Limits how much a cable carries, either way.
+  /// Limits the bandwidth of a host's cable in both directions.
   ///
-  /// @param kilobits a second
+  /// @param kilobits per second
   public void limit(int number, int kilobits) {
     String limit = "tbf rate %dkbit burst 16kb latency 400ms".formatted(kilobits);
     run(inside(bridge, tc("qdisc replace dev port%d root %s".formatted(number, limit))), "limit");
@@ -156,19 +159,19 @@ public final class NetworkLab implements AutoCloseable {
     return Stream.concat(Stream.of("tc"), Stream.of(command.split(" "))).toList();
   }
 
-  /// Where a stand-in for stand `number` is reached, in the namespace of the bridge.
+  /// The IP address of a proxy for a host. The proxy runs in the namespace of the bridge.
   public static String standIn(int number) {
     return host(STAND_IN + number);
   }
 
-  /// Gives the process that made a lab around itself the address of a stand-in.
+  /// Adds the address [#standIn] to the bridge, so that this process can listen on it.
   public void addStandIn(int number) {
     ip(bridge, "addr add %s/24 dev br0".formatted(standIn(number)));
   }
 
-  /// Has connections that a stand makes end somewhere else than it thinks.
+  /// Redirects the connections that a host opens.
   ///
-  /// @param rules of nftables, for what goes out; in place of all earlier ones
+  /// @param rules of nftables for outgoing packets, which replace all earlier ones
   public void detour(int number, List<String> rules) {
     StringBuilder script =
         new StringBuilder("add table ip detour; delete table ip detour; add table ip detour;");
@@ -177,9 +180,9 @@ public final class NetworkLab implements AutoCloseable {
     run(at(number, List.of("nft", script.toString())), "detour");
   }
 
-  /// Has a stand's packet filter follow `rules` and no others.
+  /// Sets the packet filter of a host.
   ///
-  /// @param rules of nftables, for what comes in
+  /// @param rules of nftables for incoming packets, which replace all earlier ones
   public void filter(int number, List<String> rules) {
     StringBuilder script =
         new StringBuilder("add table inet lab; delete table inet lab; add table inet lab;");
@@ -190,10 +193,9 @@ public final class NetworkLab implements AutoCloseable {
 
   private static void run(List<String> command, String what) {
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes());
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException("%s: %s".formatted(what, said));
+      Program.Result result = Program.of(command).run();
+      if (result.exitCode() != 0) {
+        throw new IllegalStateException("%s: %s".formatted(what, result.output()));
       }
     } catch (IOException problem) {
       throw new UncheckedIOException(problem);
@@ -215,6 +217,6 @@ public final class NetworkLab implements AutoCloseable {
 
   @Override
   public void close() {
-    holders.reversed().forEach(Process::destroyForcibly);
+    holders.reversed().forEach(ChildProcess::kill);
   }
 }
