@@ -3,7 +3,12 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
+import dev.holdfast.chaos.cluster.ProcessStatus;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.measure.Rounds;
+import dev.holdfast.chaos.measure.Series;
+import dev.holdfast.chaos.measure.Table;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.testing.dns.ZoneFileServer;
@@ -11,9 +16,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -33,8 +39,8 @@ public final class DnsComparison {
   private static final Duration AFTER_START = Duration.ofSeconds(5);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /// With a second thread, which is idle until there is a second client: the kernel gives all
-  /// datagrams of a socket to the same thread.
+  /// The node has a second DNS thread. That thread is idle until there is a second client, because
+  /// the kernel gives all datagrams of one client socket to the same thread.
   private static final ClusterOptions NODE =
       ClusterOptions.asDistributed("dns")
           .withNodes("a")
@@ -45,9 +51,9 @@ public final class DnsComparison {
       command -> Thread.ofPlatform().daemon().name("dns-client").start(command);
 
   private final Options options;
-  private final PrintWriter progress;
+  private final Rounds rounds;
   private final byte[][] queries;
-  private final DnsTable table;
+  private final Results table = new Results();
 
   /// @param peers the servers to compare with; those that are not installed are left out
   /// @param endpoints names in the zone, each with two A records
@@ -65,19 +71,19 @@ public final class DnsComparison {
 
   private DnsComparison(Options options, PrintWriter progress) {
     this.options = options;
-    this.progress = progress;
-    this.table = new DnsTable(options.tcp());
+    this.rounds = new Rounds(progress);
     this.queries = queries(options.endpoints(), options.signedWith().isPresent());
   }
 
   /// Starts the servers, measures them, and stops them.
   ///
   /// @param progress receives each figure when it is measured
-  public static DnsTable run(Options options, PrintWriter progress)
+  /// @return a Markdown table with the medians of all rounds, and further results below it
+  public static String run(Options options, PrintWriter progress)
       throws IOException, InterruptedException {
     DnsComparison comparison = new DnsComparison(options, progress);
     comparison.run();
-    return comparison.table;
+    return comparison.table.markdown();
   }
 
   private static byte[][] queries(int endpoints, boolean dnssecOk) {
@@ -103,11 +109,11 @@ public final class DnsComparison {
       String text = zoneText(signed, client);
       for (NameServer peer : options.peers()) {
         if (peer == NameServer.GDNSD && options.signedWith().isPresent()) {
-          log("gdnsd has no DNSSEC and is left out");
+          rounds.log("gdnsd has no DNSSEC and is left out");
         } else if (peer.isInstalled()) {
           peers.put(peer, start(peer, folder, text));
         } else {
-          log("%s is not installed and is left out".formatted(peer));
+          rounds.log("%s is not installed and is left out", peer);
         }
       }
       Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
@@ -124,7 +130,7 @@ public final class DnsComparison {
     }
   }
 
-  /// The zone for other servers; a signed one as the node has signed it.
+  /// The zone file for the other servers. A signed zone has the node's own signatures.
   private String zoneText(SignedLoad signed, HoldfastClient client)
       throws IOException, InterruptedException {
     if (options.signedWith().isPresent()) {
@@ -139,20 +145,32 @@ public final class DnsComparison {
   /// Changes all endpoints in each round, so that every answer needs a new signature.
   private void firstAnswers(Cluster cluster, HoldfastClient client, SignedLoad signed)
       throws IOException, InterruptedException {
-    log("measuring first answers");
-    LargeZoneSteps steps = new LargeZoneSteps(client);
+    rounds.log("measuring first answers");
     Processors.bind(ProcessHandle.current().pid(), "0-1");
-    int version = 1;
-    for (int round = 1; round <= options.rounds(); round++) {
-      List<Duration> times = new ArrayList<>();
-      for (String processors : List.of(Integer.toString(Processors.SERVER), "0-1")) {
-        Processors.bind(cluster.nodes().getFirst().pid(), processors);
-        steps.enact(steps.submit(LargeZone.generate(options.endpoints(), ++version)));
-        SignedLoad.awaitDns(client);
-        times.add(signed.askAll());
-      }
-      table.addFirstAnswers(options.endpoints(), times.get(0), times.get(1));
-    }
+    Series withOne = new Series();
+    Series withTwo = new Series();
+    long node = cluster.nodes().getFirst().pid();
+    rounds.repeat(
+        "round",
+        options.rounds(),
+        round -> {
+          Processors.bind(node, Integer.toString(Processors.SERVER));
+          withOne.add(firstAnswersPerSecond(client, signed, 2 * round));
+          Processors.bind(node, "0-1");
+          withTwo.add(firstAnswersPerSecond(client, signed, 2 * round + 1));
+        });
+    table.note(
+        "First answers after a plan, each with a new signature: %.0f /s on one processor,"
+            + " %.0f /s on two that the client shares",
+        withOne.median(), withTwo.median());
+  }
+
+  private double firstAnswersPerSecond(HoldfastClient client, SignedLoad signed, int version)
+      throws IOException, InterruptedException {
+    LargeZoneSteps steps = new LargeZoneSteps(client);
+    steps.enact(steps.submit(LargeZone.generate(options.endpoints(), version)));
+    SignedLoad.awaitDns(client);
+    return options.endpoints() * 1e9 / signed.askAll().toNanos();
   }
 
   private ZoneFileServer start(NameServer peer, TemporaryFolder folder, String text)
@@ -175,34 +193,36 @@ public final class DnsComparison {
     long node = cluster.nodes().getFirst().pid();
     InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
     Processors.bind(node, Integer.toString(Processors.SERVER));
-    log("warming up");
+    rounds.log("warming up");
     load(address, options.warmUp());
-    for (int round = 1; round <= options.rounds(); round++) {
-      log("round %d of %d".formatted(round, options.rounds()));
-      for (Map.Entry<NameServer, ZoneFileServer> peer : peers.entrySet()) {
-        table.add(
-            peer.getKey(),
-            measure(
-                peer.getKey().toString(),
-                peer.getValue().process().pid(),
-                peer.getValue().address()));
-      }
-      table.add(measure("holdfast", node, address));
-      if (options.signedWith().isPresent()) {
-        byte[][] plain = queries(options.endpoints(), false);
-        table.addUnsigned(QueryLoad.run(address, plain, IN_FLIGHT, options.measured()).perSecond());
-      }
+    Series unsigned = new Series();
+    rounds.repeat(
+        "round",
+        options.rounds(),
+        _ -> {
+          peers.forEach((peer, server) ->
+              measure(peer.toString(), server.process().pid(), server.address(), table.of(peer)));
+          measure("holdfast", node, address, table.own());
+          if (options.signedWith().isPresent()) {
+            byte[][] plain = queries(options.endpoints(), false);
+            unsigned.add(QueryLoad.run(address, plain, IN_FLIGHT, options.measured()).perSecond());
+          }
+        });
+    if (options.signedWith().isPresent()) {
+      table.note(
+          "Signed answers: %.2f of the rate of unsigned ones",
+          table.own().perSecond().dividedBy(unsigned).median());
     }
   }
 
-  private DnsTable.Figures measure(String name, long pid, InetSocketAddress address) {
-    Duration before = Processors.used(pid);
+  private void measure(String name, long pid, InetSocketAddress address, Results.Figures figures) {
+    Duration before = ProcessStatus.processorTime(pid);
     QueryLoad.Result result = load(address, options.measured());
-    Duration used = Processors.used(pid).minus(before);
-    DnsTable.Figures figures =
-        new DnsTable.Figures(result.perSecond(), used.toNanos() / 1e3 / result.answered());
-    log("  %s: %.0f /s, %.2f µs".formatted(name, figures.perSecond(), figures.micros()));
-    return figures;
+    double micros =
+        ProcessStatus.processorTime(pid).minus(before).toNanos() / 1e3 / result.answered();
+    figures.perSecond().add(result.perSecond());
+    figures.micros().add(micros);
+    rounds.log("  %s: %.0f /s, %.2f µs", name, result.perSecond(), micros);
   }
 
   private QueryLoad.Result load(InetSocketAddress address, Duration duration) {
@@ -212,17 +232,21 @@ public final class DnsComparison {
             : QueryLoad.run(address, queries, IN_FLIGHT, duration);
     if (result.wrong() > 0 || result.answered() == 0) {
       throw new WrongResultException(
-          "%d answers were right and %d wrong".formatted(result.answered(), result.wrong()));
+          "The server at %s gave %d right and %d wrong answers, so the measurement is not valid."
+              .formatted(address, result.answered(), result.wrong()));
     }
     return result;
   }
 
   private void afterStart(Cluster cluster) throws InterruptedException {
-    log("restarting the node");
+    rounds.log("restarting the node");
     cluster.stopAll();
     cluster.startAll();
     Processors.bind(cluster.nodes().getFirst().pid(), Integer.toString(Processors.SERVER));
-    table.afterStart(load(cluster.nodes().getFirst().dnsAddress(), AFTER_START).perSecond());
+    double perSecond = load(cluster.nodes().getFirst().dnsAddress(), AFTER_START).perSecond();
+    table.note(
+        "First %d s after a start: %.0f /s, %.2f of the median",
+        AFTER_START.toSeconds(), perSecond, perSecond / table.own().perSecond().median());
   }
 
   /// The node and the client share both processors, as in use.
@@ -232,22 +256,39 @@ public final class DnsComparison {
     InetSocketAddress address = cluster.nodes().getFirst().dnsAddress();
     Processors.bind(ProcessHandle.current().pid(), "0-1");
     Processors.bind(node, "0-1");
-    log("measuring two threads");
+    rounds.log("measuring two threads");
     load(address, options.warmUp());
-    for (int round = 1; round <= options.rounds(); round++) {
-      table.addThreads(micros(node, address, 1), micros(node, address, CLIENTS));
-    }
-    log("enacting a plan under load");
+    // The client needs a processor too, so the rate could not double. The processor time of a query
+    // shows what the second thread would add on a larger machine.
+    Series gain = new Series();
+    rounds.repeat(
+        "round",
+        options.rounds(),
+        _ -> gain.add(2 * micros(node, address, 1) / micros(node, address, CLIENTS)));
+    table.note("Two threads: %.2f times as fast as one, by processor time", gain.median());
+    whileEnacting(address, steps);
+  }
+
+  private void whileEnacting(InetSocketAddress address, LargeZoneSteps steps) throws IOException {
+    rounds.log("enacting a plan under load");
     QueryLoad.Result before = load(address, options.measured());
     long plan = steps.submit(LargeZone.generate(options.endpoints(), 2));
     CompletableFuture<Long> enacted = CompletableFuture.supplyAsync(() -> steps.enact(plan));
-    table.whileEnacting(before, load(address, options.measured()));
+    QueryLoad.Result during = load(address, options.measured());
     enacted.join();
+    table.note(
+        "While a plan is enacted: 99th percentile %.2f ms (before: %.2f ms), longest %.1f ms,"
+            + " %d of %d queries lost",
+        during.nanos().getValueAtPercentile(99) / 1e6,
+        before.nanos().getValueAtPercentile(99) / 1e6,
+        during.nanos().getMaxValue() / 1e6,
+        during.lost(),
+        during.answered() + during.lost());
   }
 
-  /// The node's processor time of a query from one of several clients.
+  /// The node's processor time for each query, while this many clients send queries.
   private double micros(long node, InetSocketAddress address, int clients) {
-    Duration before = Processors.used(node);
+    Duration before = ProcessStatus.processorTime(node);
     long answered =
         Stream.generate(() ->
                 CompletableFuture.supplyAsync(() -> load(address, options.measured()), THREADS))
@@ -256,11 +297,59 @@ public final class DnsComparison {
             .stream()
             .mapToLong(result -> result.join().answered())
             .sum();
-    return Processors.used(node).minus(before).toNanos() / 1e3 / answered;
+    return ProcessStatus.processorTime(node).minus(before).toNanos() / 1e3 / answered;
   }
 
-  private void log(String line) {
-    progress.println(line);
-    progress.flush();
+  /// A row for each server, and sentences about further measurements of the node.
+  private static final class Results {
+
+    /// The rounds of one server.
+    ///
+    /// @param micros the processor time of a query
+    record Figures(Series perSecond, Series micros) {
+      Figures() {
+        this(new Series(), new Series());
+      }
+    }
+
+    private final Figures own = new Figures();
+    private final Map<NameServer, Figures> peers = new EnumMap<>(NameServer.class);
+    private final StringBuilder sentences = new StringBuilder();
+
+    Figures own() {
+      return own;
+    }
+
+    Figures of(NameServer peer) {
+      return peers.computeIfAbsent(peer, _ -> new Figures());
+    }
+
+    /// Adds a line below the table.
+    void note(String format, Object... arguments) {
+      sentences.append(String.format(Locale.ROOT, format, arguments)).append('\n');
+    }
+
+    String markdown() {
+      StringBuilder text =
+          new StringBuilder(
+              Table.heading(
+                  "server", "queries/s", "processor time", "Holdfast is", "range of ratios"));
+      text.append(row("holdfast", own, "", ""));
+      peers.forEach((peer, figures) -> {
+        Series ratios = own.perSecond().dividedBy(figures.perSecond());
+        String ratio = Table.number(ratios.median(), "times as fast");
+        text.append(row(peer.toString(), figures, ratio, ratios.range()));
+      });
+      return text.append('\n').append(sentences).toString();
+    }
+
+    private static String row(String server, Figures figures, String ratio, String range) {
+      return Table.row(
+          server,
+          Table.number(figures.perSecond().median()),
+          Table.number(figures.micros().median(), "µs"),
+          ratio,
+          range);
+    }
   }
 }

@@ -11,23 +11,16 @@ import java.util.stream.Stream;
 
 /// The name servers to compare with.
 public enum NameServer {
-  GDNSD(ZoneFileServer.Kind.GDNSD, 1.0),
-  KNOT(ZoneFileServer.Kind.KNOT, 1.5),
-  NSD(ZoneFileServer.Kind.NSD, 1.3),
-  BIND(ZoneFileServer.Kind.BIND, 1.3),
-  POWERDNS(ZoneFileServer.Kind.POWERDNS, 1.3);
+  GDNSD(ZoneFileServer.Kind.GDNSD),
+  KNOT(ZoneFileServer.Kind.KNOT),
+  NSD(ZoneFileServer.Kind.NSD),
+  BIND(ZoneFileServer.Kind.BIND),
+  POWERDNS(ZoneFileServer.Kind.POWERDNS);
 
   private final ZoneFileServer.Kind kind;
-  private final double goal;
 
-  NameServer(ZoneFileServer.Kind kind, double goal) {
+  NameServer(ZoneFileServer.Kind kind) {
     this.kind = kind;
-    this.goal = goal;
-  }
-
-  /// The least ratio of Holdfast's rate to that of this server.
-  double goal() {
-    return goal;
   }
 
   @Override

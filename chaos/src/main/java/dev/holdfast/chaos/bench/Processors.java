@@ -3,10 +3,8 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.process.Program;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.stream.Stream;
 
-/// Binds processes to processors with `taskset`, and reads the processor time that they have used.
+/// Binds processes to processors with `taskset`.
 final class Processors {
 
   /// The processor of the measured server.
@@ -23,22 +21,13 @@ final class Processors {
       Program taskset = Program.of("taskset", "-a", "-c", "-p", processors, Long.toString(pid));
       if (taskset.run().exitCode() != 0) {
         throw new ClusterException(
-            "taskset could not bind a process to processor %s; two are needed"
+            "taskset could not bind a process to processor %s. This benchmark needs processors 0 and 1."
                 .formatted(processors));
       }
     } catch (IOException missing) {
       throw new ClusterException(
-          "taskset cannot be started; install it, as with 'apt-get install util-linux' ("
-              + missing.getMessage()
-              + ")");
+          "taskset cannot be started: %s. On Debian, install it with 'apt-get install util-linux'."
+              .formatted(missing.getMessage()));
     }
-  }
-
-  /// The processor time that a process and those it started have used.
-  static Duration used(long pid) {
-    return ProcessHandle.of(pid).stream()
-        .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
   }
 }

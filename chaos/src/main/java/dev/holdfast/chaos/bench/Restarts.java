@@ -3,6 +3,7 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.cluster.ProcessStatus;
 import dev.holdfast.cli.load.HoldfastTarget;
 import dev.holdfast.cli.load.Values;
 import java.io.IOException;
@@ -22,14 +23,14 @@ public final class Restarts {
   private static final int VALUE_OCTETS = 256;
   private static final Duration LOOK = Duration.ofSeconds(5);
 
-  /// A node counts as idle when it uses less of a processor than one part in this many.
+  /// A node counts as idle when it uses less than a tenth of a processor.
   private static final int SHARE_AT_REST = 10;
 
   private static final String LARGE_HEAP = "-Xmx4g";
 
   private static final Function<List<Duration>, String> ANSWERED =
       taken ->
-          "all answer DNS, after %s s of processors"
+          "all answer DNS; processor time: %s s"
               .formatted(
                   taken.stream()
                       .map(one -> "%.1f".formatted(one.toMillis() / 1000.0))
@@ -37,7 +38,7 @@ public final class Restarts {
 
   private Restarts() {}
 
-  /// Fills a cluster with `recordSets` of 256 octets, restarts it, and prints a table.
+  /// Fills a cluster with `recordSets` of 256 bytes, restarts it, and prints a table.
   public static void run(int recordSets, PrintWriter out) throws IOException, InterruptedException {
     ClusterOptions distributed = ClusterOptions.asDistributed("restarts");
     ClusterOptions options =
@@ -99,9 +100,6 @@ public final class Restarts {
   }
 
   private static List<Duration> processorTime(List<NodeProcess> nodes) {
-    return nodes.stream()
-        .flatMap(node -> ProcessHandle.of(node.pid()).stream())
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .toList();
+    return nodes.stream().map(node -> ProcessStatus.processorTime(node.pid())).toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.v1.SignZoneRequest;

@@ -1,13 +1,13 @@
 package dev.holdfast.chaos.bench;
 
-import dev.holdfast.chaos.cluster.NodeMemory;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.cluster.NodeProcess.Memory;
+import dev.holdfast.chaos.measure.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -25,8 +25,8 @@ final class StepTable {
 
   StepTable(PrintWriter out) {
     this.out = out;
-    out.println("| step | time | resident, MiB | heap in use, MiB | right |");
-    out.println("|---|--:|--:|--:|---|");
+    out.print(Table.heading("step", "time", "resident, MiB", "heap in use, MiB", "result"));
+    out.flush();
   }
 
   /// Adds the memory of these nodes to the rows that follow.
@@ -40,25 +40,24 @@ final class StepTable {
     long start = System.nanoTime();
     T result = work.run();
     Duration took = Duration.ofNanos(System.nanoTime() - start);
-    List<NodeMemory> memory = new ArrayList<>();
+    List<Memory> memory = new ArrayList<>();
     for (NodeProcess node : nodes) {
       if (node.isAlive()) {
         memory.add(node.memory());
       }
     }
-    out.printf(
-        Locale.ROOT,
-        "| %s | %.2f s | %s | %s | %s |%n",
-        name,
-        took.toMillis() / 1000.0,
-        column(memory, NodeMemory::residentBytes),
-        column(memory, NodeMemory::heapBytes),
-        checked.apply(result));
+    out.print(
+        Table.row(
+            name,
+            Table.number(took.toMillis() / 1000.0, "s"),
+            column(memory, Memory::residentBytes),
+            column(memory, Memory::heapBytes),
+            checked.apply(result)));
     out.flush();
     return result;
   }
 
-  private static String column(List<NodeMemory> memory, ToLongFunction<NodeMemory> part) {
+  private static String column(List<Memory> memory, ToLongFunction<Memory> part) {
     return memory.stream()
         .map(node -> Long.toString(part.applyAsLong(node) >> 20))
         .collect(Collectors.joining(" "));

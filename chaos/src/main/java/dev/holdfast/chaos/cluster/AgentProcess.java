@@ -38,7 +38,7 @@ public final class AgentProcess {
 
   /// The most resident memory that its process has had.
   public long mostResidentBytes() throws IOException {
-    return ProcessStatus.of(process.pid()).mostResidentBytes();
+    return ProcessStatus.mostResidentBytes(process.pid());
   }
 
   void kill() {

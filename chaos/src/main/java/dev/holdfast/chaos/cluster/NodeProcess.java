@@ -21,6 +21,10 @@ import java.util.Optional;
 /// One node of a [Cluster]. It may be stopped and started again; its data stays.
 public final class NodeProcess {
 
+  /// @param residentBytes the memory of the process that is in RAM
+  /// @param heapBytes the used part of the heap, garbage included
+  public record Memory(long residentBytes, long heapBytes) {}
+
   private static final Duration GRACE = Duration.ofSeconds(20);
 
   private final String id;
@@ -204,14 +208,20 @@ public final class NodeProcess {
         .orElseThrow(() -> new IOException("node %s has no metric %s".formatted(id, name)));
   }
 
-  /// Resident memory of its process (`VmRSS`), and the used part of its heap, garbage included.
-  public NodeMemory memory() throws IOException, InterruptedException {
-    return NodeMemory.of(ProcessStatus.of(pid()), metrics().lines().toList());
+  public Memory memory() throws IOException, InterruptedException {
+    long resident = ProcessStatus.residentBytes(pid());
+    double heap =
+        metrics()
+            .lines()
+            .filter(line -> line.startsWith("jvm_memory_used_bytes{area=\"heap\""))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+            .sum();
+    return new Memory(resident, (long) heap);
   }
 
   /// The most resident memory that its process has had.
   public long mostResidentBytes() throws IOException {
-    return ProcessStatus.of(pid()).mostResidentBytes();
+    return ProcessStatus.mostResidentBytes(pid());
   }
 
   private HttpResponse<String> get(String path) throws IOException, InterruptedException {

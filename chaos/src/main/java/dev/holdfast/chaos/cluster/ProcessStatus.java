@@ -1,30 +1,52 @@
 package dev.holdfast.chaos.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// What Linux reports about a process in `/proc/PID/status`.
-record ProcessStatus(List<String> lines) {
+/// Reads the memory and the processor time of running processes from Linux.
+public final class ProcessStatus {
 
-  static ProcessStatus of(long pid) throws IOException {
-    return new ProcessStatus(Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")));
+  private ProcessStatus() {}
+
+  /// The memory of a process that is in RAM.
+  static long residentBytes(long pid) throws IOException {
+    return bytes(pid, "VmRSS:");
   }
 
-  /// Its memory that is not swapped out or unused.
-  long residentBytes() {
-    return bytes("VmRSS:");
+  /// The most resident memory that a process has had.
+  static long mostResidentBytes(long pid) throws IOException {
+    return bytes(pid, "VmHWM:");
   }
 
-  /// The most resident memory that it has had.
-  long mostResidentBytes() {
-    return bytes("VmHWM:");
+  /// The resident memory of the largest of these processes.
+  public static double largestMebibytes(List<Long> pids) {
+    long largest = 0;
+    for (long pid : pids) {
+      try {
+        largest = Math.max(largest, residentBytes(pid));
+      } catch (IOException problem) {
+        throw new UncheckedIOException("cannot read the memory of process " + pid, problem);
+      }
+    }
+    return largest / (double) (1 << 20);
   }
 
-  private long bytes(String name) {
-    return lines.stream()
-        .filter(line -> line.startsWith(name))
+  /// The processor time that a process and its running descendants have used.
+  public static Duration processorTime(long pid) {
+    return ProcessHandle.of(pid).stream()
+        .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static long bytes(long pid, String field) throws IOException {
+    return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
+        .filter(line -> line.startsWith(field))
         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
         .findFirst()
         .orElseThrow();

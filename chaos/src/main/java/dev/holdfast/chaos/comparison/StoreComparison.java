@@ -1,5 +1,13 @@
 package dev.holdfast.chaos.comparison;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import dev.holdfast.chaos.cluster.ProcessStatus;
+import dev.holdfast.chaos.measure.Comparison;
+import dev.holdfast.chaos.measure.Comparison.Quantity;
+import dev.holdfast.chaos.measure.Rounds;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.load.Load;
 import dev.holdfast.cli.load.LoadOptions;
 import dev.holdfast.cli.load.LoadReport;
@@ -10,10 +18,22 @@ import dev.holdfast.cli.load.Work;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
-/// Measures both stores, round by round.
+/// Measures Holdfast and etcd in turn. In each round, etcd is measured first.
 public final class StoreComparison {
+
+  /// @param rounds how many rounds are measured
+  /// @param warmUp how long each store is written to before the first round
+  /// @param measured how long each load is measured
+  /// @param failOvers how often each store loses its leader
+  /// @param electionTimeout the shortest time that a follower waits for a silent leader; the
+  ///   longest is twice as long
+  public record Options(
+      int rounds, Duration warmUp, Duration measured, int failOvers, Duration electionTimeout) {
+
+    public static final Options DEFAULT =
+        new Options(5, Duration.ofSeconds(45), Duration.ofSeconds(6), 5, Duration.ofSeconds(1));
+  }
 
   private static final int KEYS = 10_000;
   private static final int MANY_KEYS = 100_000;
@@ -22,62 +42,82 @@ public final class StoreComparison {
   private static final Duration FIRST = Duration.ofSeconds(15);
   private static final Duration UNCOUNTED = Duration.ofSeconds(1);
   private static final int MOST_STARTS = 3;
+  private static final String RATE = "/s";
 
-  private static final Measurement WRITES =
-      new Measurement("durable writes, 256 in flight, 256 B", "/s", true, 1.5);
-  private static final Measurement WRITE_TAIL =
-      new Measurement("their 99th percentile", "ms", false, 1.0);
-  private static final Measurement SINGLE =
-      new Measurement("one write at a time, median", "ms", false, 1.2);
-  private static final Measurement READS =
-      new Measurement("linearizable reads, 256 in flight", "/s", true, 1.5);
-  private static final Measurement LOCAL_READS =
-      new Measurement("local reads, 256 in flight", "/s", true, 1.5);
-  private static final Measurement PUBLISHING =
-      new Measurement("10 000 record sets, a plan or transactions of 128", "/s", true, 5);
-  private static final Measurement FAIL_OVER =
-      new Measurement("fail-over, to the next acknowledged write", "s", false, 1.0);
-  private static final Measurement MEMORY =
-      new Measurement("resident memory at 100 000 record sets, a member", "MiB", false, 1.0);
-  private static final Measurement FIRST_WRITES =
-      new Measurement("writes in the first 15 s after a start", "/s", true, 0.7);
+  private static final Quantity WRITES = new Quantity("durable writes, 256 in flight, 256 B", RATE);
+  private static final Quantity WRITE_TAIL = new Quantity("their 99th percentile", "ms");
+  private static final Quantity SINGLE = new Quantity("one write at a time, median", "ms");
+  private static final Quantity READS = new Quantity("linearizable reads, 256 in flight", RATE);
+  private static final Quantity LOCAL_READS = new Quantity("local reads, 256 in flight", RATE);
+  private static final Quantity PUBLISHING =
+      new Quantity("10 000 record sets, a plan or transactions of 128", RATE);
+  private static final Quantity FAIL_OVER =
+      new Quantity("fail-over, to the next acknowledged write", "s");
+  private static final Quantity MEMORY =
+      new Quantity("resident memory at 100 000 record sets, a member", "MiB");
+  private static final Quantity FIRST_WRITES =
+      new Quantity("writes in the first 15 s after a start", RATE);
 
-  private final ComparisonOptions options;
-  private final PrintWriter progress;
-  private final ComparisonTable board = new ComparisonTable();
+  private final Options options;
+  private final Rounds rounds;
+  private final Comparison results;
 
-  private StoreComparison(ComparisonOptions options, PrintWriter progress) {
+  private StoreComparison(Options options, PrintWriter progress) {
     this.options = options;
-    this.progress = progress;
+    this.rounds = new Rounds(progress);
+    this.results = new Comparison("holdfast", "etcd", rounds);
   }
 
   /// Starts both clusters, runs the comparison, and stops them.
   ///
   /// @param progress receives each figure when it is measured
-  public static ComparisonTable run(ComparisonOptions options, PrintWriter progress)
-      throws InterruptedException {
+  public static Comparison run(Options options, PrintWriter progress) throws InterruptedException {
     StoreComparison comparison = new StoreComparison(options, progress);
     try (ComparedStore theirs = new Etcd(options.electionTimeout());
         ComparedStore ours = new Holdfast(options.electionTimeout())) {
       comparison.run(theirs, ours);
     }
-    // Last, so that the client has long been optimised and slows down neither store.
+    // The starts come last. By then the JVM has optimised the client, so it slows down neither
+    // store.
     comparison.starts();
-    return comparison.board;
+    return comparison.results;
+  }
+
+  /// The results as `holdfast bench against-etcd --json` prints them.
+  ///
+  /// The keys `goal` and `reached` are deprecated, and stay because scripts may read them. They
+  /// only state whether Holdfast did at least as well as etcd.
+  public static JsonArray json(Comparison results) {
+    Gson gson = new Gson();
+    JsonArray rows = new JsonArray();
+    for (Comparison.Row row : results.rows()) {
+      boolean moreIsBetter = row.quantity().unit().equals(RATE);
+      double ratio = row.ratios().median();
+      JsonObject json = new JsonObject();
+      json.addProperty("work", row.quantity().name());
+      json.addProperty("unit", row.quantity().unit());
+      json.addProperty("goal", moreIsBetter ? ">= 1.0" : "<= 1.0");
+      json.add("holdfast", gson.toJsonTree(row.ours().values()));
+      json.add("etcd", gson.toJsonTree(row.theirs().values()));
+      json.addProperty("median_ratio", ratio);
+      json.addProperty("reached", moreIsBetter ? ratio >= 1 : ratio <= 1);
+      rows.add(json);
+    }
+    return rows;
   }
 
   private void starts() throws InterruptedException {
-    int starts = Math.min(options.rounds(), MOST_STARTS);
-    for (int round = 1; round <= starts; round++) {
-      log("start %d of %d".formatted(round, starts));
-      both(
-          FIRST_WRITES,
-          firstWrites(new Etcd(options.electionTimeout())),
-          firstWrites(new Holdfast(options.electionTimeout())));
-    }
+    rounds.repeat(
+        "start",
+        Math.min(options.rounds(), MOST_STARTS),
+        _ ->
+            both(
+                FIRST_WRITES,
+                firstWrites(new Etcd(options.electionTimeout())),
+                firstWrites(new Holdfast(options.electionTimeout()))));
   }
 
-  /// The rate of a cluster that has just become ready, which is stopped afterwards.
+  /// Measures the rate of writes of a cluster that has just become ready, and stops that cluster.
   private static double firstWrites(ComparedStore started) throws InterruptedException {
     try (started;
         Target target = started.connect()) {
@@ -88,19 +128,21 @@ public final class StoreComparison {
 
   private void run(ComparedStore theirs, ComparedStore ours) throws InterruptedException {
     for (ComparedStore each : List.of(theirs, ours)) {
-      log("%s: warming up".formatted(each.name()));
+      rounds.log("%s: warming up", each.name());
       warmUp(each);
     }
-    for (int round = 1; round <= options.rounds(); round++) {
-      log("round %d of %d".formatted(round, options.rounds()));
-      loads(theirs, ours);
-      both(PUBLISHING, publishing(theirs, round), publishing(ours, round));
-    }
+    rounds.repeat(
+        "round",
+        options.rounds(),
+        round -> {
+          loads(theirs, ours);
+          both(PUBLISHING, publishing(theirs, round), publishing(ours, round));
+        });
     memory(theirs, ours);
-    for (int round = 1; round <= options.failOvers(); round++) {
-      log("fail-over %d of %d".formatted(round, options.failOvers()));
-      both(FAIL_OVER, seconds(theirs.failOver()), seconds(ours.failOver()));
-    }
+    rounds.repeat(
+        "fail-over",
+        options.failOvers(),
+        _ -> both(FAIL_OVER, seconds(theirs.failOver()), seconds(ours.failOver())));
   }
 
   private void warmUp(ComparedStore each) throws InterruptedException {
@@ -151,8 +193,8 @@ public final class StoreComparison {
                 .withInFlight(inFlight)
                 .lasting(uncounted, measured));
     if (report.failed() > 0 || report.done() == 0) {
-      throw new ComparisonException(
-          "%s: of %s, %d operations were done, %d refused and %d failed"
+      throw new WrongResultException(
+          "The measurement of %s is not valid. Of its %s operations, %d were done, %d were refused and %d failed."
               .formatted(
                   target.name(), work.text(), report.done(), report.refused(), report.failed()));
     }
@@ -173,28 +215,17 @@ public final class StoreComparison {
         target.prepare(new Values(VALUE_OCTETS), MANY_KEYS);
       }
     }
-    both(MEMORY, ResidentMemory.mebibytes(theirs.pids()), ResidentMemory.mebibytes(ours.pids()));
+    both(
+        MEMORY,
+        ProcessStatus.largestMebibytes(theirs.pids()),
+        ProcessStatus.largestMebibytes(ours.pids()));
   }
 
   private static double seconds(Duration duration) {
     return duration.toNanos() / 1e9;
   }
 
-  private void both(Measurement discipline, double etcd, double holdfast) {
-    board.add(discipline, holdfast, etcd);
-    log(
-        String.format(
-            Locale.ROOT,
-            "  %s: holdfast %.2f, etcd %.2f %s, ratio %.2f",
-            discipline.name(),
-            holdfast,
-            etcd,
-            discipline.unit(),
-            holdfast / etcd));
-  }
-
-  private void log(String line) {
-    progress.println(line);
-    progress.flush();
+  private void both(Quantity quantity, double etcd, double holdfast) {
+    results.add(quantity, holdfast, etcd);
   }
 }

@@ -78,9 +78,8 @@ public final class EtcdServer implements AutoCloseable {
       process = Program.of(command).logTo(folder.resolve(name + ".log")).start();
     } catch (IOException missing) {
       throw new ClusterException(
-          "etcd cannot be started; install it, as with 'apt-get install etcd-server' ("
-              + missing.getMessage()
-              + ")");
+          "etcd cannot be started: %s. On Debian, install it with 'apt-get install etcd-server'."
+              .formatted(missing.getMessage()));
     }
   }
 

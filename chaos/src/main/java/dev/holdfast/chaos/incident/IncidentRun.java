@@ -28,12 +28,11 @@ public final class IncidentRun {
 
   private static final List<String> INTRODUCTION =
       List.of(
-          "The outage of 2025, replayed on a Holdfast cluster of three processes and on the old",
-          "protocol. On each side three enactors, A, B and C, apply the planner's plans. Both"
-              + " sides",
-          "pause them at the same steps: A as late as in the outage. Nothing else interferes.",
-          "All servers are queried for " + Region.ENDPOINT + " every few milliseconds, and each",
-          "plan has its own addresses.",
+          "This replays the outage of 2025 on a Holdfast cluster of three nodes, and on the old",
+          "protocol. On each side, three enactors named A, B and C apply the plans of a planner.",
+          "Both sides pause their enactors at the same steps, so that A is late as in the outage.",
+          "There are no other faults. Each plan has its own addresses, and clients query all",
+          "servers for " + Region.ENDPOINT + " every few milliseconds.",
           "Starting the cluster ...",
           "");
 

@@ -6,7 +6,7 @@ public final class UnfinishedIncidentException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private UnfinishedIncidentException(Throwable cause) {
-    super("The night could not be played to its end: " + cause.getMessage(), cause);
+    super("The replay could not be finished: " + cause.getMessage(), cause);
   }
 
   static UnfinishedIncidentException because(Throwable cause) {

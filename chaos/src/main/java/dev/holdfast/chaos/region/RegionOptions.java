@@ -4,12 +4,14 @@ import dev.holdfast.chaos.answer.PlanAddresses;
 import dev.holdfast.protocol.Limit;
 import java.time.Duration;
 
-/// @param endpoints with addresses
-/// @param backends whose health decides over endpoints, in pools of [PoolStates#BACKENDS]
-/// @param checks of each planner: those of `backends`, and those of backends that never fail
-/// @param changed endpoints that a deployment changes
-/// @param failures of backends a minute; as many return
-/// @param duration of the measured load
+/// The size of a region and of its load.
+///
+/// @param endpoints the number of endpoints with addresses
+/// @param backends the number of backends that may fail, in pools of [PoolStates#BACKENDS]
+/// @param checks the health checks of each planner, for `backends` and for others that never fail
+/// @param changed the number of endpoints that a deployment changes
+/// @param failures the number of backends that fail each minute; the same number recover
+/// @param duration how long the load is measured
 public record RegionOptions(
     int endpoints, int backends, int checks, int changed, int failures, Duration duration) {
 
@@ -18,20 +20,21 @@ public record RegionOptions(
   public static final int FAILURES = 30;
   public static final Duration DURATION = Duration.ofMinutes(2);
 
-  /// Each has a listening socket, and a check every 2 s.
+  /// The limit exists because each backend needs a listening socket, and a check every 2 s.
   private static final int MOST_BACKENDS = 10_000;
 
-  /// Checks a second of each planner at the backends that never fail. Three planners and the
-  /// backends then leave most of two cores to the cluster.
+  /// How many checks a second each planner sends to the backends that never fail. At this rate,
+  /// three planners and the backends leave most of two cores to the cluster.
   private static final int STEADY_RATE = 500;
 
   private static final int MOST_ENDPOINTS = 1_000_000;
   private static final int MOST_FAILURES = 600;
 
-  /// A deployment is one of this many parts of all endpoints, unless a number is given.
+  /// By default, a deployment changes a tenth of all endpoints.
   private static final int PARTS = 10;
 
-  /// The addresses of puts, of which there are ten a second, number them.
+  /// Each put encodes its serial number in its address. At ten puts a second, the addresses last
+  /// for this long.
   private static final Duration LONGEST =
       Duration.ofSeconds(PlanAddresses.GENERATION_MAX / RecordPuts.PER_SECOND);
 
@@ -54,7 +57,7 @@ public record RegionOptions(
     }
     if (backends / PoolStates.BACKENDS + changed >= endpoints) {
       throw new IllegalArgumentException(
-          "%d endpoints are too few for %d with a pool and %d that deployments change. Set --endpoints higher, or --backends or --changed lower."
+          "--endpoints is %d, which is too few: %d endpoints have a pool of backends, and deployments change %d others. Set --endpoints higher, or --backends or --changed lower."
               .formatted(endpoints, backends / PoolStates.BACKENDS, changed));
     }
     if (!duration.isPositive() || duration.compareTo(LONGEST) > 0) {

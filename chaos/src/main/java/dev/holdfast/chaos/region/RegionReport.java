@@ -2,17 +2,19 @@ package dev.holdfast.chaos.region;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dev.holdfast.chaos.measure.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /// The result of a load on a region.
 ///
-/// @param micros by what was measured
-/// @param memory by program, the most resident memory of a process, in octets
-/// @param mistaken pools with working backends that health checks found down
+/// @param micros the times of each kind of change
+/// @param memory for each program, the most resident memory of one of its processes, in bytes
+/// @param mistaken the number of pools in which health checks found working backends down
 /// @param problems wrong answers, and changes that did not become live
 public record RegionReport(
     RegionOptions options,
@@ -34,7 +36,7 @@ public record RegionReport(
     return problems.isEmpty();
   }
 
-  /// What happened.
+  /// The numbers of changes and answers, by their names in a report.
   public Map<String, Long> counts() {
     Map<String, Long> counts = new LinkedHashMap<>();
     for (Measured measured : Measured.values()) {
@@ -49,26 +51,23 @@ public record RegionReport(
   /// A Markdown table, and what was wrong.
   public String text() {
     StringBuilder text = new StringBuilder();
-    text.append(
-        "| %,d endpoints, %,d backends | count | median | 99th percentile |%n"
-            .formatted(options.endpoints(), options.backends()));
-    text.append("|---|--:|--:|--:|%n".formatted());
+    String region =
+        "%,d endpoints, %,d backends".formatted(options.endpoints(), options.backends());
+    text.append(Table.heading(region, "count", "median", "99th percentile"));
     for (Measured measured : Measured.values()) {
       Histogram times = micros.get(measured);
       text.append(
-          "| %s | %,d | %s | %s |%n"
-              .formatted(
-                  measured.text(options),
-                  times.getTotalCount(),
-                  time(times.getValueAtPercentile(50)),
-                  time(times.getValueAtPercentile(99))));
+          Table.row(
+              measured.text(options),
+              "%,d".formatted(times.getTotalCount()),
+              time(times.getValueAtPercentile(50)),
+              time(times.getValueAtPercentile(99))));
     }
-    memory.keySet().stream()
-        .sorted()
-        .forEach(program ->
+    new TreeMap<>(memory)
+        .forEach((program, bytes) ->
             text.append(
-                "| memory of the largest %s | | %,d MiB | |%n"
-                    .formatted(program, memory.get(program) >> 20)));
+                Table.row(
+                    "memory of the largest " + program, "", "%,d MiB".formatted(bytes >> 20), "")));
     text.append(
         "%n%,d DNS answers: %,d empty, %,d older than an earlier one, %,d of no version.%n"
             .formatted(

@@ -39,8 +39,8 @@ public final class ChaosRun {
     Duration shortest = Schedule.shortest(faults);
     if (options.time().compareTo(shortest) < 0) {
       throw new ImpossibleRunException(
-          "%d faults, one after the other, take %d s at least, and the run is to take %d s; give it more time (--for), or choose some (--faults)."
-              .formatted(faults.size(), shortest.toSeconds(), options.time().toSeconds()));
+          "--for is %d s, but %d faults, one after the other, take %d s or more. Allow more time, or choose fewer faults with --faults."
+              .formatted(options.time().toSeconds(), faults.size(), shortest.toSeconds()));
     }
   }
 

@@ -67,7 +67,7 @@ final class RunInNamespaces {
       case BROKEN -> false;
       default ->
           throw new IllegalStateException(
-              "the run ended with code %d before it came to a verdict%n%s"
+              "the run ended with exit code %d before it had checked its results%n%s"
                   .formatted(exitCode, last.get()));
     };
   }

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// @param seed of the schedule
+/// The options of `holdfast chaos run`.
+///
+/// @param seed the number from which the schedule is generated
 /// @param time how long faults are injected
-/// @param faults by name, in any order; empty for all that are possible here
-/// @param report path of the HTML report
+/// @param faults the names of the faults, in any order; empty for all that are possible here
+/// @param report the path of the HTML report
 /// @param region whether to add the load of `holdfast bench region`
 /// @param signed whether to sign the zone, roll its keys, and validate its answers
 /// @param keep the folder for the records if a check fails
@@ -32,14 +34,14 @@ public record RunOptions(
   public RunOptions {
     if (time.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(
-          "%d s are too long: a run keeps all that was seen until it is judged, and takes %d s at most; make several, each with a seed of its own"
+          "--for is %d s, but the maximum is %d s, because a run keeps all results in memory until it checks them. Make several runs with different seeds instead."
               .formatted(time.toSeconds(), LONGEST.toSeconds()));
     }
     faults = List.copyOf(faults);
     List<String> unknown = faults.stream().filter(name -> Faults.named(name).isEmpty()).toList();
     if (!unknown.isEmpty()) {
       throw new IllegalArgumentException(
-          "There is no fault '%s'; there are %s"
+          "There is no fault '%s'. The faults are: %s."
               .formatted(unknown.getFirst(), names(Faults.all())));
     }
     Duration shortest =
@@ -49,10 +51,10 @@ public record RunOptions(
                 : faults.stream().flatMap(name -> Faults.named(name).stream()).toList());
     if (time.compareTo(shortest) < 0) {
       throw new IllegalArgumentException(
-          "%d s are too short for each of %s to happen; %d s are enough"
+          "--for is %d s, which is too short to inject %s. Set it to %d s or more."
               .formatted(
                   time.toSeconds(),
-                  faults.isEmpty() ? "the faults" : faults,
+                  faults.isEmpty() ? "any fault" : String.join(", ", faults),
                   shortest.toSeconds()));
     }
   }

@@ -48,7 +48,7 @@ public record SimulationReport(
   public String text() {
     StringBuilder text = new StringBuilder();
     text.append("Seeds from %d on: %s.%n".formatted(firstSeed, summary()));
-    text.append("In them:%n".formatted());
+    text.append("These runs contained:%n".formatted());
     tally
         .all()
         .forEach((what, count) -> text.append("  %,14d  %s%n".formatted(count, what.words())));

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.answer.DigSocket;
 import dev.holdfast.chaos.answer.Question;
 import dev.holdfast.chaos.answer.Question.Family;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.v1.PlannedEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.ZoneExport;
 import dev.holdfast.v1.ExportZoneRequest;

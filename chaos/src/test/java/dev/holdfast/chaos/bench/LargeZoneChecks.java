@@ -3,6 +3,7 @@ package dev.holdfast.chaos.bench;
 import com.google.protobuf.ByteString;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.StatusRequest;

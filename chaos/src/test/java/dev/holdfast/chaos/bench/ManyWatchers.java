@@ -3,6 +3,8 @@ package dev.holdfast.chaos.bench;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
+import dev.holdfast.chaos.measure.Table;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
@@ -66,8 +68,8 @@ final class ManyWatchers {
 
   private void run() throws IOException, InterruptedException {
     createZone();
-    out.println("| | changes a second | delay, p50 | p99 | longest | heap a watch |");
-    out.println("|---|--:|--:|--:|--:|--:|");
+    out.print(
+        Table.heading("", "changes a second", "delay, p50", "p99", "longest", "heap a watch"));
     long heapBefore = heapAfterCollection();
     put(0);
     row("no watch", writeFor(new WatchProgress(0), SPAN), 0);
@@ -92,14 +94,15 @@ final class ManyWatchers {
   }
 
   private void row(String what, Result result, long heap) {
-    out.printf(
-        "| %s | %.0f | %s | %s | %s | %s |%n",
-        what,
-        result.perSecond(),
-        result.quantile(0.5),
-        result.quantile(0.99),
-        result.quantile(1),
-        heap == 0 ? "" : "%d octets".formatted(heap));
+    out.print(
+        Table.row(
+            what,
+            Table.number(result.perSecond()),
+            result.quantile(0.5),
+            result.quantile(0.99),
+            result.quantile(1),
+            heap == 0 ? "" : "%d bytes".formatted(heap)));
+    out.flush();
   }
 
   private WatchFleet watch(IntFunction<Selection> selections) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.bench;
 
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import java.io.IOException;
 import java.io.PrintWriter;

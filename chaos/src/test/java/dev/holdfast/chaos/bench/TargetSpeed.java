@@ -9,6 +9,10 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.measure.Comparison;
+import dev.holdfast.chaos.measure.Comparison.Quantity;
+import dev.holdfast.chaos.measure.Rounds;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
@@ -23,7 +27,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -54,6 +57,8 @@ final class TargetSpeed {
   private final HoldfastClient client;
   private final int endpoints;
   private final PrintWriter out;
+  private final Rounds rounds = Rounds.withStandardError();
+  private final Comparison results = new Comparison("enactor", "`nsupdate`", rounds);
   private int plan;
 
   private TargetSpeed(HoldfastClient client, int endpoints, PrintWriter out) {
@@ -99,8 +104,7 @@ final class TargetSpeed {
 
   private void run(List<NameServer.Kind> servers) throws Exception {
     client.zones().create(EmptyZone.named(ZONE));
-    out.println("| server | `nsupdate` | enactor | ratio | its updates alone | ratio |");
-    out.println("|---|--:|--:|--:|--:|--:|");
+
     enact(seal(++plan));
     for (NameServer.Kind kind : servers) {
       TemporaryFolder folder = TemporaryFolder.create("target-speed");
@@ -112,6 +116,8 @@ final class TargetSpeed {
         folder.delete();
       }
     }
+    out.print(results.markdown());
+    out.flush();
   }
 
   private void compare(NameServer.Kind kind, NameServer server, Path key) throws Exception {
@@ -129,39 +135,23 @@ final class TargetSpeed {
                 // The measurement is over.
               }
             });
-    List<Double> plain = new ArrayList<>();
-    List<Double> enacted = new ArrayList<>();
-    List<Double> written = new ArrayList<>();
+    Quantity whole = new Quantity(name(kind) + ", from the live plan", "/s");
+    Quantity updates = new Quantity(name(kind) + ", the updates alone", "/s");
     try {
-      for (int round = 0; round < ROUNDS; round++) {
-        plan++;
-        plain.add(endpoints / nsupdate(server, key));
-        awaitIdle(server);
-        enacted.add(endpoints / enactor(target));
-        written.add(endpoints / target.seconds());
-      }
+      rounds.repeat(
+          "round",
+          ROUNDS,
+          _ -> {
+            plan++;
+            double plain = endpoints / nsupdate(server, key);
+            awaitIdle(server);
+            results.add(whole, endpoints / enactor(target), plain);
+            results.add(updates, endpoints / target.seconds(), plain);
+          });
     } finally {
       thread.interrupt();
       thread.join();
     }
-    out.printf(
-        Locale.ROOT,
-        "| %s | %.0f /s | %.0f /s | %.2f | %.0f /s | %.2f |%n",
-        kind,
-        median(plain),
-        median(enacted),
-        ratio(enacted, plain),
-        median(written),
-        ratio(written, plain));
-  }
-
-  /// The median of the rounds' ratios.
-  private static double ratio(List<Double> rates, List<Double> others) {
-    return median(IntStream.range(0, ROUNDS).mapToObj(i -> rates.get(i) / others.get(i)).toList());
-  }
-
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
   }
 
   private static String label(int number) {

@@ -4,6 +4,9 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.TemporaryFolder;
+import dev.holdfast.chaos.measure.Comparison;
+import dev.holdfast.chaos.measure.Comparison.Quantity;
+import dev.holdfast.chaos.measure.Rounds;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.testing.dns.ZoneFileServer;
@@ -11,9 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /// Measures how fast a node and Knot send a large zone (AXFR). They take turns on one processor;
@@ -75,22 +76,22 @@ final class TransferSpeed {
 
   private static void compare(
       InetSocketAddress node, InetSocketAddress knot, long records, PrintWriter out)
-      throws IOException {
+      throws IOException, InterruptedException {
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
       WholeTransfer.receive(node, LargeZone.APEX, records);
     }
-    List<Double> ofNode = new ArrayList<>();
-    List<Double> ofKnot = new ArrayList<>();
-    for (int i = 0; i < ROUNDS; i++) {
-      ofKnot.add(WholeTransfer.receive(knot, LargeZone.APEX, records));
-      ofNode.add(WholeTransfer.receive(node, LargeZone.APEX, records));
-    }
-    out.printf(
-        Locale.ROOT,
-        "%d records: Holdfast %.2f s, Knot %.2f s%n",
-        records,
-        median(ofNode),
-        median(ofKnot));
+    Rounds rounds = Rounds.withStandardError();
+    Comparison results = new Comparison("Holdfast", "Knot", rounds);
+    Quantity transfer = new Quantity("transfer of %d records".formatted(records), "s");
+    rounds.repeat(
+        "round",
+        ROUNDS,
+        _ -> {
+          double ofKnot = WholeTransfer.receive(knot, LargeZone.APEX, records);
+          results.add(transfer, WholeTransfer.receive(node, LargeZone.APEX, records), ofKnot);
+        });
+    out.print(results.markdown());
+    out.flush();
   }
 
   /// All records and the second copy of the SOA.
@@ -110,9 +111,5 @@ final class TransferSpeed {
       }
       Thread.sleep(100);
     }
-  }
-
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.WatchRecordSetsRequest;

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import dev.holdfast.chaos.measure.WrongResultException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

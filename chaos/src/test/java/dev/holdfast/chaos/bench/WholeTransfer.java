@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.bench;
 
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.record.DomainName;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

@@ -37,22 +37,22 @@ class RunOptionsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> options(Duration.ofMinutes(1), "kill-leader", "earthquake"))
         .withMessageStartingWith(
-            "There is no fault 'earthquake'; there are kill-node, kill-leader");
+            "There is no fault 'earthquake'. The faults are: kill-node, kill-leader");
   }
 
   @Test
   void refusesATimeTooShortForEveryFault() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> options(Duration.ofSeconds(20), "kill-leader", "cut-ring"))
-        .withMessageContaining("20 s are too short")
-        .withMessageContaining("21 s are enough");
+        .withMessageContaining("--for is 20 s, which is too short")
+        .withMessageContaining("21 s or more");
   }
 
   @Test
   void refusesATimeTooLongToRecord() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> options(Duration.ofHours(8)))
-        .withMessageStartingWith("28800 s are too long")
-        .withMessageContaining("3600 s at most");
+        .withMessageStartingWith("--for is 28800 s")
+        .withMessageContaining("the maximum is 3600 s");
   }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.measure.Series;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
@@ -278,8 +279,8 @@ class SecondariesIT {
   /// Logs the times from the response to a change until each secondary answers with it.
   private void logDelays(HoldfastClient client, List<SerialObserver> observers)
       throws InterruptedException {
-    Map<SerialObserver, List<Long>> delays = new LinkedHashMap<>();
-    List<Long> ofAll = new ArrayList<>();
+    Map<SerialObserver, Series> delays = new LinkedHashMap<>();
+    Series ofAll = new Series();
     for (int i = 0; i < 11; i++) {
       Thread.sleep(KNOT_REFRESH_INTERVAL);
       put(client, i);
@@ -294,17 +295,14 @@ class SecondariesIT {
       long longest = 0;
       for (SerialObserver observer : observers) {
         long millis = (observer.lastNanos() - start) / 1_000_000;
-        delays.computeIfAbsent(observer, _ -> new ArrayList<>()).add(millis);
+        delays.computeIfAbsent(observer, _ -> new Series()).add(millis);
         longest = Math.max(longest, millis);
       }
       ofAll.add(longest);
     }
-    delays.forEach((server, all) -> LOG.info("{}: median {} ms of {}", server, median(all), all));
-    LOG.info("all secondaries: median {} ms of {}", median(ofAll), ofAll);
-  }
-
-  private static long median(List<Long> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+    delays.forEach(
+        (server, all) -> LOG.info("{}: median {} ms of {}", server, all.median(), all.values()));
+    LOG.info("all secondaries: median {} ms of {}", ofAll.median(), ofAll.values());
   }
 
   private static void awaitEqual(

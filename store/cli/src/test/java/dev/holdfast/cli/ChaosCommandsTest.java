@@ -65,7 +65,7 @@ class ChaosCommandsTest {
     assertThat(unknown.exitCode()).isEqualTo(2);
     assertThat(unknown.err()).contains("There is no fault 'earthquake'", "kill-leader", "cut-ring");
     assertThat(brief.exitCode()).isEqualTo(2);
-    assertThat(brief.err()).contains("20 s are too short", "21 s are enough");
+    assertThat(brief.err()).contains("--for is 20 s, which is too short", "21 s or more");
     assertThat(word.exitCode()).isEqualTo(2);
     assertThat(hasty.exitCode()).isEqualTo(2);
     assertThat(hasty.err()).containsPattern("\\d+ faults, one after the other, take \\d+ s");

@@ -28,11 +28,11 @@ public final class IncidentSummary {
     row("counted", "Holdfast", "protocol of 2025");
     row("answers", left.answers(), right.answers());
     row("  without an address", left.emptyAnswers(), right.emptyAnswers());
-    row("  older than one before", left.backwardAnswers(), right.backwardAnswers());
-    row("  that make no sense", left.unexpectedAnswers(), right.unexpectedAnswers());
+    row("  older than an earlier one", left.backwardAnswers(), right.backwardAnswers());
+    row("  otherwise unexpected", left.unexpectedAnswers(), right.unexpectedAnswers());
     row("queries not answered in time", left.timeouts(), right.timeouts());
     row("late writes tried", holdfast.lateWrites(), legacy.lateWrites());
-    row("  let through", holdfast.lateWritesTaken(), legacy.lateWritesTaken());
+    row("  accepted", holdfast.lateWritesTaken(), legacy.lateWritesTaken());
     row("  refused: stale-generation", holdfast.staleRefused(), NONE);
     row("  refused: plan-cleaned", holdfast.cleanedRefused(), NONE);
     row("newest plan, live plan", plans(holdfast), NONE);
@@ -60,7 +60,8 @@ public final class IncidentSummary {
 
   private void printVerdict(IncidentReport report) {
     if (report.passed()) {
-      out.println(paint.paint("The old protocol lost its endpoint, for good.", Line.Mood.BAD));
+      out.println(
+          paint.paint("The old protocol lost its endpoint, and could not recover.", Line.Mood.BAD));
       out.println(
           paint.paint(
               "Holdfast refused the same late writes, and its answers only moved forward.",
@@ -68,7 +69,8 @@ public final class IncidentSummary {
     } else {
       out.println(
           paint.paint(
-              "This night does not show what it should: see what failed above.", Line.Mood.BAD));
+              "The replay did not have the expected result. See the lines marked FAIL above.",
+              Line.Mood.BAD));
     }
   }
 }

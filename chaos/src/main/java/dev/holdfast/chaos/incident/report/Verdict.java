@@ -46,7 +46,7 @@ final class Verdict {
             holdfast.tally().backwardAnswers(),
             holdfast.tally()),
         none(
-            "Holdfast answered what makes no sense here",
+            "Holdfast gave an otherwise unexpected answer",
             holdfast.tally().unexpectedAnswers(),
             holdfast.tally()),
         allRefused(holdfast),
@@ -64,7 +64,7 @@ final class Verdict {
             legacy.wedged(),
             "The old protocol %s: of %d attempts to write %d newer plans, %d were rejected"
                 .formatted(
-                    legacy.wedged() ? "is wedged" : "is not wedged",
+                    legacy.wedged() ? "could not recover" : "was not stuck",
                     legacy.recoveryAttempts(),
                     legacy.recoveryPlans(),
                     legacy.recoveryRejected())));
@@ -84,7 +84,7 @@ final class Verdict {
   private static Finding enough(String who, Tally tally, long required) {
     return new Finding(
         tally.fewestOfANode() >= required,
-        "%s gave %d answers, no node fewer than %d (at least %d are asked for)"
+        "%s gave %d answers, and each node gave at least %d (%d are required)"
             .formatted(who, tally.answers(), tally.fewestOfANode(), required));
   }
 
@@ -97,7 +97,7 @@ final class Verdict {
     long refused = holdfast.staleRefused() + holdfast.cleanedRefused();
     return new Finding(
         holdfast.staleRefused() > 0 && refused == holdfast.lateWrites(),
-        "Holdfast refused %d of %d late writes: %d as stale, %d because the plan was cleaned"
+        "Holdfast refused %d of %d late writes: %d as stale, %d because clean-up had deleted the plan"
             .formatted(
                 refused,
                 holdfast.lateWrites(),

@@ -1,7 +1,8 @@
 package dev.holdfast.chaos.bench.apply;
 
-import java.io.PrintWriter;
-import java.util.ArrayList;
+import dev.holdfast.chaos.measure.Rounds;
+import dev.holdfast.chaos.measure.Series;
+import dev.holdfast.chaos.measure.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,30 +66,76 @@ public final class ApplyRates {
           new Row("sum moved by a put", "SumBenchmark.moveByOnePut", Map.of()),
           new Row("sum of the whole state", "SumBenchmark.countAll", Map.of()));
 
+  /// The rounds of one command in a store of one size.
+  ///
+  /// @param micros the elapsed time of a command
+  /// @param cpuMicros its processor time
+  /// @param bytes the memory that it allocates
+  private record Cost(Series micros, Series cpuMicros, Series bytes) {
+
+    Cost() {
+      this(new Series(), new Series(), new Series());
+    }
+
+    void add(RunResult result) {
+      micros.add(result.getPrimaryResult().getScore());
+      cpuMicros.add(result.getSecondaryResults().get(CpuTime.LABEL).getScore());
+      bytes.add(result.getSecondaryResults().get("gc.alloc.rate.norm").getScore());
+    }
+  }
+
   private ApplyRates() {}
 
-  public static void main(String[] args) throws RunnerException {
+  public static void main(String[] args) throws RunnerException, InterruptedException {
     String part = args.length > 0 && !args[0].equals("all") ? args[0] : "";
     int rounds = args.length > 1 ? Integer.parseInt(args[1]) : ROUNDS;
     int forks = args.length > 2 ? Integer.parseInt(args[2]) : 1;
-    PrintWriter out = new PrintWriter(System.out, true);
-    out.println(RateTable.HEADING);
+    System.out.print(
+        Table.heading(
+            "command",
+            "endpoints in state",
+            "per second",
+            "processor time each, µs",
+            "against 1 000",
+            "bytes allocated"));
     for (Row row : ROWS) {
       if (row.name().contains(part)) {
-        out.println(measure(row, rounds, forks).lines(row.name()));
+        print(row, measure(row, rounds, forks));
       }
     }
   }
 
-  private static RateTable measure(Row row, int rounds, int forks) throws RunnerException {
-    Map<String, List<RateTable.Figure>> bySize = new LinkedHashMap<>();
-    for (int round = 0; round < rounds; round++) {
-      for (String size : SIZES) {
-        RunResult result = new Runner(timed(row, size, forks).build()).runSingle();
-        bySize.computeIfAbsent(size, _ -> new ArrayList<>()).add(RateTable.Figure.of(result));
-      }
-    }
-    return RateTable.of(bySize);
+  private static Map<String, Cost> measure(Row row, int rounds, int forks)
+      throws RunnerException, InterruptedException {
+    Map<String, Cost> bySize = new LinkedHashMap<>();
+    Rounds.withStandardError()
+        .repeat(
+            row.name() + ", round",
+            rounds,
+            _ -> {
+              for (String size : SIZES) {
+                RunResult result = new Runner(timed(row, size, forks).build()).runSingle();
+                bySize.computeIfAbsent(size, _ -> new Cost()).add(result);
+              }
+            });
+    return bySize;
+  }
+
+  private static void print(Row row, Map<String, Cost> bySize) {
+    Cost smallest = bySize.get(SIZES.getFirst());
+    bySize.forEach((size, cost) -> {
+      Series ratios = cost.cpuMicros().dividedBy(smallest.cpuMicros());
+      System.out.print(
+          Table.row(
+              row.name(),
+              size,
+              Table.number(1e6 / cost.micros().median()),
+              Table.number(cost.cpuMicros().median()),
+              cost == smallest
+                  ? ""
+                  : "%s (%s)".formatted(Table.number(ratios.median()), ratios.range()),
+              Table.number(cost.bytes().median())));
+    });
   }
 
   private static ChainedOptionsBuilder timed(Row row, String size, int forks) {

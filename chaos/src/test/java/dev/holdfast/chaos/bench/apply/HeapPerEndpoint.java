@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.bench.apply;
 
-import java.io.PrintWriter;
+import dev.holdfast.chaos.measure.Table;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.stream.IntStream;
@@ -32,12 +32,11 @@ public final class HeapPerEndpoint {
   public static void main(String[] args) {
     int endpoints = args.length > 0 ? Integer.parseInt(args[0]) : ENDPOINTS;
     Weights weights = measure(endpoints);
-    PrintWriter out = new PrintWriter(System.out, true);
-    out.println("| octets of heap per endpoint, of %d | |".formatted(endpoints));
-    out.println("|---|--:|");
-    out.println("| live, A and AAAA with 4 addresses each | %d |".formatted(weights.live()));
-    out.println("| each earlier version in its history adds | %d |".formatted(weights.earlier()));
-    out.println("| a kept plan that is live adds | %d |".formatted(weights.plan()));
+    System.out.print(
+        Table.heading("bytes of heap per endpoint, of " + endpoints, "")
+            + Table.row("live, A and AAAA with 4 addresses each", "" + weights.live())
+            + Table.row("each earlier version in its history adds", "" + weights.earlier())
+            + Table.row("a kept plan that is live adds", "" + weights.plan()));
   }
 
   static Weights measure(int endpoints) {

@@ -1,9 +1,13 @@
 package dev.holdfast.chaos.bench.floor;
 
-import dev.holdfast.chaos.comparison.ResidentMemory;
+import dev.holdfast.chaos.cluster.ProcessStatus;
 import dev.holdfast.chaos.etcd.EtcdCluster;
 import dev.holdfast.chaos.etcd.EtcdServer;
 import dev.holdfast.chaos.etcd.EtcdTarget;
+import dev.holdfast.chaos.measure.Comparison;
+import dev.holdfast.chaos.measure.Comparison.Quantity;
+import dev.holdfast.chaos.measure.Rounds;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.load.Load;
 import dev.holdfast.cli.load.LoadOptions;
 import dev.holdfast.cli.load.LoadReport;
@@ -13,12 +17,7 @@ import dev.holdfast.cli.load.Values;
 import dev.holdfast.cli.load.Work;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /// Runs the writes of `holdfast bench against-etcd` on an [EmptyCluster] and on etcd in turn.
 public final class RatisAlone {
@@ -33,20 +32,16 @@ public final class RatisAlone {
   private static final Duration FIRST = Duration.ofSeconds(15);
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
-  private record Round(double ratis, double etcd) {}
-
-  private final Map<String, List<Round>> rows = new LinkedHashMap<>();
+  private final Rounds rounds = Rounds.withStandardError();
+  private final Comparison results = new Comparison("Ratis alone", "etcd", rounds);
 
   private RatisAlone() {}
 
   public static void main(String... none) throws IOException, InterruptedException {
     RatisAlone benchmark = new RatisAlone();
     benchmark.warm();
-    for (int start = 0; start < STARTS; start++) {
-      benchmark.cold();
-    }
-    System.out.println("| work | Ratis alone | etcd | ratio |\n|---|--:|--:|--:|");
-    benchmark.rows.forEach(RatisAlone::print);
+    benchmark.rounds.repeat("start", STARTS, _ -> benchmark.cold());
+    System.out.print(benchmark.results.markdown());
   }
 
   private void warm() throws IOException, InterruptedException {
@@ -58,28 +53,29 @@ public final class RatisAlone {
         write(each, IN_FLIGHT, WARM_UP);
         write(each, 1, WARM_UP.dividedBy(2));
       }
-      for (int round = 0; round < ROUNDS; round++) {
-        round(ratis, etcd);
-      }
+      rounds.repeat("round", ROUNDS, _ -> round(ratis, etcd));
       etcd.transact(new Values(256), 100_000);
       add(
-          "resident memory of a member, MiB",
-          ResidentMemory.mebibytes(ours.pids()),
-          ResidentMemory.mebibytes(theirs.servers().stream().map(EtcdServer::pid).toList()));
+          "resident memory of a member",
+          "MiB",
+          ProcessStatus.largestMebibytes(ours.pids()),
+          ProcessStatus.largestMebibytes(theirs.servers().stream().map(EtcdServer::pid).toList()));
     }
   }
 
   private void round(EtcdTarget ratis, EtcdTarget etcd) throws InterruptedException {
     LoadReport ours = write(ratis, IN_FLIGHT, MEASURED);
     LoadReport theirs = write(etcd, IN_FLIGHT, MEASURED);
-    add("writes, 256 in flight, /s", ours.perSecond(), theirs.perSecond());
-    add("their 99th percentile, ms", ours.millis(99), theirs.millis(99));
+    add("writes, 256 in flight", "/s", ours.perSecond(), theirs.perSecond());
+    add("their 99th percentile", "ms", ours.millis(99), theirs.millis(99));
     add(
-        "one write at a time, ms",
+        "one write at a time",
+        "ms",
         write(ratis, 1, MEASURED).millis(50),
         write(etcd, 1, MEASURED).millis(50));
     add(
-        "the octets of 10 000 record sets, /s",
+        "the bytes of 10 000 record sets",
+        "/s",
         PLAN / seconds(() -> sendPlan(ratis)),
         PLAN / seconds(() -> etcd.transact(new Values(RECORD_SET_OCTETS), PLAN)));
   }
@@ -88,7 +84,7 @@ public final class RatisAlone {
   private static void sendPlan(EtcdTarget ratis) {
     for (String entry : List.of("", "x".repeat(PLAN * RECORD_SET_OCTETS), "", "")) {
       if (ratis.call(Work.WRITE, 0, entry) != Result.DONE) {
-        throw new IllegalStateException("an entry of a plan was not committed");
+        throw new WrongResultException("an entry of a plan was not committed");
       }
     }
   }
@@ -101,7 +97,7 @@ public final class RatisAlone {
     }
     try (EtcdCluster theirs = EtcdCluster.start(ELECTION);
         EtcdTarget target = new EtcdTarget(theirs.awaitLeader().address(), 1)) {
-      add("writes in the first 15 s, /s", ratis, write(target, IN_FLIGHT, FIRST).perSecond());
+      add("writes in the first 15 s", "/s", ratis, write(target, IN_FLIGHT, FIRST).perSecond());
     }
   }
 
@@ -110,7 +106,7 @@ public final class RatisAlone {
     LoadOptions options = LoadOptions.DEFAULT.withMix(Mix.only(Work.WRITE)).withInFlight(inFlight);
     LoadReport report = Load.run(target, options.lasting(Duration.ZERO, time));
     if (report.failed() > 0 || report.done() == 0) {
-      throw new IllegalStateException(
+      throw new WrongResultException(
           "%d writes were done and %d failed".formatted(report.done(), report.failed()));
     }
     return report;
@@ -122,22 +118,7 @@ public final class RatisAlone {
     return (System.nanoTime() - begun) / 1e9;
   }
 
-  private void add(String work, double ratis, double etcd) {
-    rows.computeIfAbsent(work, _ -> new ArrayList<>()).add(new Round(ratis, etcd));
-    System.err.printf(Locale.ROOT, "%s: Ratis %.1f, etcd %.1f%n", work, ratis, etcd);
-  }
-
-  private static void print(String work, List<Round> rounds) {
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | %.1f | %.1f | %.2f |%n",
-        work,
-        median(rounds, Round::ratis),
-        median(rounds, Round::etcd),
-        median(rounds, round -> round.ratis() / round.etcd()));
-  }
-
-  private static double median(List<Round> rounds, ToDoubleFunction<Round> figure) {
-    return rounds.stream().mapToDouble(figure).sorted().toArray()[rounds.size() / 2];
+  private void add(String work, String unit, double ratis, double etcd) {
+    results.add(new Quantity(work, unit), ratis, etcd);
   }
 }

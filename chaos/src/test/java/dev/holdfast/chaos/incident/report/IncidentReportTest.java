@@ -59,7 +59,7 @@ class IncidentReportTest {
 
   @Test
   void oneUnexpectedAnswerOfHoldfastFailsIt() {
-    assertFails(withHoldfast(tally(0, 0, 1, 900)), "no sense");
+    assertFails(withHoldfast(tally(0, 0, 1, 900)), "unexpected answer");
   }
 
   @Test
@@ -105,7 +105,7 @@ class IncidentReportTest {
   void anOldProtocolThatRecoversFailsIt() {
     assertFails(
         report(SURVIVED, new LegacyCounts(FAILED.tally(), 2, 2, 3, 54, 53, false, 0)),
-        "not wedged",
+        "not stuck",
         "53");
   }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.verification.benchmarks;
 
 import dev.holdfast.chaos.cluster.ClusterException;
-import dev.holdfast.chaos.comparison.ComparisonException;
-import dev.holdfast.chaos.comparison.ComparisonOptions;
-import dev.holdfast.chaos.comparison.ComparisonTable;
 import dev.holdfast.chaos.comparison.StoreComparison;
+import dev.holdfast.chaos.comparison.StoreComparison.Options;
+import dev.holdfast.chaos.measure.Comparison;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -19,59 +19,71 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "against-etcd",
     description = {
-      "Compares the performance of three nodes with three etcd servers.",
-      "Starts both on this machine, runs the same load on them in turn, and prints the median of"
-          + " the ratios of all rounds. Needs etcd (Debian: etcd-server). Neither side uses TLS;"
-          + " both sync to the same disk and have equal election timeouts."
+      "Compares the performance of three nodes with that of three etcd servers.",
+      "Starts both clusters on this machine, and puts the same load on them in turn for"
+          + " several rounds. Prints the median of each measurement, and the ratio of Holdfast's"
+          + " result to that of etcd. Neither cluster uses TLS. Both sync to the same disk and"
+          + " have the same election timeouts.",
+      "etcd must be installed; on Debian, its package is etcd-server. The exit code is 3"
+          + " if a cluster does not start or an operation fails."
     },
     footer = {"  holdfast bench against-etcd", "  holdfast bench against-etcd --rounds 9 --json"})
 public final class AgainstEtcd implements Callable<Integer> {
 
-  @Option(names = "--rounds", paramLabel = "N", description = "Measured rounds. Default: 5.")
-  private int rounds = ComparisonOptions.DEFAULT.rounds();
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description = "How often each load is measured. Default: 5.")
+  private int rounds = Options.DEFAULT.rounds();
 
   @Option(
       names = "--fail-overs",
       paramLabel = "N",
-      description = "Leader failures per side. Default: 5.")
-  private int failOvers = ComparisonOptions.DEFAULT.failOvers();
+      description =
+          "How often the leader of each cluster is killed, to measure the time until the next"
+              + " write succeeds. Default: 5.")
+  private int failOvers = Options.DEFAULT.failOvers();
 
   @Option(
       names = "--warm-up",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Warm-up time of each side. Default: 45s.")
-  private Duration warmUp = ComparisonOptions.DEFAULT.warmUp();
+      description = "How long each cluster takes writes before the first round. Default: 45s.")
+  private Duration warmUp = Options.DEFAULT.warmUp();
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Measured time of each load in a round. Default: 6s.")
-  private Duration measured = ComparisonOptions.DEFAULT.measured();
+      description = "How long each load is measured in a round. Default: 6s.")
+  private Duration measured = Options.DEFAULT.measured();
 
   @Option(
       names = "--json",
-      description = "Print all results as one line of JSON instead of the table.")
+      description =
+          "Print the results of all rounds as one line of JSON instead of the table. Its keys"
+              + " 'goal' and 'reached' are deprecated; they only state whether Holdfast did at least"
+              + " as well as etcd.")
   private boolean json;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
-    if (rounds < 1 || failOvers < 0 || !measured.isPositive()) {
-      throw CommandException.usage(
-          "--rounds and --duration must be greater than 0, and --fail-overs at least 0.");
-    }
-    ComparisonOptions options =
-        new ComparisonOptions(
-            rounds, warmUp, measured, failOvers, ComparisonOptions.DEFAULT.electionTimeout());
+    Arguments.requireAtLeast("--rounds", rounds, 1);
+    Arguments.requireAtLeast("--fail-overs", failOvers, 0);
+    Arguments.requireTime("--warm-up", warmUp);
+    Arguments.requireTime("--duration", measured);
+    Options options =
+        new Options(rounds, warmUp, measured, failOvers, Options.DEFAULT.electionTimeout());
     try {
-      ComparisonTable board = StoreComparison.run(options, spec.commandLine().getErr());
-      spec.commandLine().getOut().println(json ? board.json() : board.markdown());
+      Comparison results = StoreComparison.run(options, spec.commandLine().getErr());
+      spec.commandLine()
+          .getOut()
+          .println(json ? StoreComparison.json(results) : results.markdown());
       spec.commandLine().getOut().flush();
-      return (board.allMet() ? ExitCode.DONE : ExitCode.REFUSED).code();
-    } catch (ClusterException | ComparisonException unfinished) {
+      return ExitCode.DONE.code();
+    } catch (ClusterException | WrongResultException unfinished) {
       throw CommandException.unreachable(unfinished.getMessage());
     }
   }

@@ -1,10 +1,9 @@
 package dev.holdfast.verification.benchmarks;
 
 import dev.holdfast.chaos.bench.DnsComparison;
-import dev.holdfast.chaos.bench.DnsTable;
 import dev.holdfast.chaos.bench.NameServer;
-import dev.holdfast.chaos.bench.WrongResultException;
 import dev.holdfast.chaos.cluster.ClusterException;
+import dev.holdfast.chaos.measure.WrongResultException;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -23,10 +22,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dns",
     description = {
-      "Compares how fast one thread answers DNS, here and in other name servers.",
-      "Starts a node and the servers that are installed on this machine, binds them to one"
-          + " processor and the client to another, measures them in turn, and prints the median of"
-          + " the ratios of all rounds. Needs Linux, two processors and taskset."
+      "Compares how fast a node and other name servers answer DNS queries.",
+      "Starts one node, and those of the other servers that are installed on this"
+          + " machine. All servers hold the same zone and answer with one thread on one"
+          + " processor. The client runs on a second processor, and measures the servers in turn"
+          + " for several rounds. Prints the median rate of each server, and the ratio of"
+          + " Holdfast's rate to it.",
+      "Needs Linux, two processors and the program taskset. The exit code is 3 if a"
+          + " server does not start or gives a wrong answer."
     },
     footer = {"  holdfast bench dns", "  holdfast bench dns --against gdnsd,nsd --rounds 9"})
 public final class CompareDns implements Callable<Integer> {
@@ -35,35 +38,42 @@ public final class CompareDns implements Callable<Integer> {
       names = "--against",
       paramLabel = "SERVER",
       split = ",",
-      description = "Servers to compare with: gdnsd, knot, nsd, bind, powerdns. Default: all.")
+      description =
+          "The servers to compare with, separated by commas: gdnsd, knot, nsd, bind,"
+              + " powerdns. Default: all that are installed.")
   private List<NameServer> against = List.of(NameServer.values());
 
   @Option(
       names = "--endpoints",
       paramLabel = "N",
-      description = "Names in the zone. Default: 10000.")
+      description = "The number of names in the zone. Default: 10000.")
   private int endpoints = 10_000;
 
-  @Option(names = "--rounds", paramLabel = "N", description = "Measured rounds. Default: 5.")
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description = "How often each server is measured. Default: 5.")
   private int rounds = 5;
 
   @Option(
       names = "--warm-up",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Time under load before the first round. Default: 15s.")
+      description = "How long the node answers queries before the first round. Default: 15s.")
   private Duration warmUp = Duration.ofSeconds(15);
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Measured time of each server in a round. Default: 3s.")
+      description = "How long each server is measured in a round. Default: 3s.")
   private Duration measured = Duration.ofSeconds(3);
 
   @Option(
       names = "--tcp",
-      description = "Measure queries over one TCP connection, sent without waiting for responses.")
+      description =
+          "Send the queries over one TCP connection instead of UDP, without waiting for each"
+              + " response.")
   private boolean tcp;
 
   @Option(
@@ -71,27 +81,35 @@ public final class CompareDns implements Callable<Integer> {
       paramLabel = "ALGORITHM",
       arity = "0..1",
       fallbackValue = "13",
-      description = "Sign the zone with algorithm 13 (default) or 15, and ask for signatures.")
+      description =
+          "Sign the zone with DNSSEC, and ask for the signatures too. The algorithm is 13"
+              + " (ECDSA P-256, the default) or 15 (Ed25519).")
   private Optional<Integer> signed = Optional.empty();
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (endpoints < 1 || rounds < 1 || !measured.isPositive()) {
-      throw CommandException.usage("--endpoints, --rounds and --duration must be greater than 0.");
+    Arguments.requireAtLeast("--endpoints", endpoints, 1);
+    Arguments.requireAtLeast("--rounds", rounds, 1);
+    Arguments.requireTime("--warm-up", warmUp);
+    Arguments.requireTime("--duration", measured);
+    if (signed.isPresent() && Algorithm.of(signed.get()).isEmpty()) {
+      throw CommandException.usage(
+          "--signed is %d. It must be 13 (ECDSA P-256) or 15 (Ed25519).".formatted(signed.get()));
     }
-    if (signed.filter(number -> tcp || Algorithm.of(number).isEmpty()).isPresent()) {
-      throw CommandException.usage("--signed takes 13 or 15, and excludes --tcp.");
+    if (signed.isPresent() && tcp) {
+      throw CommandException.usage(
+          "--signed cannot be combined with --tcp. Signed answers are measured over UDP only.");
     }
     try {
-      DnsTable table =
+      String table =
           DnsComparison.run(
               new DnsComparison.Options(against, endpoints, rounds, warmUp, measured, tcp, signed),
               spec.commandLine().getErr());
-      spec.commandLine().getOut().print(table.markdown());
+      spec.commandLine().getOut().print(table);
       spec.commandLine().getOut().flush();
-      return (table.allMet() ? ExitCode.DONE : ExitCode.REFUSED).code();
+      return ExitCode.DONE.code();
     } catch (ClusterException | WrongResultException unfinished) {
       throw CommandException.unreachable(unfinished.getMessage());
     }

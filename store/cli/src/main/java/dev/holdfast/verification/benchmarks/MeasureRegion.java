@@ -21,11 +21,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "region",
     description = {
-      "Measures how fast changes reach DNS in a region such as that of the outage of 2025.",
-      "Starts three nodes, three planners and three enactors on this machine, with access control."
-          + " Backends fail and return, lines of plan files change, deployments replace a tenth of"
-          + " all endpoints, and DNS clients at every node check the answers.",
-      "The exit code is 1 if an answer was empty or older than an earlier one of the same node."
+      "Measures how fast changes reach DNS under the load of a cloud region.",
+      "Starts three nodes, three planners and three enactors on this machine, with access"
+          + " control on. During the run, backends fail and recover, single lines of plan files"
+          + " change, and deployments replace a tenth of all endpoints. Prints how long each"
+          + " kind of change took.",
+      "DNS clients query every node and check the answers. The exit code is 1 if an"
+          + " answer was empty or older than an earlier answer of the same node, or if a change"
+          + " did not go live."
     },
     footer = {
       "  holdfast bench region",
@@ -38,15 +41,15 @@ public final class MeasureRegion implements Callable<Integer> {
   @Option(
       names = "--endpoints",
       paramLabel = "N",
-      description = "Endpoints with addresses. Default: 10000.")
+      description = "The number of endpoints with addresses. Default: 10000.")
   private int endpoints = RegionOptions.ENDPOINTS;
 
   @Option(
       names = "--backends",
       paramLabel = "N",
       description = {
-        "Backends with health checks, a multiple of 5. Each 5 are the pool of an endpoint; other"
-            + " endpoints have fixed addresses.",
+        "The number of backends that may fail, as a multiple of 5. Every 5 backends form"
+            + " the pool of one endpoint. All other endpoints have fixed addresses.",
         "Default: 300."
       })
   private int backends = RegionOptions.BACKENDS;
@@ -55,29 +58,34 @@ public final class MeasureRegion implements Callable<Integer> {
       names = "--checks",
       paramLabel = "N",
       description = {
-        "Health checks of each planner, a multiple of 5. Those beyond --backends are of further"
-            + " pools that never fail; a planner runs at most 500 of them a second.",
-        "Default: as many as --backends."
+        "The number of health checks of each planner, as a multiple of 5. If it is greater"
+            + " than --backends, the additional checks are for backends that never fail. A planner"
+            + " runs at most 500 of those checks a second.",
+        "Default: the same as --backends."
       })
   private Optional<Integer> checks = Optional.empty();
 
   @Option(
       names = "--changed",
       paramLabel = "N",
-      description = "Endpoints that each deployment changes. Default: a tenth of all.")
+      description =
+          "The number of endpoints that each deployment changes. Default: a tenth of all"
+              + " endpoints.")
   private Optional<Integer> changed = Optional.empty();
 
   @Option(
       names = "--failures",
       paramLabel = "N",
-      description = "Backends that fail each minute; as many return. Default: 30.")
+      description =
+          "The number of backends that fail each minute. The same number recover. Default:"
+              + " 30.")
   private int failures = RegionOptions.FAILURES;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Measured time. Default: 2m.")
+      description = "How long the load is measured. Default: 2m.")
   private Duration duration = RegionOptions.DURATION;
 
   @Option(

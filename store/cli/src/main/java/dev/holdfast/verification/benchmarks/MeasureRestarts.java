@@ -3,6 +3,7 @@ package dev.holdfast.verification.benchmarks;
 import dev.holdfast.chaos.bench.Restarts;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.ExitCode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -14,10 +15,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restarts",
     description = {
-      "Measures how long nodes with data take to restart.",
-      "Fills three nodes on this machine, stops them, and measures the time until all of them"
-          + " answer DNS again, and the same for one node while the others run. A million record"
-          + " sets need some minutes, 3 GiB of memory and 3 GiB of disk."
+      "Measures how long the nodes of a large store take to restart.",
+      "Starts three nodes on this machine and fills them with record sets. Then it"
+          + " restarts all three, and measures the time until they answer DNS queries again. It"
+          + " also restarts one node while the other two keep running.",
+      "With a million record sets, this takes some minutes and needs 3 GiB of memory and"
+          + " 3 GiB of disk space."
     },
     footer = {"  holdfast bench restarts", "  holdfast bench restarts --keys 100000"})
 public final class MeasureRestarts implements Callable<Integer> {
@@ -25,19 +28,17 @@ public final class MeasureRestarts implements Callable<Integer> {
   @Option(
       names = "--keys",
       paramLabel = "N",
-      description = "Number of record sets. Default: 1000000.")
+      description = "The number of record sets in the store. Default: 1000000.")
   private int keys = 1_000_000;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (keys < 1) {
-      throw CommandException.usage("--keys must be greater than 0.");
-    }
+    Arguments.requireAtLeast("--keys", keys, 1);
     try {
       Restarts.run(keys, spec.commandLine().getOut());
-      return 0;
+      return ExitCode.DONE.code();
     } catch (ClusterException unfinished) {
       throw CommandException.unreachable(unfinished.getMessage());
     }

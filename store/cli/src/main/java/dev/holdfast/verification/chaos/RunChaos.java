@@ -24,12 +24,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     description = {
-      "Injects faults into a real cluster, and checks the results its clients got.",
-      "Starts the cluster and its clients on this machine.",
-      "Each node runs in its own network namespace if the system allows it (root, or unprivileged"
-          + " user namespaces); otherwise on loopback, without network faults. Everything is"
-          + " removed at the end.",
-      "The same seed gives the same schedule. The exit code is 1 if a check failed."
+      "Injects faults into a real cluster, and checks the results that its clients got.",
+      "Starts its own cluster and clients on this machine, and removes them at the end."
+          + " The faults include killed and paused nodes, network partitions, failing disks and"
+          + " wrong clocks.",
+      "Network faults need a network namespace for each node, and so either root or"
+          + " unprivileged user namespaces. Without those, the nodes run on loopback and network"
+          + " faults are left out.",
+      "The same seed gives the same schedule of faults. The exit code is 1 if a check" + " failed."
     },
     footer = {
       "  holdfast chaos run --for 10m",
@@ -39,34 +41,40 @@ import picocli.CommandLine.Spec;
     })
 public final class RunChaos implements Callable<Integer> {
 
-  /// Seeds that nobody chose are below this, so that people can type them.
+  /// Random seeds are below this number, so that they are short enough to type.
   private static final long SEED_BOUND = 1_000_000_000;
 
   @Option(
       names = "--faults",
       paramLabel = "LIST",
       split = ",",
-      description = "Faults to inject, by name. Default: all that this machine supports.")
+      description =
+          "The names of the faults to inject, separated by commas. A wrong name prints the"
+              + " list of all names. Default: all faults that are possible on this machine.")
   private List<String> faults = List.of();
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "How long to inject faults, such as 90s or 10m; at most 1h. Default: 10m.")
+      description =
+          "How long to inject faults, such as 90s or 10m. The maximum is 1h. Default: 10m.")
   private Duration time = Duration.ofMinutes(10);
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "Seed of the schedule. Default: random.")
+      description =
+          "The number from which the schedule of faults is generated. Default: a random"
+              + " number.")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
       description = {
-        "File for the report, an HTML page; its figures are written beside it as JSON.",
+        "The file for the report, which is an HTML page. A JSON file with the same figures"
+            + " is written beside it.",
         "Default: chaos-SEED.html in the current folder."
       })
   private Optional<Path> report = Optional.empty();
@@ -79,18 +87,22 @@ public final class RunChaos implements Callable<Integer> {
 
   @Option(
       names = "--signed",
-      description = "Also sign the zone, roll its keys without pause, and validate its answers.")
+      description =
+          "Also sign the zone with DNSSEC, roll over its keys continuously, and validate its"
+              + " answers.")
   private boolean signed;
 
   @Option(
       names = "--keep",
       paramLabel = "FOLDER",
-      description = "Folder for logs, traces and the clients' results if a check fails.")
+      description =
+          "If a check fails, save the logs, the traces and the results of the clients in this"
+              + " folder.")
   private Optional<Path> keep = Optional.empty();
 
   @Option(
       names = "--json",
-      description = "Print all figures of the report as one line of JSON at the end.")
+      description = "At the end, also print all figures of the report as one line of JSON.")
   private boolean json;
 
   @Spec private CommandSpec spec;
@@ -123,6 +135,17 @@ public final class RunChaos implements Callable<Integer> {
   }
 
   private RunOptions options() {
+    // These files are written at the end, when a failure would lose the results of the whole run.
+    if (report.filter(Files::isDirectory).isPresent()) {
+      throw CommandException.usage(
+          "--report is %s, which is a folder. Name a file, such as run.html."
+              .formatted(report.get()));
+    }
+    if (keep.filter(path -> Files.exists(path) && !Files.isDirectory(path)).isPresent()) {
+      throw CommandException.usage(
+          "--keep is %s, which is not a folder. Name a new or an existing folder."
+              .formatted(keep.get()));
+    }
     long chosen = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1, SEED_BOUND));
     try {
       return new RunOptions(

@@ -22,10 +22,11 @@ import picocli.CommandLine.Spec;
     name = "simulate",
     description = {
       "Simulates the whole system with random faults, and checks its guarantees.",
-      "Nodes, planners, enactors and operators run on a simulated network, clock and disk, once per"
-          + " seed.",
-      "The same seed gives the same run on every machine.",
-      "If a guarantee is broken, the exit code is 1, and the shortest failing run found is printed."
+      "Nodes, planners, enactors and operators run with a simulated network, clock and"
+          + " disk. Each run is generated from a number, its seed. The same seed gives the same"
+          + " run on every machine.",
+      "If a run breaks a guarantee, the command prints the shortest failing run that it"
+          + " can find, and the exit code is 1."
     },
     footer = {
       "  holdfast chaos simulate --seeds 1000",
@@ -37,30 +38,33 @@ public final class Simulate implements Callable<Integer> {
 
   private static final long DEFAULT_SEEDS = 200;
 
-  /// Seeds that nobody chose are below this, so that people can type them.
+  /// Random seeds are below this number, so that they are short enough to type.
   private static final long SEED_BOUND = 1_000_000_000;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Maximum number of seeds. Default: 200; with --for, no maximum; with --seed, 1.")
+          "The maximum number of runs. The default is 200. With --for there is no default"
+              + " maximum, and with --seed alone there is one run.")
   private Optional<Long> seeds = Optional.empty();
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "The first seed; the following runs count up from it. Default: random.")
+      description =
+          "The seed of the first run. Each further run uses the next number. Default: a"
+              + " random number.")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Start new runs for this long, such as 10m or 8h.")
+      description = "Keep starting new runs for this long, such as 10m or 8h.")
   private Optional<Duration> time = Optional.empty();
 
-  @Option(names = "--json", description = "Print all figures as one line of JSON at the end.")
+  @Option(names = "--json", description = "At the end, also print all figures as one line of JSON.")
   private boolean json;
 
   @Spec private CommandSpec spec;
@@ -95,7 +99,7 @@ public final class Simulate implements Callable<Integer> {
       throw CommandException.usage("--seeds is %d. It must be at least 1.".formatted(seeds.get()));
     }
     if (time.filter(limit -> !limit.isPositive()).isPresent()) {
-      throw CommandException.usage("--for must be greater than 0.");
+      throw CommandException.usage("--for must be greater than 0. Give a time such as 10m.");
     }
     long first = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1, SEED_BOUND));
     SimulationOptions options = SimulationOptions.of(first, seeds.orElseGet(this::defaultSeeds));

@@ -17,14 +17,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// Plays the night of the incident.
+/// Replays the outage of 2025.
 @Command(
     name = "incident",
     description = {
-      "Replays the DNS outage of 19 October 2025, with Holdfast and with the protocol that failed.",
-      "Runs three real nodes and, beside them, the old protocol. One enactor is delayed, newer"
-          + " plans go live, clean-up runs, and the delayed enactor continues.",
-      "The exit code is 0 only if Holdfast refused the late writes and the old protocol failed."
+      "Replays the DNS outage of 19 October 2025, with Holdfast and with the protocol"
+          + " that failed.",
+      "Starts three real nodes on this machine, and beside them a reconstruction of the"
+          + " protocol that failed. Both go through the same events: one enactor is delayed,"
+          + " newer plans go live, clean-up deletes old plans, and then the delayed enactor"
+          + " continues. The command shows side by side what DNS clients see.",
+      "The exit code is 0 only if Holdfast refused the late writes and the old protocol"
+          + " failed."
     },
     footer = {
       "  holdfast incident",
@@ -33,18 +37,19 @@ import picocli.CommandLine.Spec;
     })
 public final class PlayIncident implements Callable<Integer> {
 
-  @Option(names = "--json", description = "Print all figures as one line of JSON at the end.")
+  @Option(names = "--json", description = "At the end, also print all counts as one line of JSON.")
   private boolean json;
 
   @Option(
       names = "--target",
       paramLabel = "SERVER",
       description =
-          "Also start this DNS server for each side, and let its enactors write to it:"
-              + " ${COMPLETION-CANDIDATES}. It has to be installed.")
+          "Also let the enactors of both protocols write to another DNS server:"
+              + " ${COMPLETION-CANDIDATES}. The command starts one such server for each protocol, so"
+              + " the server must be installed.")
   private Optional<Server> server = Optional.empty();
 
-  /// As typed.
+  /// The constants are in lower case, because users type them as the value of `--target`.
   enum Server {
     bind(NameServer.Kind.BIND),
     knot(NameServer.Kind.KNOT);
@@ -73,7 +78,7 @@ public final class PlayIncident implements Callable<Integer> {
     }
   }
 
-  /// A terminal says how wide it is, and may show colours.
+  /// On a terminal, the output uses its width and may have colours.
   private IncidentOptions options() {
     boolean terminal = Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
     IncidentOptions options =

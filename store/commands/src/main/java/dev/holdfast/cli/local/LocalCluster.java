@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The processes of one `up`, written down as soon as they run.
+/// Starts the processes of `holdfast up`. Each one is added to the state file as soon as it runs,
+/// so that `down` finds it even if `up` fails.
 final class LocalCluster {
 
   static final int ENACTORS = 3;
@@ -20,7 +21,7 @@ final class LocalCluster {
   /// Enough for 100 000 endpoints and some plans of them.
   private static final String NODE_HEAP = "512m";
 
-  /// Enough for plan files with 500 000 endpoints. It is taken only if it is needed.
+  /// Enough for plan files with 500 000 endpoints. The heap grows only as needed.
   private static final String PLANNER_HEAP = "700m";
 
   private static final String AGENT_HEAP = "256m";
@@ -35,7 +36,7 @@ final class LocalCluster {
   private final Jvm jvm = new Jvm();
   private final List<RunningProcess> processes = new ArrayList<>();
 
-  /// @param isProtected whether nodes are called by the certificates in the folder
+  /// @param isProtected whether callers authenticate with the certificates in the folder
   LocalCluster(DataFolder folder, Ports ports, boolean isProtected) {
     this.folder = folder;
     this.ports = ports;
@@ -59,7 +60,7 @@ final class LocalCluster {
     }
   }
 
-  /// Takes over what an earlier `up` has started, and starts again what has ended of it.
+  /// Takes over the processes of an earlier `up`, and restarts those that have ended.
   void startAgain(RunningCluster running) throws IOException {
     processes.addAll(running.processes());
     for (RunningProcess ended : running.dead()) {

@@ -6,6 +6,13 @@ import dev.holdfast.agents.enactor.StepHook;
 import dev.holdfast.agents.enactor.StoredPlans;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.planner.PlannerLoop;
+import dev.holdfast.cli.load.HoldfastTarget;
+import dev.holdfast.cli.load.Load;
+import dev.holdfast.cli.load.LoadOptions;
+import dev.holdfast.cli.load.Mix;
+import dev.holdfast.cli.load.Publisher;
+import dev.holdfast.cli.load.Target;
+import dev.holdfast.cli.load.Values;
 import dev.holdfast.cli.running.LocalCertificates;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
@@ -36,6 +43,9 @@ public final class WarmUpRun {
   /// The number of ports of a node.
   private static final int PORTS = 4;
 
+  private static final Mix MIX = Mix.parse("write=6,read=2,local-read=2");
+  private static final int PLANS = 20;
+
   private WarmUpRun() {}
 
   /// @param load how long three nodes are put under load as well; without one, one node starts
@@ -56,7 +66,7 @@ public final class WarmUpRun {
         recordCommands(folder, server);
         if (load.isPresent()) {
           Credentials operator = credentials(folder, LocalCertificates.OPERATOR);
-          WarmUpLoad.run(List.of(server), operator, load.get());
+          putUnderLoad(List.of(server), operator, load.get());
         }
       } finally {
         nodes.reversed().forEach(Node::close);
@@ -164,5 +174,27 @@ public final class WarmUpRun {
                   ports.get(PORTS * member - 1)));
     }
     return config.toString();
+  }
+
+  /// Puts load on the nodes, so that the JVM also records which code runs most often. Nodes that
+  /// use the resulting cache compile that code at once.
+  private static void putUnderLoad(List<String> servers, Credentials credentials, Duration time)
+      throws InterruptedException {
+    HoldfastClient client =
+        HoldfastClient.connect(
+            servers, ClientOptions.DEFAULT.withCaller("drill").withCredentials(credentials));
+    LoadOptions load = LoadOptions.DEFAULT.withMix(MIX).lasting(Duration.ZERO, time.dividedBy(2));
+    try (Target target = new HoldfastTarget(List.of(client))) {
+      target.prepare(new Values(load.valueOctets()), load.keys());
+      Load.run(target, load);
+      // Above, hundreds of writes share a log entry. Single writes exercise the code for each
+      // entry.
+      Load.run(target, load.withInFlight(1));
+      Publisher publisher = new Publisher(client);
+      for (int version = 0; version < PLANS; version++) {
+        publisher.publish(load.keys(), version);
+        publisher.cleanUp();
+      }
+    }
   }
 }

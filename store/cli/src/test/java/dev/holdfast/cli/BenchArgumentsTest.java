@@ -1,0 +1,36 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The commands that start their own servers refuse a wrong argument before they start any.
+class BenchArgumentsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          bench against-etcd --rounds 0         | --rounds is 0. It must be at least 1.
+          bench against-etcd --fail-overs -1    | --fail-overs is -1. It must be at least 0.
+          bench against-etcd --warm-up 0s       | --warm-up is 0ms. It must be greater than 0
+          bench against-etcd --duration 999999d | --duration is 999999d0h. It must be greater than 0, and at most 7d.
+          bench dns --endpoints -5              | --endpoints is -5. It must be at least 1.
+          bench dns --warm-up 0s                | --warm-up is 0ms. It must be greater than 0
+          bench dns --duration 0s               | --duration is 0ms. It must be greater than 0
+          bench dns --signed 8                  | --signed is 8. It must be 13
+          bench dns --signed --tcp              | --signed cannot be combined with --tcp
+          bench restarts --keys -1              | --keys is -1. It must be at least 1.
+          chaos run --for 0s                    | --for is 0 s
+          chaos run --report .                  | which is a folder
+          chaos run --keep pom.xml              | --keep is pom.xml, which is not a folder
+          """)
+  void namesTheOptionAndTheCause(String command, String message) {
+    Cli run = Cli.run(command.split(" "));
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains(message);
+  }
+}
