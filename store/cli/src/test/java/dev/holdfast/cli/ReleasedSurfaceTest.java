@@ -55,6 +55,6 @@ class ReleasedSurfaceTest {
 
   @Test
   void metricsKeepTheirNames() throws IOException {
-    keeps(Surface.metrics(Path.of("../../docs/metrics.md")), "metrics.txt");
+    keeps(Surface.metrics(Path.of("../../docs/reference/metrics.md")), "metrics.txt");
   }
 }

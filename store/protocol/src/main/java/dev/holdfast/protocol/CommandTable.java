@@ -105,7 +105,8 @@ final class CommandTable {
     }
   }
 
-  /// The least role that a command takes, and where. `docs/access.md` describes this table.
+  /// The least role that a command takes, and where. `docs/reference/roles.md` describes this
+  /// table.
   static List<Need> needs(State state, Command command) {
     return switch (command) {
       case Command.OpenPlan _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));

@@ -1,7 +1,7 @@
 package dev.holdfast.protocol;
 
 /// The limits on what callers may store. Each refusal names its limit and a remedy; a test compares
-/// the table in `docs/limits.md` with these.
+/// the table in `docs/reference/limits.md` with these.
 ///
 /// They are part of the protocol: all nodes must agree on them, so a value changes only with the
 /// format version: see [Rules].
@@ -10,7 +10,7 @@ public enum Limit {
   OPEN_PLANS_OF_CALLER(Rule.TOO_MANY_OPEN_PLANS, 64, "open plans of one caller", WayOn.OPEN),
 
   /// Plans that are open at a time, of all callers.
-  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans in all", WayOn.OPEN),
+  OPEN_PLANS(Rule.TOO_MANY_OPEN_PLANS, 1_024, "open plans of all callers", WayOn.OPEN),
 
   /// Sealed plans whose contents are kept.
   SEALED_PLANS(
@@ -24,11 +24,11 @@ public enum Limit {
   STAGED_OCTETS_OF_CALLER(
       Rule.STAGED_OCTETS_OF_CALLER,
       128L << 20,
-      "octets in the open plans of one caller",
+      "size of the open plans of one caller",
       WayOn.STAGED),
 
   /// Octets of record sets in all plans together, open or sealed.
-  STAGED_OCTETS(Rule.STAGED_OCTETS, 512L << 20, "octets in all plans together", WayOn.SEALED),
+  STAGED_OCTETS(Rule.STAGED_OCTETS, 512L << 20, "size of all open and sealed plans", WayOn.SEALED),
 
   /// Endpoints in one plan.
   PLAN_ENDPOINTS(Rule.PLAN_SIZE, 2_000_000, "endpoints in one plan", WayOn.SPLIT),
@@ -37,7 +37,8 @@ public enum Limit {
   RECORD_SETS(Rule.ENDPOINT_SIZE, 100, "record sets at one name", WayOn.SPREAD),
 
   /// Octets of all record sets at one name, so that an answer of the API can hold it.
-  ENDPOINT_OCTETS(Rule.ENDPOINT_SIZE, 1L << 20, "octets of record sets at one name", WayOn.SPREAD),
+  ENDPOINT_OCTETS(
+      Rule.ENDPOINT_SIZE, 1L << 20, "size of the record sets at one name", WayOn.SPREAD),
 
   /// Endpoints that are frozen at a time.
   FROZEN_ENDPOINTS(Rule.TOO_MANY_FREEZES, 2_000_000, "frozen endpoints", WayOn.UNFREEZE),
@@ -49,7 +50,7 @@ public enum Limit {
   GUARDED_ENDPOINTS(
       Rule.TOO_MANY_GUARD_SETTINGS,
       100_000,
-      "endpoints of one zone with guards of their own",
+      "endpoints of one zone that have guards of their own",
       WayOn.GUARD_ZONE),
 
   /// Outside targets.
@@ -59,10 +60,18 @@ public enum Limit {
   CLAIMS(Rule.TOO_MANY_CLAIMS, 256, "claims on plans for outside targets", WayOn.EXPIRE),
 
   /// Endpoints that all targets together are reported to hold.
-  REPORTS(Rule.TOO_MANY_REPORTS, 2_000_000, "endpoints that outside targets report", WayOn.FORGET),
+  REPORTS(
+      Rule.TOO_MANY_REPORTS,
+      2_000_000,
+      "endpoints in the reports of all outside targets",
+      WayOn.FORGET),
 
   /// Planners whose reports of backends have not expired.
-  PLANNERS(Rule.TOO_MANY_PLANNERS, 64, "planners that report backends", WayOn.STOP_PLANNER),
+  PLANNERS(
+      Rule.TOO_MANY_PLANNERS,
+      64,
+      "planners that report the health of backends",
+      WayOn.STOP_PLANNER),
 
   /// Backends in the report of one planner, which it sends in parts.
   CHECKS(Rule.TOO_MANY_CHECKS, 250_000, "health checks of one planner", WayOn.DIVIDE_ZONES),
@@ -75,7 +84,7 @@ public enum Limit {
   PLANNER_ENTRIES(
       Rule.TOO_MANY_PLANNER_REPORTS,
       1_000_000,
-      "zones and drifting names that planners report",
+      "zones and drifting names in the reports of all planners",
       WayOn.FORGET_PLANNER),
 
   /// Overrides that are neither used up nor expired.
@@ -83,10 +92,13 @@ public enum Limit {
 
   /// Names in the overrides for enactors that have not expired.
   NAMES_FOR_ENACTORS(
-      Rule.TOO_MANY_OVERRIDES, 100_000, "names in overrides for enactors", WayOn.REVOKE_OVERRIDE),
+      Rule.TOO_MANY_OVERRIDES,
+      100_000,
+      "names in all overrides for enactors",
+      WayOn.REVOKE_OVERRIDE),
 
   /// Roles granted, to all principals together.
-  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted", WayOn.REVOKE_ROLE),
+  GRANTS(Rule.TOO_MANY_GRANTS, 10_000, "roles granted to all callers", WayOn.REVOKE_ROLE),
 
   /// Bearer tokens that have not expired or are not forgotten yet.
   TOKENS(Rule.TOO_MANY_TOKENS, 10_000, "bearer tokens", WayOn.REVOKE_TOKEN);

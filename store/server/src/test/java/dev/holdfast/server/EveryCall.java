@@ -219,7 +219,7 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           "OverrideService/RevokeOverride", "the names of the override",
           "OutcomeService/GetOutcome", "any scope for your own requests, otherwise the store");
 
-  /// The rows of `docs/access.md`: one for all calls that need the same.
+  /// The rows of `docs/reference/roles.md`: one for all calls that need the same.
   static Stream<String> rows() {
     return all().stream()
         .sorted(Comparator.comparing((EveryCall call) -> call.role.orElseThrow()))

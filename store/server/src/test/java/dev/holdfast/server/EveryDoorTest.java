@@ -19,11 +19,9 @@ import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +41,29 @@ import org.xbill.DNS.ZoneTransferIn;
 @Tag("thorough")
 class EveryDoorTest {
 
-  private static final PageTable DOCUMENTED =
-      new PageTable(Path.of("../../docs/access.md"), "| role | over | calls |");
+  private static final String PAGE =
+      """
+      # The role for each call
+
+      These tables give the least [role](../access.md#roles) that a request needs, and what the [scope](../access.md#scopes) of that
+      role must cover. A request that names several names needs the role at **every** one of them. "Any scope" means that the role may
+      have any scope at all. [Access control](../access.md#roles) lists the further rules.
+
+      ## gRPC
+
+      | role | over | calls |
+      |---|---|---|
+      %s
+
+      ## DNS, metrics and health checks
+
+      | role | over | requests |
+      |---|---|---|
+      | reader | the zone | zone transfers (AXFR, IXFR) |
+      | reader | any scope | `/metrics`, and the reasons in the response of `/readyz` |
+      | operator | the names; for names in prerequisites, reader is enough | DNS UPDATE |
+      | none | | `/livez`, `/readyz`, and the gRPC health service |
+      """;
 
   private static final TestCertificates CERTIFICATES = TestCertificates.create();
   private static final Scope ZONE = new Scope.OneZone(DomainName.of("example."));
@@ -100,15 +119,10 @@ class EveryDoorTest {
 
   @Test
   void thePageListsEveryCall() throws IOException {
-    DOCUMENTED.assertHasRows(
-        Stream.concat(
-                EveryCall.rows(),
-                Stream.of(
-                    "| operator | the names; reader for prerequisites | DNS UPDATE |",
-                    "| reader | the zone | AXFR, IXFR |",
-                    "| reader | any scope | `/metrics`, reasons in `/readyz` |",
-                    "| none | | `/livez`, `/readyz`, gRPC health |"))
-            .toList());
+    GeneratedPage.assertHasText(
+        "roles.md",
+        EveryDoorTest.class,
+        PAGE.formatted(String.join("\n", EveryCall.rows().toList())));
   }
 
   @Test

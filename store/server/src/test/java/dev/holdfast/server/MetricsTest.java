@@ -17,10 +17,10 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -29,9 +29,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Goal: a node exports its metrics under the documented names.
 class MetricsTest {
 
-  private static final PageTable DOCUMENTED =
-      new PageTable(Path.of("../../docs/metrics.md"), "| name | labels | meaning |");
+  private static final String PAGE =
+      """
+      # All metrics
 
+      A node exports these metrics at `/metrics`. [Metrics](../metrics.md) explains how to read them, and what their labels mean.
+
+      | name | type | labels | meaning |
+      |---|---|---|---|
+      """;
   private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"");
 
   @RegisterExtension private final OneNode one = new OneNode(TestCertificates.create()::protect);
@@ -165,25 +171,34 @@ class MetricsTest {
                 .contains("{code=\"CANCELLED\",method=\"WatchRecordSets\""));
   }
 
-  /// The page may describe a metric in its own words; a new row gets the exported text.
   @Test
-  void theDocumentedTableListsEveryMetric() throws IOException {
+  void theReferenceListsEveryMetric() throws IOException {
     useEverything();
-
-    Map<String, String> meanings = DOCUMENTED.lastCells();
     List<String> lines = scrape().lines().toList();
-    DOCUMENTED.assertHasRows(
-        lines.stream()
-            .filter(line -> line.startsWith("# HELP holdfast_"))
-            .map(line -> line.split(" ", 4))
-            .filter(help -> !help[2].endsWith("_max"))
-            .map(help -> {
-              String name = "`%s`".formatted(help[2]);
-              String meaning = meanings.getOrDefault(name, help[3]);
-              return "| %s | %s | %s |".formatted(name, labels(help[2], lines), meaning);
-            })
-            .sorted()
-            .toList());
+    Map<String, String> types = comments("TYPE", lines);
+    String rows =
+        comments("HELP", lines).entrySet().stream()
+            .filter(help -> !help.getKey().endsWith("_max"))
+            .map(help ->
+                "| `%s` | %s | %s | %s. |\n"
+                    .formatted(
+                        help.getKey(),
+                        types.get(help.getKey()),
+                        labels(help.getKey(), lines),
+                        help.getValue()))
+            .collect(Collectors.joining());
+
+    GeneratedPage.assertHasText("metrics.md", MetricsTest.class, PAGE + rows);
+  }
+
+  /// The texts of the lines `# KIND metric text`, sorted by metric.
+  private static Map<String, String> comments(String kind, List<String> lines) {
+    Map<String, String> texts = new TreeMap<>();
+    lines.stream()
+        .filter(line -> line.startsWith("# %s holdfast_".formatted(kind)))
+        .map(line -> line.split(" ", 4))
+        .forEach(words -> texts.put(words[2], words[3]));
+    return texts;
   }
 
   private static String labels(String metric, List<String> lines) {

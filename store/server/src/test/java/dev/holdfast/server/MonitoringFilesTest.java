@@ -31,7 +31,7 @@ class MonitoringFilesTest {
   /// [MetricsTest] compares the page with what a node exports.
   @Test
   void alertsAndDashboardUseDocumentedMetrics() throws IOException {
-    Set<String> documented = found(METRIC, 0, "metrics.md");
+    Set<String> documented = found(METRIC, 0, "reference/metrics.md");
 
     assertThat(
             Stream.concat(

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,16 +14,6 @@ import java.util.stream.Stream;
 /// @param page relative to this module
 /// @param headings the table's first line
 public record PageTable(Path page, String headings) {
-
-  /// The last cell of each row, by the first one.
-  public Map<String, String> lastCells() throws IOException {
-    return Files.readAllLines(page).stream()
-        .dropWhile(line -> !line.equals(headings))
-        .skip(2)
-        .takeWhile(line -> line.startsWith("|"))
-        .map(line -> line.substring(2, line.length() - 2).split(" \\| "))
-        .collect(Collectors.toMap(cells -> cells[0], cells -> cells[cells.length - 1]));
-  }
 
   /// Fails unless the table has these rows. `-Dgolden.rewrite=true` writes them to the page.
   public void assertHasRows(List<String> rows) throws IOException {

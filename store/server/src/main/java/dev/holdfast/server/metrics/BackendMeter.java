@@ -32,19 +32,23 @@ public final class BackendMeter {
     BackendMeter meter = new BackendMeter(replica);
     meter.gauge(
         "holdfast.reporting.planners",
-        "Planners whose last report of backends has not expired",
+        "Planners that have reported the health of their backends within the last" + " minute",
         () -> meter.reports.byPlanner().size(),
         registry);
     meter.gauge(
-        "holdfast.backends", "Backends that planners check", () -> meter.backends, registry);
+        "holdfast.backends",
+        "Backends whose health at least one planner checks",
+        () -> meter.backends,
+        registry);
     meter.gauge(
         "holdfast.backends.down",
-        "Backends that most planners report down",
+        "Backends that count as down, because a majority of their planners reports" + " them down",
         meter.down::size,
         registry);
     meter.gauge(
         "holdfast.backends.disputed",
-        "Backends that some planners report down and others up",
+        "Backends that some planners report down and others up. One of these planners"
+            + " may have a network fault",
         meter.disputed::size,
         registry);
   }

@@ -35,18 +35,29 @@ public final class CallMeter implements ServerInterceptor {
     this.registry = registry;
     this.failed =
         Counter.builder("holdfast.grpc.failed")
-            .description("gRPC calls that failed because of a bug")
+            .description("gRPC calls that failed because of a bug. The node's log has the cause")
             .register(registry);
   }
 
   /// Adds gauges for what `limits` holds.
   public void watch(CallLimits limits) {
     for (Lane lane : Lane.values()) {
-      gauge("calls", "Open calls", it -> it.callsUnderWay(lane), limits, lane);
-      gauge("streams", "Open streams", it -> it.streamsOpen(lane), limits, lane);
+      gauge(
+          "calls",
+          "gRPC calls in progress. The setting `limits.calls` limits them",
+          it -> it.callsUnderWay(lane),
+          limits,
+          lane);
+      gauge(
+          "streams",
+          "Open gRPC streams. The setting `limits.streams` limits them",
+          it -> it.streamsOpen(lane),
+          limits,
+          lane);
       gauge(
           "request.octets",
-          "Total size of the requests of open calls",
+          "Total size of the requests of all calls in progress, in bytes. The setting"
+              + " `limits.request_octets` limits it",
           it -> it.octetsHeld(lane),
           limits,
           lane);
@@ -68,7 +79,9 @@ public final class CallMeter implements ServerInterceptor {
   /// Counts one refusal by `rule`.
   public void refused(String rule) {
     Counter.builder("holdfast.refusals")
-        .description("Refusals, by the rule that refused")
+        .description(
+            "Refusals, by the rule that refused. The leader counts one for each refused"
+                + " endpoint")
         .tag("rule", rule)
         .register(registry)
         .increment();
@@ -77,7 +90,9 @@ public final class CallMeter implements ServerInterceptor {
   /// Notes how long the name servers of an outside target took to answer with a change.
   public void targetAnswered(String target, Duration delay) {
     Timer.builder("holdfast.target.delay")
-        .description("Time until the name servers of an outside target answer with a change")
+        .description(
+            "Time from a change until the name servers of an outside target answer with"
+                + " it. Only enactors for Route 53 report it")
         .tag("target", target)
         .register(registry)
         .record(delay);
@@ -136,7 +151,9 @@ public final class CallMeter implements ServerInterceptor {
 
   private Timer timer(MethodDescriptor<?, ?> method, Status.Code code) {
     return Timer.builder("holdfast.grpc.calls")
-        .description("gRPC calls that ended, by method and status")
+        .description(
+            "Duration of finished gRPC calls. A forwarded call counts at both nodes, and a"
+                + " stream counts when it closes")
         .tag("service", String.valueOf(method.getServiceName()))
         .tag("method", String.valueOf(method.getBareMethodName()))
         .tag("code", code.name())

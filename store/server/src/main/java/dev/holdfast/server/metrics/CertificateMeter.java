@@ -12,7 +12,9 @@ public final class CertificateMeter {
   public static void bind(ReloadingTls tls, MeterRegistry registry) {
     Gauge.builder(
             "holdfast.certificate.end.timestamp.seconds", tls, it -> it.end().getEpochSecond())
-        .description("Time when the node's certificate expires, in Unix time")
+        .description(
+            "Time at which the node's certificate expires, in Unix time. A node without"
+                + " TLS lacks this metric")
         .register(registry);
   }
 }

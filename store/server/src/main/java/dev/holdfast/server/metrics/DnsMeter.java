@@ -40,14 +40,16 @@ public final class DnsMeter implements DnsServerListener {
     }
     refusedConnections =
         Counter.builder("holdfast.dns.refused.connections")
-            .description("TCP connections closed at once because too many were open")
+            .description("DNS connections that the node closed at once, because too many were open")
             .register(registry);
   }
 
   private static void limited(
       String action, RateLimit limit, ToDoubleFunction<RateLimit> count, MeterRegistry registry) {
     FunctionCounter.builder("holdfast.dns.limited", limit, count)
-        .description("DNS replies above `dns.rate_limit`, which were dropped or sent truncated")
+        .description(
+            "DNS replies that were dropped or sent truncated, because they exceeded the"
+                + " setting `dns.rate_limit`")
         .tag("action", action)
         .register(registry);
   }
@@ -61,7 +63,7 @@ public final class DnsMeter implements DnsServerListener {
               nanos.record(replies.takeLongestNanos(transport, rcode));
               return nanos.poll() / NANOS_PER_SECOND;
             })
-        .description("longest time to answer in the last minute")
+        .description("Longest time that a DNS reply took in the last minute")
         .tag("transport", ReplyCollector.name(transport))
         .tag("rcode", rcode.name())
         .register(registry);
@@ -72,10 +74,27 @@ public final class DnsMeter implements DnsServerListener {
     static PerTransport of(Transport transport, MeterRegistry registry) {
       String name = ReplyCollector.name(transport);
       return new PerTransport(
-          counter("truncated", "DNS replies truncated for UDP", name, registry),
-          counter("ignored", "DNS messages that were not requests", name, registry),
-          counter("dropped", "DNS replies that the network did not accept", name, registry),
-          counter("failed", "DNS requests without an answer because of a bug", name, registry));
+          counter(
+              "truncated",
+              "DNS replies that were truncated, because they were too large for UDP",
+              name,
+              registry),
+          counter(
+              "ignored",
+              "DNS messages that the node ignored, because they were not requests",
+              name,
+              registry),
+          counter(
+              "dropped",
+              "DNS replies that the node could not send, because the network did not accept"
+                  + " them",
+              name,
+              registry),
+          counter(
+              "failed",
+              "DNS requests that failed because of a bug. The node's log has the cause",
+              name,
+              registry));
     }
 
     private static Counter counter(

@@ -77,12 +77,14 @@ public final class DriftMeter {
   private void bindPlans() {
     gauge(
         "holdfast.plan.waiting.seconds",
-        "Age of the oldest sealed plan that would still change some name; 0 if there is none",
+        "Age of the oldest sealed plan that would still change some name, or 0 if"
+            + " there is no such plan",
         Tags.empty(),
         it -> it.secondsSince(it.waitingSince()));
     gauge(
         "holdfast.plan.unfrozen.waiting.seconds",
-        "Age of the oldest sealed plan that would still change a name that is not frozen",
+        "Age of the oldest sealed plan that would still change a name that is not"
+            + " frozen, or 0 if there is no such plan",
         Tags.empty(),
         it -> it.secondsSince(it.unfrozenWaitingSince()));
   }
@@ -92,13 +94,14 @@ public final class DriftMeter {
     Tags tags = Tags.of("cause", word.toLowerCase(Locale.ROOT).replace('_', '-'));
     gauge(
         "holdfast.drift.names",
-        "Names whose live records differ from what their planner wants; a zone with an error in its"
-            + " files counts as one",
+        "Names whose live records differ from what their planner wants. A zone with an"
+            + " error in its plan files counts as one name",
         tags,
         it -> it.of(cause).map(DriftCount::getCount).orElse(0L));
     gauge(
         "holdfast.drift.age.seconds",
-        "Age of the oldest drift with this cause; 0 if there is none",
+        "Longest time for which a name has differed from what its planner wants for"
+            + " this cause, or 0 if no name does",
         tags,
         it -> it.age(cause));
   }
@@ -106,11 +109,13 @@ public final class DriftMeter {
   private void bindPlanners() {
     ofPlanners(
         "holdfast.planner.stuck",
-        "1 if the planner has not reported for a minute, because it is stuck or gone",
+        "1 if the planner has not reported for a minute, because it is stuck, stopped"
+            + " or cut off. Otherwise 0",
         (status, now) -> status.isSilent(now) ? 1 : 0);
     ofPlanners(
         "holdfast.planner.trouble",
-        "1 if the planner reports something that hinders it in all its zones",
+        "1 if the planner reports a problem that affects all its zones, such as a"
+            + " missing folder. Otherwise 0",
         (status, _) -> status.summary().trouble().isEmpty() ? 0 : 1);
     ofPlanners(
         "holdfast.planner.zones",
@@ -118,11 +123,12 @@ public final class DriftMeter {
         (status, _) -> status.zones().size());
     ofPlanners(
         "holdfast.planner.unlisted.names",
-        "Drifting names that did not fit into the planner's report",
+        "Names that differ from what the planner wants, but did not fit into its" + " report",
         (status, _) -> status.summary().unlisted());
     ofPlanners(
         "holdfast.planner.missed.changes",
-        "Differences that only the planner's full comparison has found, since its start",
+        "Differences that the planner noticed only in its slow comparison of all"
+            + " names, counted from its start",
         (status, _) -> status.summary().missed());
   }
 

@@ -29,7 +29,7 @@ public final class Metrics implements AutoCloseable {
   /// @param version of this software
   public Metrics(String version) {
     Gauge.builder("holdfast.build.info", () -> 1)
-        .description("1, with the version of this node")
+        .description("Always 1. The label has the version of Holdfast that the node runs")
         .tag("version", version)
         .register(registry);
     Gauge.builder("process.resident.memory.bytes", Metrics::residentBytes)

@@ -18,62 +18,71 @@ public final class ReplicaMeter {
   public static void bind(Replica replica, MeterRegistry registry) {
     for (NodeStanding.Role role : NodeStanding.Role.values()) {
       Gauge.builder("holdfast.role", replica, r -> r.standing().role() == role ? 1 : 0)
-          .description("1 for the node's present role")
+          .description("1 for the role that the node has in the cluster, and 0 for the other roles")
           .tag("role", role.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
     gauge(
         "holdfast.leader.known",
-        "1 if the node has a leader",
+        "1 if the node has a leader, otherwise 0",
         replica,
         r -> r.standing().leader().isPresent() ? 1 : 0,
         registry);
     gauge(
         "holdfast.leader.contact.age.seconds",
-        "Time since the last message from a leader",
+        "Time since the node last had contact with a leader. Its DNS answers and local"
+            + " reads may be out of date by this much",
         replica,
         r -> r.standing().sinceLeader().toNanos() / 1e9,
         registry);
-    gauge("holdfast.term", "Raft's term", replica, r -> r.standing().term(), registry);
+    gauge(
+        "holdfast.term",
+        "Raft's election term, which rises with each election",
+        replica,
+        r -> r.standing().term(),
+        registry);
     gauge(
         "holdfast.applied.index",
-        "Index of the last applied log entry",
+        "Index of the last log entry that the node has applied",
         replica,
         r -> r.applied().index(),
         registry);
     gauge(
         "holdfast.committed.index",
-        "Index of the last committed log entry the node knows",
+        "Index of the last log entry that the node knows to be committed",
         replica,
         r -> r.standing().committedIndex(),
         registry);
     gauge(
         "holdfast.revision",
-        "The store's revision",
+        "Number of changes that the store has accepted. It is equal on all nodes that"
+            + " are up to date",
         replica,
         r -> r.applied().state().revision(),
         registry);
     gauge(
         "holdfast.dns.revision",
-        "The revision used for DNS answers",
+        "Revision from which the node answers DNS. It follows `holdfast_revision`"
+            + " within milliseconds, unless the disk is slow",
         replica,
         r -> r.durable().state().revision(),
         registry);
     gauge(
         "holdfast.snapshot.index",
-        "Index of the last log entry in the newest snapshot",
+        "Index of the last log entry that the node's newest snapshot includes",
         replica,
         r -> r.snapshots().lastIndex(),
         registry);
     gauge(
         "holdfast.snapshot.seconds",
-        "Duration of writing the last snapshot",
+        "Time that the node took to write its last snapshot",
         replica,
         r -> r.snapshots().lastTook().toNanos() / 1e9,
         registry);
     gauge(
         "holdfast.log.sync.seconds",
-        "Time the disk takes to sync the log: 99th percentile of the last minutes",
+        "Time that the disk takes to sync the log, as the 99th percentile of the last"
+            + " few minutes",
         replica,
         r -> seconds(r.logSync()),
         registry);
@@ -87,7 +96,7 @@ public final class ReplicaMeter {
         registry);
     gauge(
         "holdfast.plans",
-        "Plans in the store, including those whose contents are deleted",
+        "Plans in the store, including old ones whose contents clean-up has deleted",
         replica,
         r -> r.applied().state().plans().byGeneration().size(),
         registry);
@@ -99,13 +108,15 @@ public final class ReplicaMeter {
   private static void bindClock(Replica replica, MeterRegistry registry) {
     gauge(
         "holdfast.clock.offset.seconds",
-        "The node's clock minus the median of the members' clocks",
+        "The node's clock minus the median of the members' clocks, or NaN if too few"
+            + " members answer",
         replica,
         r -> r.clock().offset().map(ReplicaMeter::seconds).orElse(Double.NaN),
         registry);
     gauge(
         "holdfast.store.clock.ahead.seconds",
-        "The store's time minus the time of day",
+        "The store's time minus the time of day. It is above 0 after the clock of a"
+            + " leader was ahead",
         replica,
         r -> seconds(r.clock().storeAhead()),
         registry);
@@ -119,36 +130,43 @@ public final class ReplicaMeter {
   private static void bindCheckup(Replica replica, MeterRegistry registry) {
     for (Alarm.Kind kind : Alarm.Kind.values()) {
       Gauge.builder("holdfast.alarm", replica, r -> raised(r, kind))
-          .description("Members with this alarm, which stops changes that add data")
+          .description(
+              "Members that have raised this alarm. The alarm of a voter refuses changes"
+                  + " that add data, but fail-over goes on")
           .tag("rule", kind.rule())
           .register(registry);
     }
     gauge(
         "holdfast.disk.free.octets",
-        "Free space on the disk of the data folder",
+        "Free space on the disk of the data folder, in bytes",
         replica,
         r -> r.checkup().freeOctets(),
         registry);
     gauge(
         "holdfast.state.octets",
-        "Size of the store, as the sum of its serialized items",
+        "Size of the store in bytes, which the setting `replication.state_quota`"
+            + " limits. After a start it is 0 until the node has measured it",
         replica,
         r -> r.checkup().stateOctets(),
         registry);
     gauge(
         "holdfast.compared.index",
-        "The last log index at which this node's state equalled that of a majority",
+        "Index of the last log entry at which the node's copy of the store equalled"
+            + " that of a majority. It follows `holdfast_applied_index` within a few seconds",
         replica,
         r -> r.checkup().comparedIndex(),
         registry);
     gauge(
         "holdfast.differing.members",
-        "Members whose state differed in the last comparison",
+        "Members whose copy of the store differed in the last comparison",
         replica,
         r -> r.checkup().differing().size(),
         registry);
     FunctionCounter.builder("holdfast.miscounts", replica, r -> r.checkup().miscounts())
-        .description("Full recounts that disagreed with the running checksum")
+        .description(
+            "Times that the checksum of the whole store, computed anew, differed from the"
+                + " one that the node updates with each change. The cause is faulty memory or a"
+                + " bug")
         .register(registry);
   }
 
@@ -160,31 +178,33 @@ public final class ReplicaMeter {
   private static void bindBounds(Replica replica, MeterRegistry registry) {
     gauge(
         "holdfast.open.plans",
-        "Open plans of all callers; at most 1024",
+        "Plans that are still being written, of all callers",
         replica,
         r -> r.applied().state().plans().open().size(),
         registry);
     gauge(
         "holdfast.staged.octets",
-        "Total size of all open and sealed plans",
+        "Total size of all open and sealed plans, in bytes",
         replica,
         r -> r.applied().state().plans().totals().octets(),
         registry);
     gauge(
         "holdfast.targets",
-        "Outside targets in the store",
+        "Outside targets, which are other DNS servers to which enactors write",
         replica,
         r -> r.applied().state().targets().all().size(),
         registry);
     gauge(
         "holdfast.claims",
-        "Claims on plans, including expired ones until clean-up",
+        "Claims that enactors for outside targets have on plans. An expired claim"
+            + " counts until the next clean-up",
         replica,
         r -> r.applied().state().targets().claims(),
         registry);
     gauge(
         "holdfast.audit.sequence",
-        "Commands applied so far, including refused ones",
+        "Sequence number of the last entry in the audit log. A program that copies the"
+            + " audit log should have reached this number",
         replica,
         r -> r.applied().state().audit().last(),
         registry);
@@ -193,7 +213,7 @@ public final class ReplicaMeter {
   private static void count(
       String outcome, ToDoubleFunction<Replica> value, Replica replica, MeterRegistry registry) {
     FunctionCounter.builder("holdfast.snapshots", replica, value)
-        .description("Snapshots since the node started, by outcome")
+        .description("Snapshots that the node has written or failed to write since its start")
         .tag("outcome", outcome)
         .register(registry);
   }

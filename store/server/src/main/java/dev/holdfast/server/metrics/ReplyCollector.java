@@ -35,11 +35,11 @@ final class ReplyCollector implements MultiCollector {
     HistogramSnapshot.Builder times =
         HistogramSnapshot.builder()
             .name("holdfast_dns_replies_seconds")
-            .help("DNS replies and the time from a request's octets to its reply's");
+            .help("Time from reading a DNS request until its reply is ready");
     CounterSnapshot.Builder queries =
         CounterSnapshot.builder()
             .name("holdfast_dns_queries")
-            .help("DNS replies by the type that was asked for");
+            .help("DNS replies, by the record type that was asked for");
     for (Transport transport : Transport.values()) {
       for (Rcode rcode : Rcode.values()) {
         times.dataPoint(times(transport, rcode));

@@ -11,13 +11,15 @@ public final class SecondaryMeter {
 
   public static void bind(SecondaryNotifier notifier, MeterRegistry registry) {
     Gauge.builder("holdfast.secondary.zones", notifier, it -> it.secondaries().size())
-        .description("Zones at secondaries that this node notifies of changes, each counted once")
+        .description(
+            "Copies of zones at the secondaries that the node notifies of changes. Only"
+                + " the leader counts them")
         .register(registry);
     Gauge.builder(
             "holdfast.secondary.zones.behind",
             notifier,
             it -> it.secondaries().stream().filter(one -> !one.behind().isZero()).count())
-        .description("Those of them that are not known to have the current serial")
+        .description("Copies of zones at secondaries that are not known to have the current serial")
         .register(registry);
     Gauge.builder(
             "holdfast.secondary.delay.max",
@@ -28,7 +30,7 @@ public final class SecondaryMeter {
                     .max()
                     .orElse(0))
         .baseUnit("seconds")
-        .description("The longest time that one of them has been behind")
+        .description("Longest time for which the copy of a zone at a secondary has been behind")
         .register(registry);
   }
 }

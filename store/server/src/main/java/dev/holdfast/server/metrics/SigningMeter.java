@@ -19,22 +19,26 @@ public final class SigningMeter {
 
   public static void bind(Signer signer, Replica replica, MeterRegistry registry) {
     FunctionCounter.builder("holdfast.signatures.made", signer, Signer::made)
-        .description("Signatures that this node has computed")
+        .description("DNSSEC signatures that the node has computed")
         .register(registry);
     Gauge.builder("holdfast.signatures.kept", signer, Signer::kept)
-        .description("Signatures in this node's memory")
+        .description("DNSSEC signatures that the node keeps in memory")
         .register(registry);
     Gauge.builder("holdfast.signatures.validity.left.ratio", replica, SigningMeter::validityLeft)
         .description(
-            "The share of their validity that the oldest signatures have left; above 0.7 while a"
-                + " leader renews them")
+            "Share of the validity period that the oldest DNSSEC signatures have left. It"
+                + " stays above 0.7 while a leader renews them")
         .register(registry);
     Gauge.builder(
             "holdfast.signing.zones.waiting", replica, it -> count(it, KeySteps::waitsForServers))
-        .description("Signed zones in a step that waits for a node, a secondary or the parent")
+        .description(
+            "Signed zones whose next DNSSEC step waits for a node, a secondary or the"
+                + " parent zone")
         .register(registry);
     Gauge.builder("holdfast.signing.zones.rejected", replica, it -> count(it, KeySteps::isRejected))
-        .description("Signed zones whose parent has DS records, but none for their keys")
+        .description(
+            "Signed zones that resolvers reject, because the parent zone has DS records"
+                + " for them and none matches their keys")
         .register(registry);
   }
 

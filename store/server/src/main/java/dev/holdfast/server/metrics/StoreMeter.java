@@ -21,7 +21,7 @@ public final class StoreMeter {
       String scope, ToDoubleFunction<Freezes> count, Replica replica, MeterRegistry registry) {
     Gauge.builder(
             "holdfast.freezes", replica, r -> count.applyAsDouble(r.applied().state().freezes()))
-        .description("Freezes in force")
+        .description("Freezes in force, by what is frozen")
         .tag("scope", scope)
         .register(registry);
   }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.Limit;
+import dev.holdfast.server.GeneratedPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,50 +17,32 @@ import org.junit.jupiter.api.Test;
 /// `-Dgolden.rewrite=true` writes it anew.
 class LimitsPageTest {
 
-  private static final Path PAGE = Path.of("../../docs/limits.md");
-
-  private static final String OF_THE_STORE =
+  private static final String PAGE =
       """
-      # Limits
+      # Limits of the store and of a call
 
-      Each refusal names the next step.
+      These limits are the same in every cluster. [Limits](../limits.md) explains what happens when you reach one, and has the limits of
+      connections, planners and enactors.
 
       ## The store
 
-      The status is `RESOURCE_EXHAUSTED`, with a retry delay if waiting helps; for `plan-size` and `endpoint-size` it is `FAILED_PRECONDITION`.
-
-      | at most | of | refusal |
-      |--:|---|---|
-      """;
-
-  private static final String OF_A_CALL =
-      """
-
-      At a limit, the store first [deletes old plans](protocol.md#clean-up).
-
+      | what is limited | at most | rule that refuses more |
+      |---|--:|---|
+      %s
       ## One call
 
-      The Java client and `holdfast` send plans in chunks and read lists page by page.
-
-      | at most | of |
-      |--:|---|
+      | what is limited | at most |
+      |---|--:|
+      %s\
       """;
-
-  /// What follows is written by hand.
-  private static final String BY_HAND = "\n## Connections\n";
 
   @Test
   void thePageHasEveryLimit() throws IOException {
-    String page =
-        OF_THE_STORE
-            + Arrays.stream(Limit.values()).map(LimitsPageTest::row).collect(Collectors.joining())
-            + OF_A_CALL
-            + String.join("", ofCalls());
-    String written = Files.readString(PAGE);
-    if (Boolean.getBoolean("golden.rewrite")) {
-      Files.writeString(PAGE, page + written.substring(written.indexOf(BY_HAND)));
-    }
-    assertThat(PAGE).content().startsWith(page + BY_HAND);
+    String ofTheStore =
+        Arrays.stream(Limit.values()).map(LimitsPageTest::row).collect(Collectors.joining());
+
+    GeneratedPage.assertHasText(
+        "limits.md", LimitsPageTest.class, PAGE.formatted(ofTheStore, String.join("", ofCalls())));
   }
 
   @Test
@@ -75,36 +56,41 @@ class LimitsPageTest {
   }
 
   private static String row(Limit limit) {
-    return "| %s | %s | `%s` |\n".formatted(number(limit.usual()), limit.what(), limit.rule());
+    return "| %s | %s | `%s` |\n".formatted(limit.what(), number(limit.usual()), limit.rule());
   }
 
   private static List<String> ofCalls() {
     return List.of(
-        row(Limits.REQUEST_OCTETS, "octets of a request or a chunk of a plan"),
-        row(Limits.RESPONSE_OCTETS, "octets of a response message or a page, about"),
-        row(Limits.NAMES_PER_CALL, "names, keys, record sets or preconditions"),
-        row(Limits.CARRIED_CALLS, "calls in one message of an exchange"),
+        row(Limits.REQUEST_OCTETS, "size of a request, or of one chunk of a plan"),
+        row(
+            Limits.RESPONSE_OCTETS,
+            "approximate size of a response message, or of one page of a list"),
+        row(Limits.NAMES_PER_CALL, "names, keys, record sets or preconditions in a request"),
+        row(Limits.CARRIED_CALLS, "calls in one message of an `Exchange` stream"),
         row(Limits.RECORD_SETS_PER_ENDPOINT, "record sets of an endpoint"),
         row(Limits.VALUES_PER_RECORD_SET, "values of a record set"),
-        row(Limits.PAGE_SIZE_MAX, "entries of a page; by default " + Limits.PAGE_SIZE_DEFAULT),
-        row(Limits.OVERRIDES_PER_CALL, "overrides named"),
-        row(Limits.RULES_PER_OVERRIDE, "rules of an override"),
+        row(
+            Limits.PAGE_SIZE_MAX,
+            "entries in one page of a list (%d by default)".formatted(Limits.PAGE_SIZE_DEFAULT)),
+        row(Limits.OVERRIDES_PER_CALL, "overrides that a change names"),
+        row(Limits.RULES_PER_OVERRIDE, "guards that an override names"),
         row(Limits.OVERRIDE_USES, "uses of an override"),
-        row(Limits.OVERRIDE_LIFE_MAX.toDays(), "days that an override lasts; at least 1 s"),
-        row(Limits.CLAIM_LIFE_MAX.toDays(), "days that a claim lasts; at least 1 s"),
+        row(Limits.OVERRIDE_LIFE_MAX.toDays(), "days that an override lasts (at least 1 s)"),
+        row(Limits.CLAIM_LIFE_MAX.toDays(), "days that a claim lasts (at least 1 s)"),
         row(Limits.REQUEST_ID_CHARACTERS, "characters of a request id"),
-        row(Limits.CALLER_CHARACTERS, "characters of a caller"),
+        row(Limits.CALLER_CHARACTERS, "characters of a caller's name"),
         row(Limits.REASON_CHARACTERS, "characters of a reason"));
   }
 
   private static String row(long most, String what) {
-    return "| %s | %s |\n".formatted(number(most), what);
+    return "| %s | %s |\n".formatted(what, number(most));
   }
 
-  /// A number in the format of the documentation, in Mi if it is a multiple of it.
+  /// A number in the format of the documentation, and in MiB if it is a multiple of that: only
+  /// sizes are.
   private static String number(long number) {
     return number % (1 << 20) == 0
-        ? (number >> 20) + " Mi"
+        ? (number >> 20) + " MiB"
         : String.format(Locale.ROOT, "%,d", number).replace(',', ' ');
   }
 }
