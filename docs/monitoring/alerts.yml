@@ -1,4 +1,4 @@
-# Alerts on the metrics of Holdfast nodes. The runbook has a row for each, with what to do.
+# Alerts on the metrics of Holdfast nodes. The runbook explains what each one means and what to do.
 groups:
   - name: holdfast
     rules:
@@ -15,7 +15,7 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.instance }} cannot reach a majority: no changes, and its DNS answers get old'
+          summary: '{{ $labels.instance }} has no leader: it accepts no changes, and its DNS answers may be out of date'
           runbook: runbook.md#HoldfastNoLeader
 
       - alert: HoldfastElections
@@ -29,7 +29,7 @@ groups:
         expr: holdfast_alarm > 0
         labels: {severity: page}
         annotations:
-          summary: 'Alarm {{ $labels.rule }}: if the member is a voter, changes that add data are refused, except fail-over'
+          summary: 'Alarm {{ $labels.rule }}: changes that add data are refused, unless the member is a learner. Fail-over goes on'
           runbook: runbook.md#HoldfastAlarm
 
       - alert: HoldfastCopyDiffers
@@ -78,7 +78,7 @@ groups:
           summary: '{{ $labels.instance }} could not write a snapshot'
           runbook: runbook.md#HoldfastSnapshotFailed
 
-      # Nodes of earlier releases have only the second gauge.
+      # Nodes of earlier releases export only the second gauge.
       - alert: HoldfastPlanWaits
         expr: (holdfast_plan_unfrozen_waiting_seconds or holdfast_plan_waiting_seconds) > 300
         labels: {severity: page}
@@ -137,7 +137,7 @@ groups:
         for: 1d
         labels: {severity: ticket}
         annotations:
-          summary: 'Freezes over a whole {{ $labels.scope }} have lasted for a day'
+          summary: 'A whole {{ $labels.scope }} has been frozen for a day, so its names get no changes and no fail-over'
           runbook: runbook.md#HoldfastFrozen
 
       - alert: HoldfastPlannersDisagree
@@ -145,7 +145,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: 'Planners see {{ $value }} backends differently'
+          summary: 'Planners disagree about the health of {{ $value }} backends'
           runbook: runbook.md#HoldfastPlannersDisagree
 
       - alert: HoldfastNoHealthChecks
