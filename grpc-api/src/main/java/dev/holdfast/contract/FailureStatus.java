@@ -141,7 +141,13 @@ final class FailureStatus {
     Refusals.Builder refusals = Refusals.newBuilder().setTotalCount(refused.totalCount());
     refused.header().ifPresent(refusals::setHeader);
     int left = Limits.STATUS_DETAIL_OCTETS - refusals.build().getSerializedSize();
-    for (Refusal refusal : refused.refusals()) {
+    // If space is short, more refusals are worth more than the fields of those after the first.
+    boolean allFit =
+        refused.refusals().stream().mapToLong(it -> it.getSerializedSize() + 4).sum() <= left;
+    for (Refusal whole : refused.refusals()) {
+      boolean hasSpace =
+          allFit || refusals.getRefusalsCount() == 0 && whole.getSerializedSize() < left;
+      Refusal refusal = hasSpace ? whole : whole.toBuilder().clearFields().build();
       // A tag and a length of up to three octets go before each.
       left -= refusal.getSerializedSize() + 4;
       if (left < 0 && refusals.getRefusalsCount() > 0) {

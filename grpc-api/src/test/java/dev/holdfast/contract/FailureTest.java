@@ -146,4 +146,20 @@ class FailureTest {
 
     assertThat(read).isEqualTo(new Failure.Broken(Status.Code.FAILED_PRECONDITION, "proxy"));
   }
+
+  @Test
+  void leavesOutFieldsBeforeItLeavesOutRefusals() {
+    Refusal bare = Refusal.newBuilder().setRule("frozen").build();
+    Refusal large = bare.toBuilder().putFields("reason", "x".repeat(1500)).build();
+    Refusal huge = bare.toBuilder().putFields("reason", "x".repeat(5000)).build();
+
+    assertThat(asReceived(large, large)).containsExactly(large, large);
+    assertThat(asReceived(large, large, large)).containsExactly(large, bare, bare);
+    assertThat(asReceived(huge)).containsExactly(bare);
+  }
+
+  private static List<Refusal> asReceived(Refusal... refusals) {
+    Failure sent = new Failure.Refused(List.of(refusals), refusals.length, Optional.empty());
+    return ((Failure.Refused) Failure.of(sent.toException())).refusals();
+  }
 }

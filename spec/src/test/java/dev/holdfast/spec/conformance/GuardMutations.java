@@ -69,6 +69,9 @@ final class GuardMutations {
         Mutation.of(
             "preconditions not heeded",
             "PutRecordSets",
-            edit("protocol/DirectWrites.java", "    return met\n", "    return met || !met\n")));
+            edit(
+                "protocol/DirectWrites.java",
+                "unmet(state, expectation).ifPresent(refusals::add);",
+                "unmet(state, expectation);")));
   }
 }

@@ -1,12 +1,14 @@
 package dev.holdfast.access;
 
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Stored;
 import dev.holdfast.zone.Zones;
 
 /// The part of the store that a command or a read concerns, for comparison with scopes.
 public sealed interface Area {
 
   /// A whole scope, including names created in it later.
+  @Stored(1)
   record All(Scope scope) implements Area {
     @Override
     public String toString() {
@@ -14,6 +16,7 @@ public sealed interface Area {
     }
   }
 
+  @Stored(2)
   record Name(DomainName owner) implements Area {
     @Override
     public String toString() {
@@ -22,6 +25,7 @@ public sealed interface Area {
   }
 
   /// No name at all, such as an empty plan: a role counts whatever its scope.
+  @Stored(3)
   record Nowhere() implements Area {
     @Override
     public String toString() {

@@ -1,5 +1,6 @@
 package dev.holdfast.freeze;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
 import java.util.Optional;
@@ -19,15 +20,16 @@ public record Freezes(
       new Freezes(Optional.empty(), TreePMap.empty(), TreePMap.empty());
 
   public Optional<Freeze> ofStore() {
-    return store.map(by -> new Freeze("the store", by));
+    return store.map(by -> new Freeze(Area.store(), by));
   }
 
   public Optional<Freeze> ofZone(DomainName apex) {
-    return Optional.ofNullable(zones.get(apex)).map(by -> new Freeze("zone " + apex, by));
+    return Optional.ofNullable(zones.get(apex)).map(by -> new Freeze(Area.zone(apex), by));
   }
 
   public Optional<Freeze> ofEndpoint(DomainName owner) {
-    return Optional.ofNullable(endpoints.get(owner)).map(by -> new Freeze(owner.toString(), by));
+    return Optional.ofNullable(endpoints.get(owner))
+        .map(by -> new Freeze(new Area.Name(owner), by));
   }
 
   /// The freeze that holds `owner` in the zone at `apex`, the nearest first.

@@ -3,7 +3,6 @@ package dev.holdfast.guard;
 import dev.holdfast.record.Rdata;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Every address is in one of the listed networks. Addresses outside the store are unknown and
 /// pass.
@@ -17,6 +16,11 @@ public final class AllowedNetworks implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.allowedNetworks().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     return change.settings().allowedNetworks().flatMap(networks -> outside(networks, change));
   }
@@ -24,14 +28,9 @@ public final class AllowedNetworks implements Guard {
   private static Optional<Violation> outside(List<Network> networks, GuardedChange change) {
     for (Rdata address : change.reachable().addresses()) {
       if (networks.stream().noneMatch(network -> network.holds(address))) {
-        return Optional.of(
-            new Violation("addresses in " + list(networks), Network.addressText(address)));
+        return Optional.of(new Violation.AddressNotAllowed(Network.addressText(address), networks));
       }
     }
     return Optional.empty();
-  }
-
-  private static String list(List<Network> networks) {
-    return networks.stream().map(Network::toString).collect(Collectors.joining(", "));
   }
 }

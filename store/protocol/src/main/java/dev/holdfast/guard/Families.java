@@ -1,6 +1,7 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.record.RecordType;
 import java.util.Optional;
 
 /// An endpoint with addresses has some of both families, A and AAAA. One that leads out of the
@@ -15,12 +16,17 @@ public final class Families implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.bothFamilies().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     ReachableAddresses after = change.reachable();
     boolean on = change.settings().bothFamilies().orElse(false);
     if (!on || after.size() == 0 || (after.hasV4() && after.hasV6())) {
       return Optional.empty();
     }
-    return Optional.of(new Violation("both A and AAAA", after.hasV4() ? "A alone" : "AAAA alone"));
+    return Optional.of(new Violation.OneFamily(after.hasV4() ? RecordType.A : RecordType.AAAA));
   }
 }

@@ -18,9 +18,6 @@ public final class MaxEndpointsChanged {
     if (changed <= 1 || !Percent.exceeds(changed, answering, percent)) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Guard.Violation(
-            "at most %d %% of the zone's endpoints changed at once".formatted(percent),
-            "%d of %d".formatted(changed, answering)));
+    return Optional.of(new Guard.Violation.TooManyChanged(percent, changed, answering));
   }
 }

@@ -13,6 +13,11 @@ public final class MaxRemoval implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.maxRemovalPercent().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     if (change.settings().maxRemovalPercent().isEmpty()) {
       return Optional.empty();
@@ -23,9 +28,6 @@ public final class MaxRemoval implements Guard {
     if (!Percent.exceeds(lost, before, percent)) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Violation(
-            "at most %d %% of the addresses removed in one change".formatted(percent),
-            "%d of %d".formatted(lost, before)));
+    return Optional.of(new Violation.TooManyRemoved(percent, lost, before));
   }
 }

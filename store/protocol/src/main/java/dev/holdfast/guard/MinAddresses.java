@@ -14,6 +14,11 @@ public final class MinAddresses implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.minAddresses().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     int least = change.settings().minAddresses().orElse(0);
     int before = change.reached().size();
@@ -23,7 +28,7 @@ public final class MinAddresses implements Guard {
     if (!concerned || change.reachable().outside() || after >= least || noWorse) {
       return Optional.empty();
     }
-    return Optional.of(new Violation(limit(least), "%d, %d now".formatted(after, before)));
+    return Optional.of(new Violation.TooFewAddresses(least, after, before));
   }
 
   /// What the setting `least` allows, in words.

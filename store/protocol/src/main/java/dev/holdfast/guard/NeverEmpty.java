@@ -22,20 +22,27 @@ public final class NeverEmpty implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return false;
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     RecordSets live = change.live();
     RecordSets next = change.next();
-    return runsOut("address", addresses(change.reached()), addresses(change.reachable()))
-        .or(() -> runsOut("name server", values(live, RecordType.NS), values(next, RecordType.NS)))
-        .or(() -> runsOut("answer", answers(live), answers(next)))
-        .or(() -> runsOut("DNAME", values(live, RecordType.DNAME), values(next, RecordType.DNAME)));
+    return runsOut(Essential.ADDRESS, addresses(change.reached()), addresses(change.reachable()))
+        .or(() ->
+            runsOut(
+                Essential.NAME_SERVER, values(live, RecordType.NS), values(next, RecordType.NS)))
+        .or(() -> runsOut(Essential.ANSWER, answers(live), answers(next)))
+        .or(() ->
+            runsOut(
+                Essential.DNAME, values(live, RecordType.DNAME), values(next, RecordType.DNAME)));
   }
 
-  private static Optional<Violation> runsOut(String thing, int before, int after) {
+  private static Optional<Violation> runsOut(Essential thing, int before, int after) {
     return before > 0 && after == 0
-        ? Optional.of(
-            new Violation(
-                "at least 1 " + thing, "0 would be left of %d now live".formatted(before)))
+        ? Optional.of(new Violation.RunsOut(thing, before))
         : Optional.empty();
   }
 

@@ -14,6 +14,11 @@ public final class TtlInRange implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.ttlRange().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     return change.settings().ttlRange().flatMap(range -> outside(range, change));
   }
@@ -22,8 +27,8 @@ public final class TtlInRange implements Guard {
     for (RecordSet set : change.next()) {
       if (!range.holds(set.ttlSeconds())) {
         return Optional.of(
-            new Violation(
-                "TTLs of " + range, "%s with %d seconds".formatted(set.type(), set.ttlSeconds())));
+            new Violation.TtlOutOfRange(
+                range.minSeconds(), range.maxSeconds(), set.type(), set.ttlSeconds()));
       }
     }
     return Optional.empty();

@@ -16,6 +16,11 @@ public final class Velocity implements Guard {
   }
 
   @Override
+  public boolean isSetIn(GuardSettings settings) {
+    return settings.velocity().isPresent();
+  }
+
+  @Override
   public Optional<Violation> judge(GuardedChange change) {
     return change.settings().velocity().flatMap(limit -> tooMuch(limit, change));
   }
@@ -27,10 +32,7 @@ public final class Velocity implements Guard {
     return lost == 0 || !Percent.exceeds(lostLately, before, limit.percent())
         ? Optional.empty()
         : Optional.of(
-            new Violation(
-                "at most %d %% of the addresses removed within %s"
-                    .formatted(limit.percent(), DurationText.text(limit.window())),
-                "%d of %d, %d of them before this change"
-                    .formatted(lostLately, before, change.lostLately())));
+            new Violation.RemovedTooFast(
+                limit.percent(), limit.window(), lostLately, before, change.lostLately()));
   }
 }

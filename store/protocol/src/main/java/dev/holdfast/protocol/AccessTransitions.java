@@ -15,8 +15,6 @@ import java.util.Optional;
 /// Repeating a setting changes nothing.
 final class AccessTransitions {
 
-  private static final String ACCESS = "access";
-
   private AccessTransitions() {}
 
   /// The caller must be admin, so that enabling access cannot lock everybody out.
@@ -27,12 +25,7 @@ final class AccessTransitions {
             && access.grants(
                 new Principal(change.author()), Role.ADMIN, Area.store(), state.zones());
     if (!admin) {
-      return Transition.refused(
-          state,
-          Rule.ENABLER_NOT_ADMIN,
-          ACCESS,
-          "role admin over the store, of the caller who enables it",
-          "%s without it".formatted(change.author().isEmpty() ? "a caller" : change.author()));
+      return Transition.refused(state, new Refusal.EnablerNotAdmin(change.author()));
     }
     return Transition.of(
         access.enabled() ? state : state.with(access.enabled(true)), new Outcome.AccessEnabled());
@@ -52,11 +45,7 @@ final class AccessTransitions {
     }
     if (access.grants().size() >= state.most(Limit.GRANTS)) {
       return Transition.refused(
-          state,
-          Rule.TOO_MANY_GRANTS,
-          ACCESS,
-          "at most %d roles granted".formatted(state.most(Limit.GRANTS)),
-          "%d already".formatted(access.grants().size()));
+          state, new Refusal.TooManyGrants(state.most(Limit.GRANTS), access.grants().size()));
     }
     return Transition.of(state.with(access.with(grant, change)), new Outcome.RoleGranted(grant));
   }
@@ -66,27 +55,13 @@ final class AccessTransitions {
     Grant grant = command.grant();
     if (!access.grants().containsKey(grant)) {
       return Transition.refused(
-          state, Rule.ROLE_NOT_GRANTED, grant.principal(), grant.toString(), held(access, grant));
+          state, new Refusal.RoleNotGranted(grant, access.of(grant.principal()).toList()));
     }
     Access after = access.without(grant);
     if (access.enabled() && !after.hasAdmin()) {
-      return Transition.refused(
-          state,
-          Rule.LAST_ADMIN,
-          grant.principal(),
-          "an admin over the store while access is enabled",
-          "no other");
+      return Transition.refused(state, new Refusal.LastAdmin(grant.principal()));
     }
     return Transition.of(state.with(after), new Outcome.RoleRevoked(grant));
-  }
-
-  /// What the principal has instead.
-  private static String held(Access access, Grant grant) {
-    return access
-        .of(grant.principal())
-        .map(Grant::toString)
-        .reduce((one, other) -> one + ", " + other)
-        .orElse("no role");
   }
 
   static Transition addToken(State state, Command.AddToken command, Change change) {
@@ -94,18 +69,12 @@ final class AccessTransitions {
     if (access.token(command.token()).isPresent()) {
       return Transition.refused(
           state,
-          Rule.TOKEN_EXISTS,
-          "token " + command.token(),
-          "an id of its own",
-          "one added by " + access.token(command.token()).get().by().author());
+          new Refusal.TokenExists(
+              command.token(), access.token(command.token()).get().by().author()));
     }
     if (access.tokens().size() >= state.most(Limit.TOKENS)) {
       return Transition.refused(
-          state,
-          Rule.TOO_MANY_TOKENS,
-          ACCESS,
-          "at most %d tokens".formatted(state.most(Limit.TOKENS)),
-          "%d already".formatted(access.tokens().size()));
+          state, new Refusal.TooManyTokens(state.most(Limit.TOKENS), access.tokens().size()));
     }
     Optional<Instant> expiresAt = command.validFor().map(state.clock()::plus);
     Token token =
@@ -124,8 +93,7 @@ final class AccessTransitions {
   static Transition revokeToken(State state, Command.RevokeToken command) {
     Access access = state.access();
     if (access.token(command.token()).isEmpty()) {
-      return Transition.refused(
-          state, Rule.NO_SUCH_TOKEN, "token " + command.token(), "a token of this id", "none");
+      return Transition.refused(state, new Refusal.NoSuchToken(command.token()));
     }
     return Transition.of(
         state.with(access.withoutToken(command.token())),

@@ -44,10 +44,7 @@ final class BackendTransitions {
     if (results.size() > state.most(Limit.CHECKS)) {
       return Transition.refused(
           state,
-          Rule.TOO_MANY_CHECKS,
-          "planner " + command.planner(),
-          "at most %d %s".formatted(state.most(Limit.CHECKS), Limit.CHECKS.what()),
-          "%d with this".formatted(results.size()));
+          new Refusal.TooManyChecks(command.planner(), state.most(Limit.CHECKS), results.size()));
     }
     BackendReports after =
         results.isEmpty()
@@ -55,12 +52,7 @@ final class BackendTransitions {
             : reports.with(command.planner(), new PlannerReport(now, results, command.isPart()));
     long most = state.most(Limit.PLANNERS);
     return after.byPlanner().size() > most
-        ? Transition.refused(
-            state,
-            Rule.TOO_MANY_PLANNERS,
-            "the store",
-            "at most %d planners that report backends".formatted(most),
-            "%d with this".formatted(after.byPlanner().size()))
+        ? Transition.refused(state, new Refusal.TooManyPlanners(most, after.byPlanner().size()))
         : Transition.of(state.with(after), new Outcome.BackendsReported(changed));
   }
 
@@ -83,12 +75,6 @@ final class BackendTransitions {
         .map(report ->
             Transition.of(
                 state.with(reports.with(planner, report)), new Outcome.BackendsReported(0)))
-        .orElseGet(() ->
-            Transition.refused(
-                state,
-                Rule.NO_BACKEND_REPORT,
-                "planner " + planner,
-                "a report that has not expired",
-                "none"));
+        .orElseGet(() -> Transition.refused(state, new Refusal.NoBackendReport(planner)));
   }
 }

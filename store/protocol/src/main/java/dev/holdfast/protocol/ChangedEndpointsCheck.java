@@ -9,6 +9,7 @@ import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,11 +36,7 @@ final class ChangedEndpointsCheck {
           .filter(_ -> !overrides.lift(MaxEndpointsChanged.RULE, apex))
           .ifPresent(violation ->
               refusals.add(
-                  new Refusal(
-                      MaxEndpointsChanged.RULE,
-                      apex.toString(),
-                      violation.limit(),
-                      violation.figure())));
+                  new Refusal.GuardBroken(apex, violation, Refusal.SetBy.ZONE, Optional.empty())));
     });
     return refusals;
   }

@@ -57,18 +57,14 @@ final class CleanUpTransitions {
     Outcome abandoned = new Outcome.PlanAbandoned(generation);
     return switch (state.plans().find(generation).orElse(null)) {
       case null ->
-          Transition.of(
-              state, Outcome.Refused.because(PlanLookup.unknown(state, generation, "a plan")));
+          Transition.refused(state, PlanLookup.unknown(state, generation, Refusal.Needed.ANY));
       case Plan.Cleaned _ -> Transition.of(state, abandoned);
       case Plan plan when neededOutside(state, plan).isPresent() ->
           Transition.refused(
               state,
-              Rule.PLAN_NEEDED,
-              "plan " + plan.generation(),
-              "a plan that no outside target holds or has claimed",
               neededOutside(state, plan).get() == Outcome.Spared.HELD
-                  ? "one that is held"
-                  : "one that is claimed");
+                  ? new Refusal.PlanHeld(generation)
+                  : new Refusal.PlanClaimed(generation));
       case Plan plan -> {
         Plan.Cleaned rest = cleaned(state, plan, change);
         yield Transition.of(

@@ -8,7 +8,6 @@ import static dev.holdfast.access.Role.READER;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
-import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;

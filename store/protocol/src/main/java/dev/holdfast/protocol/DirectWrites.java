@@ -1,8 +1,6 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
@@ -41,13 +39,9 @@ final class DirectWrites {
         wanted.put(endpoint, before.with(before.contents().with(put.recordSet())));
       } catch (InvalidRecordException problem) {
         refusals.add(
-            new Refusal(
-                put.recordSet().type().equals(RecordType.SOA)
-                    ? Rule.BAD_RECORD_SET
-                    : Guards.CNAME_ALONE,
-                put.owner().toString(),
-                "record sets that can stand together",
-                problem.getMessage()));
+            put.recordSet().type().equals(RecordType.SOA)
+                ? new Refusal.BadRecordSet(put.owner(), problem.getMessage())
+                : new Refusal.CnameNotAlone(put.owner(), problem.getMessage()));
       }
     }
   }
@@ -128,33 +122,23 @@ final class DirectWrites {
   }
 
   private static Optional<Refusal> unmet(State state, Command.Expectation expectation) {
-    Optional<Endpoint> endpoint =
-        state.zones().at(expectation.owner()).endpoint().filter(found -> !found.isRetired());
-    boolean met;
-    String limit;
-    switch (expectation.precondition()) {
-      case Command.Precondition.Absent() -> {
-        met = endpoint.isEmpty();
-        limit = "no record set here";
-      }
-      case Command.Precondition.Present() -> {
-        met = endpoint.isPresent();
-        limit = "some record set here";
-      }
-      case Command.Precondition.AtGeneration(long generation) -> {
-        met = endpoint.filter(found -> found.live().generation() == generation).isPresent();
-        limit = "live generation " + generation;
-      }
-    }
-    return met
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Rule.PRECONDITION,
-                expectation.owner().toString(),
-                limit,
-                endpoint
-                    .map(found -> "live generation " + found.live().generation())
-                    .orElse("no record set")));
+    DomainName owner = expectation.owner();
+    Optional<Long> live =
+        state
+            .zones()
+            .at(owner)
+            .endpoint()
+            .filter(found -> !found.isRetired())
+            .map(found -> found.live().generation());
+    return switch (expectation.precondition()) {
+      case Command.Precondition.Absent() ->
+          live.map(generation -> new Refusal.RecordSetsPresent(owner, generation));
+      case Command.Precondition.Present() ->
+          live.isPresent() ? Optional.empty() : Optional.of(new Refusal.RecordSetsAbsent(owner));
+      case Command.Precondition.AtGeneration(long expected) ->
+          live.equals(Optional.of(expected))
+              ? Optional.empty()
+              : Optional.of(new Refusal.OtherGeneration(owner, expected, live));
+    };
   }
 }

@@ -19,12 +19,11 @@ final class Enactment {
   static Transition enactPlan(State state, Command.EnactPlan command, Change change) {
     Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
     if (problem.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(problem.get()));
+      return Transition.refused(state, problem.get());
     }
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> enact(state, plan, command, change);
-      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-          Transition.of(state, Outcome.Refused.because(refusal));
+      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };
   }
 
@@ -32,7 +31,7 @@ final class Enactment {
       State state, Plan.Sealed plan, Command.EnactPlan command, Change change) {
     Optional<Refusal> news = notAsReviewed(state, plan, command);
     if (news.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(news.get()));
+      return Transition.refused(state, news.get());
     }
     LiveWriter writer =
         new LiveWriter(
@@ -83,22 +82,13 @@ final class Enactment {
     Digest now = ReviewDigest.digest(state, plan, command.scope());
     return now.equals(reviewed)
         ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Rule.NOT_AS_REVIEWED,
-                "plan " + plan.generation(),
-                "plan and live state to be as reviewed, digest " + reviewed,
-                "digest " + now));
+        : Optional.of(new Refusal.NotAsReviewed(plan.generation(), reviewed, now));
   }
 
   private static void proposeFrom(Plan.Sealed plan, DomainName owner, LiveWriter writer) {
     RecordSets contents = plan.contents().endpoints().get(owner);
     if (contents == null) {
-      writer.refuse(
-          Rule.NOT_IN_PLAN,
-          owner,
-          "an endpoint that plan %d names".formatted(plan.generation()),
-          "it not named");
+      writer.refuse(new Refusal.NotInPlan(owner, plan.generation()));
     } else {
       writer.propose(owner, contents);
     }

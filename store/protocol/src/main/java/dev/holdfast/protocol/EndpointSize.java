@@ -15,21 +15,12 @@ final class EndpointSize {
   static Optional<Refusal> refusal(State state, NameState before, RecordSets contents) {
     long mostSets = state.most(Limit.RECORD_SETS);
     if (contents.size() > Math.max(mostSets, before.contents().size())) {
-      return Optional.of(
-          refusal(before, "at most %d record sets".formatted(mostSets), "" + contents.size()));
+      return Optional.of(new Refusal.TooManyRecordSets(before.owner(), mostSets, contents.size()));
     }
     long most = state.most(Limit.ENDPOINT_OCTETS);
     long octets = PlanContents.octets(before.owner(), contents);
     return octets <= most || octets <= PlanContents.octets(before.owner(), before.contents())
         ? Optional.empty()
-        : Optional.of(
-            refusal(
-                before,
-                "at most %d octets of record sets at one name".formatted(most),
-                "%d with this change".formatted(octets)));
-  }
-
-  private static Refusal refusal(NameState before, String limit, String figure) {
-    return new Refusal(Rule.ENDPOINT_SIZE, before.owner().toString(), limit, figure);
+        : Optional.of(new Refusal.EndpointTooLarge(before.owner(), most, octets));
   }
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.collection.RecentValues;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.Digest;
-import io.vavr.collection.HashMap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,18 +14,19 @@ import java.util.List;
 /// @param places derived from it
 /// @param next the place of the next one
 public record ForgottenRequestIds(
-    RecentValues<Long> inOrder, HashMap<Long, Long> places, long next) {
+    RecentValues<Long> inOrder, SortedTable<Long, Long> places, long next) {
 
   /// How many are kept; beyond that the oldest are dropped.
   public static final int KEPT = 100_000;
 
   public static final ForgottenRequestIds NONE =
-      new ForgottenRequestIds(RecentValues.empty(), HashMap.empty(), 0);
+      new ForgottenRequestIds(RecentValues.empty(), SortedTable.empty(), 0);
 
   /// @param oldestFirst the hashes that are kept, the last of which is followed by `next`
   public static ForgottenRequestIds of(List<Long> oldestFirst, long next) {
     ForgottenRequestIds ids =
-        new ForgottenRequestIds(RecentValues.empty(), HashMap.empty(), next - oldestFirst.size());
+        new ForgottenRequestIds(
+            RecentValues.empty(), SortedTable.empty(), next - oldestFirst.size());
     for (Long hash : oldestFirst) {
       ids = ids.with(hash);
     }
@@ -42,16 +43,16 @@ public record ForgottenRequestIds(
 
   private ForgottenRequestIds with(Long hash) {
     ForgottenRequestIds more =
-        new ForgottenRequestIds(inOrder.plus(next, hash), places.put(hash, next), next + 1);
+        new ForgottenRequestIds(inOrder.plus(next, hash), places.plus(hash, next), next + 1);
     return more.inOrder.size() > KEPT ? more.withoutFirst() : more;
   }
 
   private ForgottenRequestIds withoutFirst() {
     long place = inOrder.firstPlace();
     Long hash = inOrder.get(place);
-    boolean latest = places.get(hash).contains(place);
+    boolean latest = places.get(hash) == place;
     return new ForgottenRequestIds(
-        inOrder.withoutFirst(), latest ? places.remove(hash) : places, next);
+        inOrder.withoutFirst(), latest ? places.minus(hash) : places, next);
   }
 
   private static long hash(String id) {

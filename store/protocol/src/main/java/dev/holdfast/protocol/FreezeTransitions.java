@@ -1,5 +1,6 @@
 package dev.holdfast.protocol;
 
+import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
@@ -17,10 +18,7 @@ final class FreezeTransitions {
     Freezes freezes = state.freezes();
     List<Refusal> refusals = new ArrayList<>();
     found(freezes, command.held())
-        .forEach(freeze ->
-            refusals.add(
-                new Refusal(
-                    Rule.ALREADY_FROZEN, freeze.subject(), "it not frozen", freeze.message())));
+        .forEach(freeze -> refusals.add(new Refusal.AlreadyFrozen(freeze)));
     tooMany(state, command.held()).ifPresent(refusals::add);
     if (!refusals.isEmpty()) {
       return Transition.of(state, new Outcome.Refused(refusals));
@@ -46,20 +44,22 @@ final class FreezeTransitions {
     Freezes after =
         switch (command.held()) {
           case Command.Held.WholeStore() -> {
-            freezes.ofStore().ifPresentOrElse(_ -> {}, () -> notFrozen("the store", refusals));
+            if (freezes.ofStore().isEmpty()) {
+              refusals.add(new Refusal.NotFrozen(Area.store()));
+            }
             yield freezes.withStore(Optional.empty());
           }
           case Command.Held.WholeZone(DomainName zone) -> {
-            freezes
-                .ofZone(zone)
-                .ifPresentOrElse(_ -> {}, () -> notFrozen("zone " + zone, refusals));
+            if (freezes.ofZone(zone).isEmpty()) {
+              refusals.add(new Refusal.NotFrozen(Area.zone(zone)));
+            }
             yield freezes.withoutZone(zone);
           }
           case Command.Held.Endpoints(var endpoints) -> {
             Freezes shorter = freezes;
             for (DomainName owner : endpoints) {
               if (freezes.ofEndpoint(owner).isEmpty()) {
-                notFrozen(owner.toString(), refusals);
+                refusals.add(new Refusal.NotFrozen(new Area.Name(owner)));
               }
               shorter = shorter.withoutEndpoint(owner);
             }
@@ -69,10 +69,6 @@ final class FreezeTransitions {
     return refusals.isEmpty()
         ? Transition.of(state.with(after), new Outcome.Unfrozen(subjects(command.held())))
         : Transition.of(state, new Outcome.Refused(refusals));
-  }
-
-  private static void notFrozen(String subject, List<Refusal> refusals) {
-    refusals.add(new Refusal(Rule.NOT_FROZEN, subject, "a freeze of exactly this", "none"));
   }
 
   /// The freezes in force on exactly what is named.
@@ -90,24 +86,14 @@ final class FreezeTransitions {
     return switch (held) {
       case Command.Held.WholeStore() -> Optional.empty();
       case Command.Held.WholeZone _ ->
-          tooMany("zones", freezes.zones().size() + 1, state.most(Limit.FROZEN_ZONES));
+          Limit.FROZEN_ZONES.check(
+              state, freezes.zones().size() + 1, Refusal.TooManyFrozenZones::new);
       case Command.Held.Endpoints(var endpoints) ->
-          tooMany(
-              "endpoints",
+          Limit.FROZEN_ENDPOINTS.check(
+              state,
               freezes.endpoints().size() + endpoints.size(),
-              state.most(Limit.FROZEN_ENDPOINTS));
+              Refusal.TooManyFrozenEndpoints::new);
     };
-  }
-
-  private static Optional<Refusal> tooMany(String things, int frozen, long limit) {
-    return frozen <= limit
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Rule.TOO_MANY_FREEZES,
-                "the store",
-                "at most %d frozen %s; unfreeze some".formatted(limit, things),
-                "%d with these".formatted(frozen)));
   }
 
   private static int subjects(Command.Held held) {

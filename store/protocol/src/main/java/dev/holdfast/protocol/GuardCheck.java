@@ -12,6 +12,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.ZoneSettings;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,8 +38,8 @@ final class GuardCheck {
   }
 
   /// The refusals of `changes`, which are made together.
-  List<Refusal> refusals(ChangesByOwner changes) {
-    List<Refusal> refusals = new ArrayList<>();
+  List<Refusal.GuardBroken> refusals(ChangesByOwner changes) {
+    List<Refusal.GuardBroken> refusals = new ArrayList<>();
     for (EndpointUpdate change : changes.all()) {
       judge(change, refusals);
     }
@@ -50,10 +51,10 @@ final class GuardCheck {
     return refusals;
   }
 
-  private void judge(EndpointUpdate change, List<Refusal> refusals) {
+  private void judge(EndpointUpdate change, List<Refusal.GuardBroken> refusals) {
     NameState before = change.before();
     int lostLately = lostLately(before.endpoint(), before.settings());
-    judge(before.owner(), guarded(before, change.contents(), lostLately), refusals);
+    judge(before, guarded(before, change.contents(), lostLately), refusals);
     if (Occlusion.begins(change)) {
       Occlusion.hidden(change, live, after)
           .filter(hidden -> !overrides.lift(NeverEmpty.RULE, hidden))
@@ -64,10 +65,10 @@ final class GuardCheck {
   }
 
   /// An alias holds what it held. It is judged where that leads to other addresses than before.
-  private void judgeAlias(NameState alias, List<Refusal> refusals) {
+  private void judgeAlias(NameState alias, List<Refusal.GuardBroken> refusals) {
     GuardedChange change = guarded(alias, alias.contents(), 0);
     if (!change.reached().equals(change.reachable())) {
-      judge(alias.owner(), change, refusals);
+      judge(alias, change, refusals);
     }
   }
 
@@ -93,13 +94,23 @@ final class GuardCheck {
     return isHidden ? ReachableAddresses.NOTHING : reach;
   }
 
-  private void judge(DomainName owner, GuardedChange change, List<Refusal> refusals) {
+  private void judge(NameState name, GuardedChange change, List<Refusal.GuardBroken> refusals) {
     for (Guard guard : Guards.OF_ENDPOINTS) {
       Optional<Guard.Violation> found = guard.judge(change);
-      if (found.isPresent()) {
-        note(guard.rule(), owner, change, found.get(), refusals);
+      if (found.isPresent() && !overrides.lift(guard.rule(), name.owner(), change)) {
+        refusals.add(
+            new Refusal.GuardBroken(
+                name.owner(), found.get(), setBy(guard, name), Optional.empty()));
       }
     }
+  }
+
+  private static Refusal.SetBy setBy(Guard guard, NameState name) {
+    ZoneSettings zone = name.zone().orElseThrow().settings();
+    if (guard.isSetIn(zone.guardsAt().getOrDefault(name.owner(), GuardSettings.NONE))) {
+      return Refusal.SetBy.ENDPOINT;
+    }
+    return guard.isSetIn(zone.guards()) ? Refusal.SetBy.ZONE : Refusal.SetBy.DEFAULT;
   }
 
   private int lostLately(Optional<Endpoint> endpoint, GuardSettings settings) {
@@ -107,17 +118,6 @@ final class GuardCheck {
     return limit.isEmpty() || endpoint.isEmpty()
         ? 0
         : endpoint.get().removals().within(limit.get().window(), now);
-  }
-
-  private void note(
-      String rule,
-      DomainName owner,
-      GuardedChange change,
-      Guard.Violation violation,
-      List<Refusal> refusals) {
-    if (!overrides.lift(rule, owner, change)) {
-      refusals.add(new Refusal(rule, owner.toString(), violation.limit(), violation.figure()));
-    }
   }
 
   /// `change`, once it is written, with what the endpoint loses by it counted; empty where

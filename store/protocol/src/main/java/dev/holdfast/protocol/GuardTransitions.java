@@ -23,21 +23,14 @@ final class GuardTransitions {
     Optional<Zone> enclosing = state.zones().enclosing(owner);
     if (enclosing.filter(zone -> zone.name().equals(command.zone())).isEmpty()) {
       return Transition.refused(
-          state,
-          Rule.OUTSIDE_ZONE,
-          owner,
-          "a name in zone " + command.zone(),
-          enclosing.map(zone -> "one in zone " + zone.name()).orElse("one in no zone"));
+          state, new Refusal.OutsideZone(owner, command.zone(), enclosing.map(Zone::name)));
     }
     ZoneSettings after = settings.withGuardsAt(owner, command.settings());
     if (after.guardsAt().size() > state.most(Limit.GUARDED_ENDPOINTS)) {
       return Transition.refused(
           state,
-          Rule.TOO_MANY_GUARD_SETTINGS,
-          "zone " + command.zone(),
-          "at most %d endpoints with guards of their own"
-              .formatted(state.most(Limit.GUARDED_ENDPOINTS)),
-          "%d with this one".formatted(after.guardsAt().size()));
+          new Refusal.TooManyGuardSettings(
+              command.zone(), state.most(Limit.GUARDED_ENDPOINTS), after.guardsAt().size()));
     }
     return changed(state, found.get(), after, command);
   }
@@ -64,6 +57,6 @@ final class GuardTransitions {
   }
 
   private static Transition noSuchZone(State state, DomainName zone) {
-    return Transition.refused(state, Rule.NO_SUCH_ZONE, zone, "a zone of this name", "none");
+    return Transition.refused(state, new Refusal.NoSuchZone(zone));
   }
 }

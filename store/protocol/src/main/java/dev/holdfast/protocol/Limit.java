@@ -1,5 +1,8 @@
 package dev.holdfast.protocol;
 
+import java.util.Optional;
+import java.util.function.BiFunction;
+
 /// The limits on what callers may store. Each refusal names its limit and a remedy; a test compares
 /// the table in `docs/reference/limits.md` with these.
 ///
@@ -133,6 +136,14 @@ public enum Limit {
   /// The next step for a refused caller. Limits of one rule share it.
   public String wayOn() {
     return wayOn;
+  }
+
+  /// Returns a refusal if `found` exceeds this limit.
+  ///
+  /// @param refusal makes the refusal from the limit's value and `found`
+  Optional<Refusal> check(State state, long found, BiFunction<Long, Long, Refusal> refusal) {
+    long most = state.most(this);
+    return found <= most ? Optional.empty() : Optional.of(refusal.apply(most, found));
   }
 
   private static final class WayOn {

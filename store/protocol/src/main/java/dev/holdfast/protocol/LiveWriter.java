@@ -95,7 +95,7 @@ final class LiveWriter {
   void propose(NameState found, RecordSets proposed) {
     DomainName owner = found.owner();
     if (found.zone().isEmpty()) {
-      refuse(Rule.NO_SUCH_ZONE, owner, "a zone that holds it", "none");
+      refuse(new Refusal.InNoZone(owner));
       return;
     }
     if (written.contains(owner) || unchanged.contains(owner)) {
@@ -110,12 +110,12 @@ final class LiveWriter {
     DomainName apex = found.zone().get().name();
     Optional<Freeze> freeze = state.freezes().holding(apex, owner);
     if (freeze.isPresent()) {
-      refuse(Rule.FROZEN, owner, "no freeze in force", freeze.get().message());
+      refuse(new Refusal.Frozen(owner, freeze.get()));
       return;
     }
     RecordSets contents = withoutWhatSigningOwns(found, proposed);
     if (contents.has(RecordType.CNAME) && owner.equals(apex)) {
-      refuse(Guards.CNAME_ALONE, owner, "no CNAME at a zone's apex", "a CNAME");
+      refuse(new Refusal.CnameAtApex(owner));
       return;
     }
     if (state.isBounded()) {
@@ -124,16 +124,12 @@ final class LiveWriter {
         return;
       }
       if (voidsSignatures(found, contents)) {
-        refuse(
-            Guards.SIGNED_ZONE,
-            owner,
-            "an import of %s with new signatures, or an override at %s".formatted(apex, apex),
-            "a change that makes resolvers reject all of the zone");
+        refuse(new Refusal.VoidsSignatures(owner, apex));
         return;
       }
       Optional<Refusal> tooLarge = EndpointSize.refusal(state, found, contents);
       if (tooLarge.isPresent()) {
-        refusals.add(tooLarge.get());
+        refuse(tooLarge.get());
         return;
       }
     }
@@ -178,11 +174,7 @@ final class LiveWriter {
     if (found.endpoint().filter(e -> e.live().generation() == generation).isPresent()) {
       alreadyLive++;
     } else {
-      refuse(
-          Rule.STALE_GENERATION,
-          found.owner(),
-          "a generation above " + found.generation(),
-          "generation " + generation);
+      refuse(new Refusal.StaleGeneration(found.owner(), found.generation(), generation));
     }
   }
 
@@ -191,10 +183,10 @@ final class LiveWriter {
     if (mode == Command.Mode.INDEPENDENT) {
       Zones after = draft.with(List.of(enacted));
       OverrideUse needed = overrides.fork();
-      List<Refusal> found =
+      List<Refusal.GuardBroken> found =
           new GuardCheck(draft, after, needed, state.clock()).refusals(ChangesByOwner.of(enacted));
       if (!found.isEmpty()) {
-        found.forEach(refusal -> refusals.add(reportedAt(owner, refusal)));
+        found.forEach(refusal -> refuse(refusal.reportedAt(owner)));
         return;
       }
       overrides.adopt(needed);
@@ -203,20 +195,8 @@ final class LiveWriter {
     written.put(enacted);
   }
 
-  /// In an independent change, a loss at another name is reported at the endpoint whose change
-  /// would cause it.
-  private static Refusal reportedAt(DomainName owner, Refusal refusal) {
-    return refusal.subject().equals(owner.toString())
-        ? refusal
-        : new Refusal(
-            refusal.rule(),
-            owner.toString(),
-            "%s at %s, which changes with it".formatted(refusal.limit(), refusal.subject()),
-            refusal.figure());
-  }
-
-  void refuse(String rule, DomainName owner, String limit, String figure) {
-    refusals.add(new Refusal(rule, owner.toString(), limit, figure));
+  void refuse(Refusal refusal) {
+    refusals.add(refusal);
   }
 
   WriteResult conclude() {

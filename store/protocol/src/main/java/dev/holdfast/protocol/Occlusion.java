@@ -1,5 +1,6 @@
 package dev.holdfast.protocol;
 
+import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -8,6 +9,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.Zones;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,12 +49,9 @@ final class Occlusion {
   }
 
   /// @param by the owner of the delegation or DNAME
-  static Refusal refusal(DomainName hidden, DomainName by) {
-    return new Refusal(
-        NeverEmpty.RULE,
-        hidden.toString(),
-        "no new delegation or DNAME that hides it",
-        "one at " + by);
+  static Refusal.GuardBroken refusal(DomainName hidden, DomainName by) {
+    return new Refusal.GuardBroken(
+        hidden, new Guard.Violation.Hidden(by), Refusal.SetBy.DEFAULT, Optional.empty());
   }
 
   private static boolean delegates(EndpointUpdate change) {

@@ -7,6 +7,7 @@ import dev.holdfast.record.Stored;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The result of a command: one past participle per command, or [Refused].
 public sealed interface Outcome {
@@ -14,6 +15,24 @@ public sealed interface Outcome {
   /// The refusals of the whole command, or of single endpoints.
   default List<Refusal> refusals() {
     return List.of();
+  }
+
+  /// This outcome with each of its refusals replaced.
+  default Outcome withRefusals(UnaryOperator<Refusal> replacement) {
+    if (refusals().isEmpty()) {
+      return this;
+    }
+    List<Refusal> replaced = refusals().stream().map(replacement).toList();
+    return switch (this) {
+      case PlanEnacted it ->
+          new PlanEnacted(it.generation(), it.enacted(), it.alreadyLive(), replaced);
+      case EnactmentReported it ->
+          new EnactmentReported(
+              it.target(), it.generation(), it.reported(), it.alreadyReported(), replaced);
+      case Refused _ -> new Refused(replaced);
+      case Outcome other ->
+          throw new IllegalStateException(other + " has refusals, and needs a case here");
+    };
   }
 
   /// What became of the command, in a few words.

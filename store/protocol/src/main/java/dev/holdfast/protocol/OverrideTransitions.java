@@ -16,34 +16,20 @@ final class OverrideTransitions {
     Optional<String> unknown =
         command.rules().stream().filter(rule -> !Guards.LIFTABLE.contains(rule)).findFirst();
     if (unknown.isPresent()) {
-      return Transition.refused(
-          state,
-          Rule.UNKNOWN_GUARD,
-          "the override",
-          "guards that can be lifted: " + String.join(", ", Guards.LIFTABLE),
-          unknown.get());
+      return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), Guards.LIFTABLE));
     }
     TreePMap<Long, GuardOverride> granted = state.overrides();
     if (state.isBounded() && granted.size() >= state.most(Limit.OVERRIDES)) {
       granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
       if (granted.size() >= state.most(Limit.OVERRIDES)) {
         return Transition.refused(
-            state,
-            Rule.TOO_MANY_OVERRIDES,
-            "the override",
-            "at most %d overrides in force".formatted(state.most(Limit.OVERRIDES)),
-            "%d already".formatted(granted.size()));
+            state, new Refusal.TooManyOverrides(state.most(Limit.OVERRIDES), granted.size()));
       }
     }
     long names = command.forEnactors() ? namesForEnactors(state) + command.endpoints().size() : 0;
     if (names > state.most(Limit.NAMES_FOR_ENACTORS)) {
       return Transition.refused(
-          state,
-          Rule.TOO_MANY_OVERRIDES,
-          "the override",
-          "at most %d names in overrides for enactors"
-              .formatted(state.most(Limit.NAMES_FOR_ENACTORS)),
-          "%d with this one".formatted(names));
+          state, new Refusal.TooManyNamesForEnactors(state.most(Limit.NAMES_FOR_ENACTORS), names));
     }
     long id = state.lastOverride() + 1;
     GuardOverride override =
@@ -72,12 +58,7 @@ final class OverrideTransitions {
 
   static Transition revokeOverride(State state, Command.RevokeOverride command) {
     if (!state.overrides().containsKey(command.override())) {
-      return Transition.refused(
-          state,
-          Rule.OVERRIDE_UNKNOWN,
-          "override " + command.override(),
-          "an override in force",
-          "none of this id");
+      return Transition.refused(state, new Refusal.OverrideUnknown(command.override()));
     }
     return Transition.of(
         state.withOverrides(state.overrides().minus(command.override())),

@@ -82,23 +82,15 @@ final class OverrideUse {
   static Optional<Refusal> problem(State state, List<Long> ids) {
     for (long id : ids) {
       GuardOverride override = state.overrides().get(id);
-      String subject = "override " + id;
+
       if (override == null) {
-        return Optional.of(
-            new Refusal(Rule.OVERRIDE_UNKNOWN, subject, "an override in force", "none of this id"));
+        return Optional.of(new Refusal.OverrideUnknown(id));
       }
       if (override.isExpired(state.clock())) {
-        return Optional.of(
-            new Refusal(
-                Rule.OVERRIDE_EXPIRED,
-                subject,
-                "use before " + override.expiresAt(),
-                "it is " + state.clock()));
+        return Optional.of(new Refusal.OverrideExpired(id, override.expiresAt(), state.clock()));
       }
       if (override.usesLeft() == 0) {
-        return Optional.of(
-            new Refusal(
-                Rule.OVERRIDE_USED_UP, subject, "one of the uses it was granted", "none left"));
+        return Optional.of(new Refusal.OverrideUsedUp(id));
       }
     }
     return Optional.empty();

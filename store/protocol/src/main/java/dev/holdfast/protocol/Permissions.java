@@ -3,14 +3,13 @@ package dev.holdfast.protocol;
 import static dev.holdfast.access.Role.READER;
 
 import dev.holdfast.access.Area;
+import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks callers against the roles that [CommandTable#needs] lists.
@@ -20,7 +19,8 @@ import java.util.stream.Stream;
 /// may be stale, and safety does not depend on it.
 public final class Permissions {
 
-  private static final Pattern LACKING = Pattern.compile("(role \\S+) over (.*)");
+  /// How many of the caller's roles a refusal lists.
+  private static final int ROLES_LISTED = 5;
 
   private Permissions() {}
 
@@ -62,12 +62,7 @@ public final class Permissions {
         .find(stage.generation())
         .map(plan -> plan.opened().author())
         .filter(opener -> !opener.equals(caller))
-        .map(opener ->
-            new Refusal(
-                Rule.NOT_PERMITTED,
-                caller,
-                "whoever opened plan %d, %s".formatted(stage.generation(), opener),
-                "another"));
+        .map(opener -> new Refusal.PlanOfAnother(caller, stage.generation(), opener));
   }
 
   /// Whether `caller` may read what is about `area`.
@@ -107,17 +102,23 @@ public final class Permissions {
   ///
   /// @param requested the areas that the request names
   public static Refusal disclosed(Refusal refusal, Stream<Area> requested) {
-    Matcher lacking = LACKING.matcher(refusal.limit());
-    if (!refusal.rule().equals(Rule.NOT_PERMITTED)
-        || !lacking.matches()
-        || requested.map(Area::toString).anyMatch(lacking.group(2)::equals)) {
-      return refusal;
-    }
-    return new Refusal(
-        refusal.rule(),
-        refusal.subject(),
-        "%s over everything that this is about".formatted(lacking.group(1)),
-        refusal.figure());
+    return refusal instanceof Refusal.RoleMissing(var caller, var role, var area, var held)
+            && area.isPresent()
+            && requested.noneMatch(area.get()::equals)
+        ? new Refusal.RoleMissing(caller, role, Optional.empty(), held)
+        : refusal;
+  }
+
+  /// A stored outcome as `caller` may read it. A refusal that was stored as text has no fields that
+  /// could be hidden one by one, so only a reader of the whole store gets more than its rule and
+  /// its subject.
+  public static Outcome disclosed(Outcome outcome, State state, String caller) {
+    return outcome.refusals().isEmpty() || mayRead(state, caller, Area.store())
+        ? outcome
+        : outcome.withRefusals(refusal ->
+            refusal instanceof Refusal.Text text
+                ? new Refusal.Withheld(text.rule(), text.subject())
+                : refusal);
   }
 
   /// The first of the areas over which `caller` does not have the role; where there are none, the
@@ -143,19 +144,10 @@ public final class Permissions {
   }
 
   private static Refusal refusal(State state, String caller, Role role, Area area) {
-    String held =
+    List<Grant> held =
         isPrincipal(caller)
-            ? state
-                .access()
-                .of(new Principal(caller))
-                .map(Object::toString)
-                .limit(5)
-                .collect(Collectors.joining(", "))
-            : "";
-    return new Refusal(
-        Rule.NOT_PERMITTED,
-        caller.isEmpty() ? "a caller without a name" : caller,
-        "role %s over %s".formatted(role, area),
-        held.isEmpty() ? "no role" : held);
+            ? state.access().of(new Principal(caller)).limit(ROLES_LISTED).toList()
+            : List.of();
+    return new Refusal.RoleMissing(caller, role, Optional.of(area), held);
   }
 }

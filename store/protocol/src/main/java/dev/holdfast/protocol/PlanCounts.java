@@ -11,24 +11,14 @@ final class PlanCounts {
   static Optional<Refusal> tooManyOpen(State state, String caller) {
     long open = state.plans().totals().open();
     if (open >= state.most(Limit.OPEN_PLANS)) {
-      String most = "fewer than %d open plans".formatted(state.most(Limit.OPEN_PLANS));
-      return Optional.of(
-          new Refusal(
-              Rule.TOO_MANY_OPEN_PLANS,
-              "the store",
-              state.isBounded() ? most : most + "; seal some, or clean up",
-              "%d open".formatted(open)));
+
+      return Optional.of(new Refusal.TooManyOpenPlans(state.most(Limit.OPEN_PLANS), open));
     }
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
     long ofCaller = state.isBounded() && open >= mostOfCaller ? openOf(state, caller) : 0;
     return ofCaller < mostOfCaller
         ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Rule.TOO_MANY_OPEN_PLANS,
-                "the store",
-                "fewer than %d open plans of one caller".formatted(mostOfCaller),
-                "%d of %s".formatted(ofCaller, caller)));
+        : Optional.of(new Refusal.TooManyOpenPlansOfCaller(caller, mostOfCaller, ofCaller));
   }
 
   private static long openOf(State state, String caller) {
@@ -38,11 +28,8 @@ final class PlanCounts {
   }
 
   static Refusal tooManySealed(State state) {
-    String most = "fewer than %d sealed plans".formatted(state.most(Limit.SEALED_PLANS));
-    return new Refusal(
-        Rule.TOO_MANY_PLANS,
-        "the store",
-        state.isBounded() ? most : most + "; clean up",
-        "%d sealed".formatted(state.plans().totals().sealed()));
+
+    return new Refusal.TooManySealedPlans(
+        state.most(Limit.SEALED_PLANS), state.plans().totals().sealed());
   }
 }

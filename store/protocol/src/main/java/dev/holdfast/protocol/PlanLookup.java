@@ -10,38 +10,29 @@ sealed interface PlanLookup<P extends Plan> {
   record Missing<P extends Plan>(Refusal refusal) implements PlanLookup<P> {}
 
   static PlanLookup<Plan.Open> open(State state, long generation) {
-    return find(state, generation, Plan.Open.class, Rule.PLAN_NOT_OPEN, "an open plan");
+    return find(state, generation, Plan.Open.class, Refusal.Needed.OPEN);
   }
 
   static PlanLookup<Plan.Sealed> sealed(State state, long generation) {
-    return find(state, generation, Plan.Sealed.class, Rule.PLAN_NOT_SEALED, "a sealed plan");
+    return find(state, generation, Plan.Sealed.class, Refusal.Needed.SEALED);
   }
 
   private static <P extends Plan> PlanLookup<P> find(
-      State state, long generation, Class<P> stage, String wrongStage, String wanted) {
+      State state, long generation, Class<P> stage, Refusal.Needed needed) {
     Plan plan = state.plans().find(generation).orElse(null);
-    String subject = "plan " + generation;
+
     return switch (plan) {
-      case null -> new Missing<>(unknown(state, generation, wanted));
+      case null -> new Missing<>(unknown(state, generation, needed));
       case Plan found when stage.isInstance(found) -> new Found<>(stage.cast(found));
       case Plan.Cleaned cleaned ->
-          new Missing<>(
-              new Refusal(
-                  Rule.PLAN_CLEANED, subject, wanted, "cleaned up at " + cleaned.cleaned().at()));
-      case Plan.Open _ -> new Missing<>(new Refusal(wrongStage, subject, wanted, "it still open"));
-      case Plan.Sealed _ ->
-          new Missing<>(new Refusal(wrongStage, subject, wanted, "it sealed already"));
+          new Missing<>(new Refusal.PlanCleaned(generation, needed, cleaned.cleaned().at()));
+      case Plan.Open _ -> new Missing<>(new Refusal.PlanNotSealed(generation));
+      case Plan.Sealed _ -> new Missing<>(new Refusal.PlanNotOpen(generation));
     };
   }
 
   /// The refusal of a command that names a missing plan.
-  static Refusal unknown(State state, long generation, String wanted) {
-    return new Refusal(
-        Rule.PLAN_NOT_FOUND,
-        "plan " + generation,
-        wanted,
-        generation >= 1 && generation <= state.lastGeneration()
-            ? "no plan kept under this generation"
-            : "a generation never drawn; the last is " + state.lastGeneration());
+  static Refusal unknown(State state, long generation, Refusal.Needed needed) {
+    return new Refusal.PlanNotFound(generation, needed, state.lastGeneration());
   }
 }

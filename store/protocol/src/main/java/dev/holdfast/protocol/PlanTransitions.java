@@ -23,7 +23,7 @@ final class PlanTransitions {
       tooMany = Optional.of(PlanCounts.tooManySealed(state));
     }
     if (tooMany.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(tooMany.get()));
+      return Transition.refused(state, tooMany.get());
     }
     State drawn = room.state().drawingGeneration();
     Plan plan =
@@ -38,8 +38,7 @@ final class PlanTransitions {
   static Transition stageRecordSets(State state, Command.StageRecordSets command, Change change) {
     return switch (PlanLookup.open(state, command.generation())) {
       case PlanLookup.Found<Plan.Open>(Plan.Open plan) -> stage(state, plan, command, change);
-      case PlanLookup.Missing<Plan.Open>(Refusal refusal) ->
-          Transition.of(state, Outcome.Refused.because(refusal));
+      case PlanLookup.Missing<Plan.Open>(Refusal refusal) -> Transition.refused(state, refusal);
     };
   }
 
@@ -50,39 +49,29 @@ final class PlanTransitions {
     }
     if (command.chunk() > plan.chunks()) {
       return Transition.refused(
-          state,
-          Rule.CHUNK_GAP,
-          "plan " + plan.generation(),
-          "chunk %d next".formatted(plan.chunks()),
-          "chunk %d".formatted(command.chunk()));
+          state, new Refusal.ChunkGap(plan.generation(), plan.chunks(), command.chunk()));
     }
     SequencedMap<DomainName, RecordSets> staged = new LinkedHashMap<>();
     for (Command.Desired desired : command.endpoints()) {
       boolean twice = staged.putIfAbsent(desired.owner(), desired.contents()) != null;
       if (twice || plan.contents().covers(desired.owner())) {
         return Transition.refused(
-            state,
-            Rule.ENDPOINT_TWICE,
-            desired.owner(),
-            "each endpoint once in a plan",
-            "it again in chunk %d of plan %d".formatted(command.chunk(), plan.generation()));
+            state, new Refusal.EndpointTwice(desired.owner(), plan.generation(), command.chunk()));
       }
     }
     PlanContents contents = plan.contents().withAll(staged);
     if (contents.endpoints().size() > state.most(Limit.PLAN_ENDPOINTS)) {
       return Transition.refused(
           state,
-          Rule.PLAN_SIZE,
-          "plan " + plan.generation(),
-          "at most %d endpoints".formatted(state.most(Limit.PLAN_ENDPOINTS)),
-          "%d with this chunk".formatted(contents.endpoints().size()));
+          new Refusal.PlanTooLarge(
+              plan.generation(), state.most(Limit.PLAN_ENDPOINTS), contents.endpoints().size()));
     }
     long more = contents.octets() - plan.contents().octets();
     PlanRoom room = new PlanRoom(state, change);
     room.forOctets(plan, more);
     Optional<Refusal> tooLarge = StagingLimits.tooLarge(room.state(), plan, more);
     if (tooLarge.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(tooLarge.get()));
+      return Transition.refused(state, tooLarge.get());
     }
     Instant now = state.isBounded() ? state.clock() : plan.stagedAt();
     Plan.Open longer =
@@ -107,7 +96,7 @@ final class PlanTransitions {
               case PlanLookup.Found<Plan.Open>(Plan.Open plan) ->
                   seal(state, plan, command, change);
               case PlanLookup.Missing<Plan.Open>(Refusal refusal) ->
-                  Transition.of(state, Outcome.Refused.because(refusal));
+                  Transition.refused(state, refusal);
             });
   }
 
@@ -122,28 +111,21 @@ final class PlanTransitions {
 
   private static Transition seal(
       State state, Plan.Open plan, Command.SealPlan command, Change change) {
-    String subject = "plan " + plan.generation();
+
     if (plan.contents().endpoints().isEmpty()) {
-      return Transition.refused(
-          state, Rule.PLAN_EMPTY, subject, "at least 1 endpoint", "none staged");
+      return Transition.refused(state, new Refusal.PlanEmpty(plan.generation()));
     }
     if (!plan.digest().equals(command.digest())) {
       return Transition.refused(
-          state,
-          Rule.DIGEST_MISMATCH,
-          subject,
-          "the digest of what was staged, " + plan.digest(),
-          command.digest().toString());
+          state, new Refusal.DigestMismatch(plan.generation(), plan.digest(), command.digest()));
     }
     long endpoints = plan.contents().endpoints().size();
     long recordSets = plan.contents().recordSets();
     if (command.endpoints() != endpoints || command.recordSets() != recordSets) {
       return Transition.refused(
           state,
-          Rule.COUNT_MISMATCH,
-          subject,
-          "%d endpoints and %d record sets, as staged".formatted(endpoints, recordSets),
-          "%d and %d".formatted(command.endpoints(), command.recordSets()));
+          new Refusal.CountMismatch(
+              plan.generation(), endpoints, recordSets, command.endpoints(), command.recordSets()));
     }
     Plan.Sealed sealed =
         new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents(), plan.stated());

@@ -37,11 +37,12 @@ final class PlannerTransitions {
       after = withoutLongestSilent(after, state.clock());
     }
     if (after.byKey().size() > most) {
-      return tooMany(state, "%d planners".formatted(most), after.byKey().size());
+      return Transition.refused(
+          state, new Refusal.TooManyPlannerReports(most, after.byKey().size()));
     }
     long mostEntries = state.most(Limit.PLANNER_ENTRIES);
     return after.entries() > mostEntries
-        ? tooMany(state, "%d zones and names".formatted(mostEntries), after.entries())
+        ? Transition.refused(state, new Refusal.TooManyPlannerEntries(mostEntries, after.entries()))
         : Transition.of(state.with(after), new Outcome.PlannerReported());
   }
 
@@ -115,16 +116,6 @@ final class PlannerTransitions {
   }
 
   private static Transition unknown(State state, String planner) {
-    return Transition.refused(
-        state, Rule.NO_SUCH_PLANNER, "planner " + planner, "a planner that has reported", "none");
-  }
-
-  private static Transition tooMany(State state, String most, long found) {
-    return Transition.refused(
-        state,
-        Rule.TOO_MANY_PLANNER_REPORTS,
-        "the store",
-        "at most %s in the reports of planners".formatted(most),
-        "%d with this".formatted(found));
+    return Transition.refused(state, new Refusal.NoSuchPlanner(planner));
   }
 }

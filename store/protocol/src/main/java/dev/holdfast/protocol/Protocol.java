@@ -1,6 +1,5 @@
 package dev.holdfast.protocol;
 
-import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.endpoint.Change;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class Protocol {
         state,
         request,
         Permissions.judge(state, request.caller(), request.command())
-            .map(refusal -> Transition.of(state, Outcome.Refused.because(refusal)))
+            .map(refusal -> Transition.refused(state, refusal))
             .orElseGet(() -> CommandTable.carryOut(state, request.command(), change)));
   }
 
@@ -41,12 +40,7 @@ public final class Protocol {
     if (earlier.body().equals(key.body())) {
       return new Step(state, earlier.reply().repeated(), List.of());
     }
-    Refusal refusal =
-        new Refusal(
-            Rule.REQUEST_ID_REUSED,
-            "request " + key.id(),
-            "one body per request id",
-            "another body, sent at " + earlier.at());
+    Refusal refusal = new Refusal.RequestIdReused(key.id(), earlier.at());
     return new Step(
         state, Reply.first(state.revision(), Outcome.Refused.because(refusal)), List.of());
   }
@@ -56,12 +50,8 @@ public final class Protocol {
   private static Optional<Refusal> spent(State state, String id) {
     return state.requests().spent().contains(id)
         ? Optional.of(
-            new Refusal(
-                Rule.REQUEST_FORGOTTEN,
-                id,
-                "a new request id",
-                "one that was answered more than %d minutes or %d requests ago"
-                    .formatted(Limits.REQUEST_MEMORY.toMinutes(), Limits.REMEMBERED_REQUESTS)))
+            new Refusal.RequestForgotten(
+                id, Limits.REQUEST_MEMORY.toMinutes(), Limits.REMEMBERED_REQUESTS))
         : Optional.empty();
   }
 
@@ -70,15 +60,40 @@ public final class Protocol {
     State carriedOut = transition.state();
     State after = changed ? carriedOut.with(carriedOut.counters().nextRevision()) : carriedOut;
     Reply reply = Reply.first(after.revision(), transition.outcome());
-    after = audited(after, request, transition.outcome());
+    after = audited(after, request, transition.outcome(), changed);
     if (request.key().isPresent()) {
+      Reply stored = Reply.first(after.revision(), storedForm(transition.outcome(), after));
       after =
           after.with(
               after
                   .requests()
-                  .remember(request.key().get(), reply, after.clock(), after.isBounded()));
+                  .remember(request.key().get(), stored, after.clock(), after.isBounded()));
     }
     return new Step(after, reply, transition.events());
+  }
+
+  /// The outcome as the format in use stores it. Before format 6, members of earlier releases must
+  /// get the same state, so only the text of each refusal is stored.
+  private static Outcome storedForm(Outcome outcome, State state) {
+    return state.isReconciling()
+        ? outcome
+        : outcome.withRefusals(refusal -> storedText(refusal, state));
+  }
+
+  private static Refusal.Text storedText(Refusal refusal, State state) {
+    Refusal.Text text = refusal.text();
+    if (state.isBounded()) {
+      return text;
+    }
+    // Formats 1 and 2 have the next step in the texts of these limits.
+    String nextStep =
+        switch (refusal) {
+          case Refusal.TooManyOpenPlans _, Refusal.TooManyOctetsOfCaller _ ->
+              "; seal some, or clean up";
+          case Refusal.TooManySealedPlans _, Refusal.TooManyOctets _ -> "; clean up";
+          case Refusal _ -> "";
+        };
+    return new Refusal.Text(text.rule(), text.subject(), text.limit() + nextStep, text.figure());
   }
 
   /// Adds a command and its outcome to the audit log. The regular reports of planners are left out
@@ -86,8 +101,8 @@ public final class Protocol {
   /// signatures.
   ///
   /// @param after the state after the command, at its final revision
-  private static State audited(State after, Request request, Outcome outcome) {
-    if (outcome instanceof Outcome.BackendsReported(int changed) && changed == 0
+  private static State audited(State after, Request request, Outcome outcome, boolean changed) {
+    if (outcome instanceof Outcome.BackendsReported(int upOrDown) && upOrDown == 0
         || outcome instanceof Outcome.PlannerReported) {
       return after;
     }
@@ -107,7 +122,13 @@ public final class Protocol {
             CommandTable.subjects(request.command()),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),
-            CommandTable.few(outcome.refusals(), Refusal::message));
+            after.isReconciling()
+                ? List.of()
+                : CommandTable.few(
+                    outcome.refusals(), refusal -> storedText(refusal, after).message()),
+            after.isReconciling()
+                ? Optional.of(AuditEntry.Facts.of(request.command(), outcome, changed))
+                : Optional.empty());
     return after.with(after.audit().with(entry));
   }
 }

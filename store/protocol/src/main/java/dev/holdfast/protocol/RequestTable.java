@@ -1,8 +1,8 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.collection.RecentValues;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.Digest;
-import io.vavr.collection.HashMap;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param spent ids whose replies are forgotten
 public record RequestTable(
     RecentValues<Entry> bySequence,
-    HashMap<String, Long> sequenceById,
+    SortedTable<String, Long> sequenceById,
     long nextSequence,
     ForgottenRequestIds spent) {
 
@@ -29,7 +29,7 @@ public record RequestTable(
   private static final int ON_THEIR_WAY = Limits.REMEMBERED_REQUESTS / 10;
 
   public static final RequestTable EMPTY =
-      new RequestTable(RecentValues.empty(), HashMap.empty(), 0, ForgottenRequestIds.NONE);
+      new RequestTable(RecentValues.empty(), SortedTable.empty(), 0, ForgottenRequestIds.NONE);
 
   /// @param body digest of the command that had this id
   public record Entry(String id, Digest body, Instant at, Reply reply) {}
@@ -38,7 +38,8 @@ public record RequestTable(
   public static RequestTable of(
       Collection<Entry> oldestFirst, long next, ForgottenRequestIds spent) {
     RequestTable table =
-        new RequestTable(RecentValues.empty(), HashMap.empty(), next - oldestFirst.size(), spent);
+        new RequestTable(
+            RecentValues.empty(), SortedTable.empty(), next - oldestFirst.size(), spent);
     for (Entry entry : oldestFirst) {
       table = table.with(entry);
     }
@@ -47,7 +48,7 @@ public record RequestTable(
 
   /// What was replied to the request of this id, if it is remembered.
   public Optional<Entry> find(String id) {
-    return sequenceById.get(id).toJavaOptional().map(bySequence::get);
+    return Optional.ofNullable(sequenceById.get(id)).map(bySequence::get);
   }
 
   /// Replies given before this are forgotten, and none given later; absent while none ever was.
@@ -82,7 +83,7 @@ public record RequestTable(
   private RequestTable with(Entry entry) {
     return new RequestTable(
         bySequence.plus(nextSequence, entry),
-        sequenceById.put(entry.id(), nextSequence),
+        sequenceById.plus(entry.id(), nextSequence),
         nextSequence + 1,
         spent);
   }
@@ -94,7 +95,7 @@ public record RequestTable(
       table =
           new RequestTable(
               table.bySequence.withoutFirst(),
-              table.sequenceById.remove(id),
+              table.sequenceById.minus(id),
               table.nextSequence,
               keepsIds ? table.spent.with(id) : table.spent);
     }

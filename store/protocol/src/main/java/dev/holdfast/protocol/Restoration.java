@@ -1,7 +1,5 @@
 package dev.holdfast.protocol;
 
-import dev.holdfast.audit.AuditEntry;
-import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Planners;
@@ -17,6 +15,7 @@ import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
@@ -149,7 +148,8 @@ public final class Restoration {
             List.of(),
             true,
             "live as generation %d".formatted(generation()),
-            List.of());
+            List.of(),
+            Optional.empty());
     return new AuditLog(saved.audit().entries().plus(sequence, entry), sequence);
   }
 }

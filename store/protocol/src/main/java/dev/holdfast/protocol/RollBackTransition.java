@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// RollBack.
@@ -26,7 +25,7 @@ final class RollBackTransition {
   static Transition rollBack(State state, Command.RollBack command, Change change) {
     Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
     if (problem.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(problem.get()));
+      return Transition.refused(state, problem.get());
     }
     return switch (command.selection()) {
       case Command.Selection.Endpoints(var endpoints) ->
@@ -38,7 +37,7 @@ final class RollBackTransition {
                 case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
                     rollBack(state, liveFrom(state, plan.generation()), command, change);
                 case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-                    Transition.of(state, Outcome.Refused.because(refusal));
+                    Transition.refused(state, refusal);
               };
     };
   }
@@ -93,12 +92,7 @@ final class RollBackTransition {
     if (endpoints.isEmpty()) {
       return Transition.refused(
           state,
-          Rule.NOT_LIVE,
-          "the roll-back",
-          state.isReconciling()
-              ? "at least 1 endpoint that the plan changed and nothing has changed since"
-              : "at least 1 endpoint that is live from the plan",
-          "none");
+          state.isReconciling() ? new Refusal.PlanChangedNothing() : new Refusal.PlanNotLive());
     }
     State drawn = state.drawingGeneration();
     LiveWriter writer =
@@ -148,24 +142,20 @@ final class RollBackTransition {
     if (content.isPresent()) {
       writer.propose(found, content.get().contents());
     } else {
-      writer.refuse(Rule.NOT_IN_HISTORY, owner, wanted(destination), kept(endpoint));
+      writer.refuse(notInHistory(found, destination));
     }
   }
 
-  private static String wanted(Command.Destination destination) {
-    return switch (destination) {
-      case Command.Destination.Previous() -> "contents that were live before";
-      case Command.Destination.Generation(long generation) ->
-          "generation %d in its history".formatted(generation);
-    };
-  }
-
-  private static String kept(Optional<Endpoint> endpoint) {
-    String generations =
-        endpoint.stream()
+  private static Refusal notInHistory(NameState name, Command.Destination destination) {
+    List<Long> kept =
+        name.endpoint().stream()
             .flatMap(found -> Stream.concat(Stream.of(found.live()), found.history().stream()))
-            .map(live -> Long.toString(live.generation()))
-            .collect(Collectors.joining(", "));
-    return generations.isEmpty() ? "no such endpoint" : "generations " + generations;
+            .map(Live::generation)
+            .toList();
+    return switch (destination) {
+      case Command.Destination.Previous() -> new Refusal.NoEarlierContents(name.owner(), kept);
+      case Command.Destination.Generation(long generation) ->
+          new Refusal.NotInHistory(name.owner(), generation, kept);
+    };
   }
 }

@@ -87,6 +87,9 @@ public final class Rule {
   /// The request was answered long ago, and its outcome is forgotten.
   public static final String REQUEST_FORGOTTEN = "request-forgotten";
 
+  /// Some member runs an earlier release, which cannot read the command.
+  public static final String FORMAT_NOT_YET = "format-not-yet";
+
   /// The caller has no role that may do this there.
   public static final String NOT_PERMITTED = "not-permitted";
 

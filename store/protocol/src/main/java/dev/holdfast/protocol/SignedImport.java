@@ -1,7 +1,6 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -53,22 +52,11 @@ final class SignedImport {
       return problems;
     }
     last.filter(earlier -> earlier.isAfter(serial))
-        .ifPresent(earlier ->
-            problems.add(
-                refusal(
-                    apex,
-                    "a signed zone with serial %s or later".formatted(earlier),
-                    "" + serial)));
+        .ifPresent(earlier -> problems.add(new Refusal.SerialBehind(apex, earlier, serial)));
     for (DomainName owner : left(false)) {
-      problems.add(
-          refusal(
-              owner, "the signed file to have it, or an import that replaces it", "it missing"));
+      problems.add(new Refusal.NotInSignedFile(owner));
     }
     return problems;
-  }
-
-  private static Refusal refusal(DomainName owner, String limit, String figure) {
-    return new Refusal(Guards.SIGNED_ZONE, owner.toString(), limit, figure);
   }
 
   /// The names that hold only signatures and proofs of an earlier file.

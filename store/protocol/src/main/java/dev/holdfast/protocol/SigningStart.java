@@ -4,7 +4,6 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -46,7 +45,7 @@ final class SigningStart {
             .or(() -> unknownToResolvers(zone, sign))
             .or(() -> unusable(zone.name(), signing));
     if (refusal.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(refusal.get()));
+      return Transition.refused(state, refusal.get());
     }
     State signed = SigningTransitions.with(state, zone, Optional.of(signing), change);
     WriteResult written =
@@ -88,11 +87,8 @@ final class SigningStart {
             !known.contains(key) || (key.equals(sign.ksk().dnskey()) && !signsKeys(zone, key)))
         .findFirst()
         .map(key ->
-            new Refusal(
-                Guards.SIGNED_ZONE,
-                zone.name().toString(),
-                "the keys that sign it: " + tags(known),
-                "key " + key.tag()));
+            new Refusal.KeyNotTrusted(
+                zone.name(), key.tag(), known.stream().map(Dnskey::tag).toList()));
   }
 
   private static boolean signsKeys(Zone zone, Dnskey key) {
@@ -104,27 +100,18 @@ final class SigningStart {
                 && signature.getChar(TAG_AT) == key.tag());
   }
 
-  private static String tags(List<Dnskey> keys) {
-    return String.join(", ", keys.stream().map(key -> Integer.toString(key.tag())).toList());
-  }
-
   /// Each record set needs a signature of every algorithm among the keys (RFC 4035, section 2.2).
   static Optional<Refusal> unusable(DomainName apex, Signing signing) {
     List<Dnskey> others = signing.stage().otherKeys();
     int algorithm = signing.ksk().key().dnskey().algorithm();
-    Optional<String> problem =
-        others.size() > Stage.MOST_OTHER_KEYS
-            ? Optional.of("%d keys".formatted(others.size()))
-            : others.stream()
-                .filter(key -> key.algorithm() != algorithm)
-                .findFirst()
-                .map(key -> "key %d of algorithm %d".formatted(key.tag(), key.algorithm()));
-    return problem.map(found ->
-        new Refusal(
-            Guards.SIGNED_ZONE,
-            apex.toString(),
-            "at most %d other keys, of algorithm %d".formatted(Stage.MOST_OTHER_KEYS, algorithm),
-            found));
+    int most = Stage.MOST_OTHER_KEYS;
+    if (others.size() > most) {
+      return Optional.of(new Refusal.TooManyOtherKeys(apex, most, algorithm, others.size()));
+    }
+    return others.stream()
+        .filter(key -> key.algorithm() != algorithm)
+        .findFirst()
+        .map(key -> new Refusal.OtherAlgorithm(apex, most, algorithm, key.tag(), key.algorithm()));
   }
 
   /// The stage in which a zone begins, or begins again.

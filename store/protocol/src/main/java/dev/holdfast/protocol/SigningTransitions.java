@@ -32,7 +32,7 @@ final class SigningTransitions {
     DomainName apex = ((KeyChange.OfZone) keys).zone();
     Optional<Zone> zone = state.zones().find(apex);
     if (zone.isEmpty()) {
-      return Transition.refused(state, Rule.NO_SUCH_ZONE, apex, "a zone of this name", "none");
+      return Transition.refused(state, new Refusal.NoSuchZone(apex));
     }
     SigningTransitions transitions = new SigningTransitions(state, zone.get(), change);
     return zone.get()
@@ -41,12 +41,12 @@ final class SigningTransitions {
         .orElseGet(() ->
             keys instanceof KeyChange.SignZone sign
                 ? SigningStart.signZone(state, zone.get(), sign, change)
-                : transitions.refused(Rule.NOT_SIGNED, "a zone that the nodes sign", "none"));
+                : transitions.refused(new Refusal.NotSigned(apex)));
   }
 
   private Transition change(Signing signing, KeyChange keys) {
     return switch (keys) {
-      case KeyChange.SignZone _ -> refused(Rule.KEYS_IN_USE, "a zone without keys", "keys");
+      case KeyChange.SignZone _ -> refused(new Refusal.SignedAlready(zone.name()));
       case KeyChange.SetSigning set -> setSigning(signing, set);
       case KeyChange.RollKey roll -> rollKey(signing, roll.next());
       case KeyChange.UnsignZone unsign -> unsignZone(signing, unsign.atOnce());
@@ -59,9 +59,10 @@ final class SigningTransitions {
   private Transition setSigning(Signing signing, KeyChange.SetSigning set) {
     if (!set.policy().validity().equals(signing.policy().validity())) {
       return refused(
-          Rule.KEYS_IN_USE,
-          "the validity %d s".formatted(signing.policy().validity().toSeconds()),
-          "%d s".formatted(set.policy().validity().toSeconds()));
+          new Refusal.OtherValidity(
+              zone.name(),
+              signing.policy().validity().toSeconds(),
+              set.policy().validity().toSeconds()));
     }
     Stage stage = signing.stage();
     if (set.otherKeys().filter(keys -> !keys.isEmpty()).isPresent()) {
@@ -73,7 +74,7 @@ final class SigningTransitions {
     }
     Signing changed = signing.with(set.policy()).with(stage);
     return SigningStart.unusable(zone.name(), changed)
-        .map(refusal -> Transition.of(state, Outcome.Refused.because(refusal)))
+        .map(refusal -> Transition.refused(state, refusal))
         .orElseGet(() -> store(Optional.of(changed)));
   }
 
@@ -82,15 +83,7 @@ final class SigningTransitions {
     if (steps.mayRoll(next.dnskey().isKsk())) {
       return store(Optional.of(steps.roll(next)));
     }
-    return refused(
-        Rule.KEYS_IN_USE,
-        "no other step under way",
-        switch (signing.stage().kind()) {
-          case STARTING -> "its signing has only begun";
-          case SIGNED -> "that key is being rolled";
-          case SHARED -> "another signer shares it";
-          case ENDING -> "it is being unsigned";
-        });
+    return refused(new Refusal.KeyStepUnderWay(zone.name(), signing.stage().kind()));
   }
 
   private Transition unsignZone(Signing signing, boolean atOnce) {
@@ -187,7 +180,7 @@ final class SigningTransitions {
             signing.ksk().active().dnskey().tag());
   }
 
-  private Transition refused(String rule, String limit, String figure) {
-    return Transition.refused(state, rule, zone.name(), limit, figure);
+  private Transition refused(Refusal refusal) {
+    return Transition.refused(state, refusal);
   }
 }

@@ -22,25 +22,17 @@ final class StagingLimits {
     long ofCaller = octets(state, caller);
     if (ofCaller + more > state.most(Limit.STAGED_OCTETS_OF_CALLER)) {
       return Optional.of(
-          new Refusal(
-              Rule.STAGED_OCTETS_OF_CALLER,
-              "plan " + plan.generation(),
-              "at most %d octets in the open plans of one caller%s"
-                  .formatted(
-                      state.most(Limit.STAGED_OCTETS_OF_CALLER),
-                      state.isBounded() ? "" : "; seal some, or clean up"),
-              "%d of %s with this chunk".formatted(ofCaller + more, caller)));
+          new Refusal.TooManyOctetsOfCaller(
+              plan.generation(),
+              caller,
+              state.most(Limit.STAGED_OCTETS_OF_CALLER),
+              ofCaller + more));
     }
     long inAll = state.plans().totals().octets();
     if (inAll + more > state.most(Limit.STAGED_OCTETS)) {
       return Optional.of(
-          new Refusal(
-              Rule.STAGED_OCTETS,
-              "plan " + plan.generation(),
-              "at most %d octets in all plans%s"
-                  .formatted(
-                      state.most(Limit.STAGED_OCTETS), state.isBounded() ? "" : "; clean up"),
-              "%d with this chunk".formatted(inAll + more)));
+          new Refusal.TooManyOctets(
+              plan.generation(), state.most(Limit.STAGED_OCTETS), inAll + more));
     }
     return Optional.empty();
   }

@@ -1,7 +1,6 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.access.Access;
-import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.freeze.Freezes;

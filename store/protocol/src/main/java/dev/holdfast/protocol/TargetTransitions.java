@@ -23,8 +23,7 @@ final class TargetTransitions {
   static Transition claimEnactment(State state, Command.ClaimEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
-      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-          Transition.of(state, Outcome.Refused.because(refusal));
+      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };
   }
 
@@ -35,15 +34,10 @@ final class TargetTransitions {
     Instant expiresAt = state.clock().plus(command.validFor());
     OutsideTarget claimed = target.with(command.generation(), new Claim(expiresAt, change));
     Targets after = targets.with(claimed);
-    return tooMany(
-            "targets; forget some",
-            Rule.TOO_MANY_TARGETS,
-            after.all().size(),
-            state.most(Limit.TARGETS))
-        .or(() ->
-            tooMany(
-                "claims; clean up", Rule.TOO_MANY_CLAIMS, after.claims(), state.most(Limit.CLAIMS)))
-        .map(refusal -> Transition.of(state, Outcome.Refused.because(refusal)))
+    return Limit.TARGETS
+        .check(state, after.all().size(), Refusal.TooManyTargets::new)
+        .or(() -> Limit.CLAIMS.check(state, after.claims(), Refusal.TooManyClaims::new))
+        .map(refusal -> Transition.refused(state, refusal))
         .orElseGet(() ->
             Transition.of(
                 state.with(after),
@@ -62,8 +56,7 @@ final class TargetTransitions {
   static Transition reportEnactment(State state, Command.ReportEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> report(state, plan, command, change);
-      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-          Transition.of(state, Outcome.Refused.because(refusal));
+      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };
   }
 
@@ -95,64 +88,30 @@ final class TargetTransitions {
       return Transition.of(state, outcome);
     }
     Targets after = targets.with(target);
-    return tooMany(
-            "targets; forget some",
-            Rule.TOO_MANY_TARGETS,
-            after.all().size(),
-            state.most(Limit.TARGETS))
-        .or(() ->
-            tooMany(
-                "endpoints reported of all targets; forget some",
-                Rule.TOO_MANY_REPORTS,
-                after.reports(),
-                state.most(Limit.REPORTS)))
-        .map(refusal -> Transition.of(state, Outcome.Refused.because(refusal)))
+    return Limit.TARGETS
+        .check(state, after.all().size(), Refusal.TooManyTargets::new)
+        .or(() -> Limit.REPORTS.check(state, after.reports(), Refusal.TooManyReports::new))
+        .map(refusal -> Transition.refused(state, refusal))
         .orElseGet(() -> Transition.of(state.with(after), outcome));
   }
 
   private static Optional<Refusal> problem(
       OutsideTarget target, Plan.Sealed plan, DomainName owner) {
     if (!plan.contents().covers(owner)) {
-      return Optional.of(
-          new Refusal(
-              Rule.NOT_IN_PLAN,
-              owner.toString(),
-              "an endpoint that plan %d names".formatted(plan.generation()),
-              "it not named"));
+      return Optional.of(new Refusal.NotInPlan(owner, plan.generation()));
     }
     long held = target.generationAt(owner);
     return plan.generation() >= held
         ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Rule.STALE_REPORT,
-                owner.toString(),
-                "a generation above " + held,
-                "generation " + plan.generation()));
+        : Optional.of(new Refusal.StaleReport(owner, held, plan.generation()));
   }
 
   static Transition forgetTarget(State state, Command.ForgetTarget command) {
     if (state.targets().find(command.target()).isEmpty()) {
-      return Transition.refused(
-          state,
-          Rule.NO_SUCH_TARGET,
-          "target " + command.target(),
-          "a target that was claimed for or reported",
-          "none of this name");
+      return Transition.refused(state, new Refusal.NoSuchTarget(command.target()));
     }
     return Transition.of(
         state.with(state.targets().without(command.target())),
         new Outcome.TargetForgotten(command.target()));
-  }
-
-  private static Optional<Refusal> tooMany(String things, String rule, long count, long limit) {
-    return count <= limit
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                rule,
-                "the store",
-                "at most %d %s".formatted(limit, things),
-                "%d with this".formatted(count)));
   }
 }

@@ -11,7 +11,7 @@ record Transition(State state, Outcome outcome, List<Event> events) {
     return new Transition(state, outcome, List.of(events));
   }
 
-  static Transition refused(State state, String rule, Object subject, String limit, String figure) {
-    return of(state, Outcome.Refused.because(new Refusal(rule, subject.toString(), limit, figure)));
+  static Transition refused(State state, Refusal refusal) {
+    return of(state, Outcome.Refused.because(refusal));
   }
 }

@@ -28,15 +28,14 @@ final class ZoneTransitions {
   static Transition createZone(State state, Command.CreateZone command, Change change) {
     DomainName name = command.zone();
     if (state.zones().find(name).isPresent()) {
-      return Transition.refused(
-          state, Rule.ZONE_EXISTS, name, "a zone that does not exist yet", "it existing");
+      return Transition.refused(state, new Refusal.ZoneExists(name));
     }
     if (!command.apex().has(RecordType.NS)) {
       return needsNameServer(state, name);
     }
     Optional<Refusal> overlap = overlap(state, name);
     if (overlap.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(overlap.get()));
+      return Transition.refused(state, overlap.get());
     }
     State drawn = state.drawingGeneration();
     Zone zone = created(state, name, command.soa());
@@ -65,19 +64,17 @@ final class ZoneTransitions {
   static Transition importZone(State state, Command.ImportZone command, Change change) {
     Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
     if (problem.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(problem.get()));
+      return Transition.refused(state, problem.get());
     }
     Freezes freezes = state.freezes();
     Optional<Freeze> freeze = freezes.ofZone(command.zone()).or(freezes::ofStore);
     if (freeze.isPresent()) {
-      return Transition.refused(
-          state, Rule.FROZEN, command.zone(), "no freeze in force", freeze.get().message());
+      return Transition.refused(state, new Refusal.Frozen(command.zone(), freeze.get()));
     }
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
           importZone(state, plan, command, change);
-      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
-          Transition.of(state, Outcome.Refused.because(refusal));
+      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
     };
   }
 
@@ -92,7 +89,7 @@ final class ZoneTransitions {
       }
       Optional<Refusal> overlap = overlap(state, name);
       if (overlap.isPresent()) {
-        return Transition.of(state, Outcome.Refused.because(overlap.get()));
+        return Transition.refused(state, overlap.get());
       }
     }
     Zone zone =
@@ -149,11 +146,7 @@ final class ZoneTransitions {
     if (found.zone().filter(there -> there.name().equals(zone)).isPresent()) {
       writer.propose(found, contents);
     } else {
-      writer.refuse(
-          Rule.OUTSIDE_ZONE,
-          owner,
-          "a name in zone " + zone,
-          found.zone().map(there -> "one in zone " + there.name()).orElse("one in no zone"));
+      writer.refuse(new Refusal.OutsideZone(owner, zone, found.zone().map(Zone::name)));
     }
   }
 
@@ -186,29 +179,23 @@ final class ZoneTransitions {
     DomainName name = command.zone();
     Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
     if (problem.isPresent()) {
-      return Transition.of(state, Outcome.Refused.because(problem.get()));
+      return Transition.refused(state, problem.get());
     }
     Optional<Zone> zone = state.zones().find(name);
     if (zone.isEmpty()) {
-      return Transition.refused(state, Rule.NO_SUCH_ZONE, name, "a zone of this name", "none");
+      return Transition.refused(state, new Refusal.NoSuchZone(name));
     }
     Optional<Freeze> freeze = held(state, name);
     if (freeze.isPresent()) {
-      return Transition.refused(
-          state, Rule.FROZEN, name, "no freeze in force", freeze.get().message());
+      return Transition.refused(state, new Refusal.Frozen(name, freeze.get()));
     }
     if (zone.get().signing().isPresent()) {
-      return Transition.refused(state, Rule.KEYS_IN_USE, name, "an unsigned zone", "keys");
+      return Transition.refused(state, new Refusal.StillSigned(name));
     }
     int answering = answering(zone.get());
     OverrideUse overrides = OverrideUse.of(state, command.overrides());
     if (answering > 0 && !overrides.lift(Rule.ZONE_NOT_EMPTY, name)) {
-      return Transition.refused(
-          state,
-          Rule.ZONE_NOT_EMPTY,
-          name,
-          "no endpoint that answers, or an override",
-          "%d that answer".formatted(answering));
+      return Transition.refused(state, new Refusal.ZoneNotEmpty(name, answering));
     }
     Transition deleted =
         Transition.of(
@@ -258,8 +245,7 @@ final class ZoneTransitions {
   }
 
   private static Transition needsNameServer(State state, DomainName name) {
-    return Transition.refused(
-        state, Rule.ZONE_NEEDS_NAME_SERVER, name, "at least 1 NS record at the apex", "none");
+    return Transition.refused(state, new Refusal.NoNameServer(name));
   }
 
   /// A zone may be created within another only where the outer zone delegates the name or answers
@@ -273,13 +259,7 @@ final class ZoneTransitions {
         .filter(entry -> !entry.getValue().isRetired())
         .filter(entry -> !state.hasZoneRules() || isAnsweredBy(state, parent.get(), entry.getKey()))
         .findFirst()
-        .map(entry ->
-            new Refusal(
-                Rule.ZONE_OVERLAP,
-                name.toString(),
-                "no answering endpoint of %s at or below it, or a delegation"
-                    .formatted(parent.get().name()),
-                entry.getKey().toString()));
+        .map(entry -> new Refusal.ZoneOverlap(name, parent.get().name(), entry.getKey()));
   }
 
   private static boolean isAnsweredBy(State state, Zone zone, DomainName owner) {

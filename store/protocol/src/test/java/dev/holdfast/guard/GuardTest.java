@@ -24,7 +24,7 @@ class GuardTest {
   void neverEmptyProtectsTheLastAddressNameServerOrAnswer() {
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, a(2), a(1))).isEmpty();
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, a(2), RecordSets.NONE))
-        .contains(new Guard.Violation("at least 1 address", "0 would be left of 2 now live"));
+        .contains(new Guard.Violation.RunsOut(Guard.Essential.ADDRESS, 2));
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, RecordSets.NONE, RecordSets.NONE))
         .isEmpty();
     assertThat(judge(new NeverEmpty(), GuardSettings.NONE, of(RecordType.NS, name()), a(1)))
@@ -76,7 +76,7 @@ class GuardTest {
     GuardSettings two = settings(OptionalInt.of(2), NO, Optional.empty());
     assertThat(judge(new MinAddresses(), two, a(3), a(2))).isEmpty();
     assertThat(judge(new MinAddresses(), two, a(2), a(1)))
-        .contains(new Guard.Violation("at least 2 addresses", "1, 2 now"));
+        .contains(new Guard.Violation.TooFewAddresses(2, 1, 2));
     assertThat(judge(new MinAddresses(), two, RecordSets.NONE, a(1))).isPresent();
     assertThat(judge(new MinAddresses(), two, RecordSets.NONE, text())).isEmpty();
     assertThat(judge(new MinAddresses(), two, a(1), a(1))).isEmpty();
@@ -98,8 +98,7 @@ class GuardTest {
     GuardSettings half = settings(NO, OptionalInt.of(50), Optional.empty());
     assertThat(judge(new MaxRemoval(), half, a(4), a(2))).isEmpty();
     assertThat(judge(new MaxRemoval(), half, a(4), a(1)))
-        .contains(
-            new Guard.Violation("at most 50 % of the addresses removed in one change", "3 of 4"));
+        .contains(new Guard.Violation.TooManyRemoved(50, 3, 4));
     assertThat(judge(new MaxRemoval(), half, a(3), a(1))).isPresent();
     assertThat(judge(new MaxRemoval(), half, a(0), a(1))).isEmpty();
     assertThat(judge(new MaxRemoval(), GuardSettings.NONE, a(4), RecordSets.NONE)).isEmpty();
@@ -115,10 +114,7 @@ class GuardTest {
     assertThat(velocity(slow, 4, 2, 0)).isEmpty();
     assertThat(velocity(slow, 3, 2, 1)).isEmpty();
     assertThat(velocity(slow, 2, 1, 2))
-        .contains(
-            new Guard.Violation(
-                "at most 50 % of the addresses removed within 90 min",
-                "3 of 4, 2 of them before this change"));
+        .contains(new Guard.Violation.RemovedTooFast(50, Duration.ofMinutes(90), 3, 4, 2));
     assertThat(velocity(slow, 1, 1, 5)).as("what takes nothing away passes").isEmpty();
     assertThat(velocity(GuardSettings.NONE, 4, 0, 0)).isEmpty();
   }
@@ -144,8 +140,7 @@ class GuardTest {
     assertThat(MaxEndpointsChanged.judge(tenth, 1, 2)).isEmpty();
     assertThat(MaxEndpointsChanged.judge(tenth, 2, 20)).isEmpty();
     assertThat(MaxEndpointsChanged.judge(tenth, 2, 19))
-        .contains(
-            new Guard.Violation("at most 10 % of the zone's endpoints changed at once", "2 of 19"));
+        .contains(new Guard.Violation.TooManyChanged(10, 2, 19));
     assertThat(MaxEndpointsChanged.judge(GuardSettings.NONE, 20, 20)).isEmpty();
   }
 
@@ -163,7 +158,7 @@ class GuardTest {
     assertThat(judge(new TtlInRange(), range, RecordSets.NONE, a(1, 30))).isEmpty();
     assertThat(judge(new TtlInRange(), range, RecordSets.NONE, a(1, 60))).isEmpty();
     assertThat(judge(new TtlInRange(), range, RecordSets.NONE, a(1, 29)))
-        .contains(new Guard.Violation("TTLs of 30 to 60 seconds", "A with 29 seconds"));
+        .contains(new Guard.Violation.TtlOutOfRange(30, 60, RecordType.A, 29));
     assertThat(judge(new TtlInRange(), range, RecordSets.NONE, a(1, 61))).isPresent();
     assertThat(judge(new TtlInRange(), GuardSettings.NONE, RecordSets.NONE, a(1, 0))).isEmpty();
   }
@@ -174,9 +169,9 @@ class GuardTest {
         new GuardSettings(
             NO, NO, Optional.empty(), NO, Optional.empty(), Optional.of(true), Optional.empty());
     assertThat(judge(new Families(), both, RecordSets.NONE, a(1)))
-        .contains(new Guard.Violation("both A and AAAA", "A alone"));
+        .contains(new Guard.Violation.OneFamily(RecordType.A));
     assertThat(judge(new Families(), both, RecordSets.NONE, aaaa()))
-        .contains(new Guard.Violation("both A and AAAA", "AAAA alone"));
+        .contains(new Guard.Violation.OneFamily(RecordType.AAAA));
     assertThat(judge(new Families(), both, RecordSets.NONE, text())).isEmpty();
     assertThat(
             judge(
@@ -201,7 +196,9 @@ class GuardTest {
             Optional.of(List.of(Network.of("192.0.2.0/30"), Network.of("10.0.0.0/8"))));
     assertThat(judge(new AllowedNetworks(), networks, RecordSets.NONE, a(3))).isEmpty();
     assertThat(judge(new AllowedNetworks(), networks, RecordSets.NONE, a(4)))
-        .contains(new Guard.Violation("addresses in 10.0.0.0/8, 192.0.2.0/30", "192.0.2.4"));
+        .contains(
+            new Guard.Violation.AddressNotAllowed(
+                "192.0.2.4", List.of(Network.of("10.0.0.0/8"), Network.of("192.0.2.0/30"))));
     assertThat(judge(new AllowedNetworks(), GuardSettings.NONE, RecordSets.NONE, a(4))).isEmpty();
   }
 

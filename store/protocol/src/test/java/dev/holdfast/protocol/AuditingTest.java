@@ -5,8 +5,7 @@ import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.holdfast.audit.AuditEntry;
-import dev.holdfast.audit.AuditLog;
+import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -40,11 +39,12 @@ class AuditingTest {
                 List.of("api.example. A"),
                 true,
                 "1 endpoints written as generation 2",
-                List.of()));
+                List.of(),
+                Optional.of(new AuditEntry.Facts(List.of(), 0, true, 0))));
   }
 
   @Test
-  void logsARefusalWithRuleLimitAndFigure() {
+  void logsARefusalWithItsCause() {
     store.apply(store.put("api.example.", a(1)));
     store.apply(store.delete("api.example."));
 
@@ -52,10 +52,14 @@ class AuditingTest {
     assertThat(last().result()).isEqualTo("refused");
     assertThat(last().revision()).isEqualTo(2);
     assertThat(last().subjects()).containsExactly("api.example.");
-    assertThat(last().refusals())
+    assertThat(facts().changed()).isFalse();
+    assertThat(facts().refusals())
         .containsExactly(
-            "never-empty at api.example.: the rule asks for at least 1 address; found 0 would be"
-                + " left of 1 now live");
+            new Refusal.GuardBroken(
+                owner("api.example."),
+                new Guard.Violation.RunsOut(Guard.Essential.ADDRESS, 1),
+                Refusal.SetBy.DEFAULT,
+                Optional.empty()));
   }
 
   @Test
@@ -153,9 +157,13 @@ class AuditingTest {
     List<Command.Put> ten = puts(10);
     store.apply(new Command.PutRecordSets(ten, List.of(), List.of()));
     assertThat(last().subjects()).hasSize(10);
-    assertThat(last().refusals()).hasSize(10);
+    assertThat(facts().refusals()).hasSize(10);
     store.apply(new Command.PutRecordSets(puts(11), List.of(), List.of()));
     assertThat(last().subjects()).hasSize(11).last().isEqualTo("and 1 more");
+    assertThat(facts().refusals()).hasSize(10);
+    assertThat(facts().refusalCount()).isEqualTo(11);
+    store.format(5);
+    store.apply(new Command.PutRecordSets(puts(11), List.of(), List.of()));
     assertThat(last().refusals()).hasSize(11).last().isEqualTo("and 1 more");
   }
 
@@ -206,13 +214,27 @@ class AuditingTest {
     return "%s %s: %s".formatted(entry.command(), entry.subjects(), entry.result());
   }
 
+  private AuditEntry.Facts facts() {
+    return last().facts().orElseThrow();
+  }
+
   private AuditEntry last() {
     return store.state().audit().entries().get(store.state().audit().last());
   }
 
   private static AuditEntry entry(long sequence) {
     return new AuditEntry(
-        sequence, Instant.EPOCH, 0, "", "", "OpenPlan", List.of(), true, "", List.of());
+        sequence,
+        Instant.EPOCH,
+        0,
+        "",
+        "",
+        "OpenPlan",
+        List.of(),
+        true,
+        "",
+        List.of(),
+        Optional.empty());
   }
 
   private static List<Command.Put> puts(int count) {

@@ -156,7 +156,7 @@ class FreezingTest {
   }
 
   private String figure(Command command) {
-    return ((Outcome.Refused) store.apply(command)).refusals().getFirst().figure();
+    return ((Outcome.Refused) store.apply(command)).refusals().getFirst().text().figure();
   }
 
   private static Command back(boolean freeze) {

@@ -289,11 +289,11 @@ class PermissionsTest {
             false);
     assertThat(Permissions.judge(store.state(), "ops", both))
         .hasValue(
-            new Refusal(
-                Rule.NOT_PERMITTED,
+            new Refusal.RoleMissing(
                 "ops",
-                "role operator over api.us.example.",
-                "operator over suffix eu.example."));
+                OPERATOR,
+                Optional.of(new Area.Name(OUTSIDE)),
+                List.of(new Grant(new Principal("ops"), OPERATOR, new Scope.Suffix(ZONE)))));
     grant("ops", OPERATOR, new Scope.Suffix(OUTSIDE));
     assertThat(Permissions.judge(store.state(), "ops", both)).isEmpty();
   }

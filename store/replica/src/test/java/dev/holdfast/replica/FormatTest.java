@@ -190,8 +190,12 @@ class FormatTest {
   }
 
   private void assertIsRecordedState(State state) throws IOException {
-    assertThat(Listing.of("State", state))
-        .containsSubsequence(Files.readAllLines(files.resolve("state.txt")));
+    // The listings of formats 3 to 5 have a line for an index that is derived and not stored.
+    List<String> recorded =
+        Files.readAllLines(files.resolve("state.txt")).stream()
+            .filter(line -> !line.startsWith("State.requests.spent.places"))
+            .toList();
+    assertThat(Listing.of("State", state)).containsSubsequence(recorded);
     assertThat(StateHash.of(state)).hasToString(Files.readString(files.resolve("hash")).strip());
   }
 

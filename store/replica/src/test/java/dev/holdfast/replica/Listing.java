@@ -18,7 +18,7 @@ final class Listing {
 
   /// Components that are computed from others.
   private static final Set<String> DERIVED =
-      Set.of("answering", "octets", "heldAt", "sequenceById");
+      Set.of("answering", "octets", "heldAt", "sequenceById", "places");
 
   private final List<String> lines = new ArrayList<>();
 

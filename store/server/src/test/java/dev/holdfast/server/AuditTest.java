@@ -2,16 +2,28 @@ package dev.holdfast.server;
 
 import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Timestamp;
-import dev.holdfast.audit.AuditLog;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.AuditEntry.Facts;
+import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Refusal.RequestIdReused;
 import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.State;
+import dev.holdfast.v1.AccessRole;
+import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.AuditServiceGrpc;
+import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RevokeRoleRequest;
+import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.StreamAuditRequest;
 import dev.holdfast.v1.StreamAuditResponse;
 import io.grpc.StatusException;
@@ -24,6 +36,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: promise 8. A stream of the audit log sends every command and every refusal once and in
 /// order, or fails.
@@ -102,6 +116,124 @@ class AuditTest {
     assertThat(entry.getRefusalsList())
         .anySatisfy(refusal ->
             assertThat(refusal).contains("stale-generation", "api.example.", "generation"));
+  }
+
+  private void useFormat(int format) {
+    one.replica().continueFrom(one.replica().applied().state().with(Rules.of(format)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void aNameThatLooksLikeATimeIsOnlyAName(int format) {
+    useFormat(format);
+    RevokeRoleRequest revoke =
+        RevokeRoleRequest.newBuilder()
+            .setPrincipal("2026-01-01T10:00Z")
+            .setRole(AccessRole.ACCESS_ROLE_READER)
+            .setScope(AccessScope.newBuilder().setStore(true))
+            .build();
+
+    Refusal refusal =
+        Failures.refusal(
+            () -> AccessServiceGrpc.newBlockingStub(one.node().channel()).revokeRole(revoke));
+    apply(1);
+
+    assertThat(refusal.getMessage()).startsWith("2026-01-01T10:00Z has no role (role-not-granted)");
+    assertThat(entries(after(0))).hasSize(2);
+    assertThat(entries(after(0)).getFirst().getRefusalsList())
+        .containsExactly(
+            format == 5
+                ? "role-not-granted at 2026-01-01T10:00Z: the rule asks for reader over the store; found no role"
+                : "2026-01-01T10:00Z has no role (role-not-granted)");
+  }
+
+  @Test
+  void namesTheSettingThatRefusedEvenAfterItIsGone() {
+    Planner planner = one.planner();
+    planner.importZone(address("api.example.", "192.0.2.1", "192.0.2.2"));
+    SetGuardsRequest none =
+        SetGuardsRequest.newBuilder()
+            .setZone("example.")
+            .setEndpoint("api.example.")
+            .setSettings(GuardSettings.getDefaultInstance())
+            .build();
+    one.node()
+        .guards()
+        .setGuards(
+            none.toBuilder().setSettings(GuardSettings.newBuilder().setMinAddresses(2)).build());
+    long plan = planner.seal(address("api.example.", "192.0.2.1"));
+    Failures.refusal(() -> planner.enactAll(plan));
+    one.node().guards().setGuards(none);
+
+    AuditEntry entry = entries(after(0)).reversed().get(1);
+
+    assertThat(entry.getRefusalsList())
+        .containsExactly(
+            "api.example. would have 1 address; its own setting requires 2 (min-addresses)");
+    assertThat(entry.getRefusalDetails(0).getCause()).isEqualTo("too-few-addresses");
+    assertThat(entry.getRefusalDetails(0).getFieldsMap())
+        .containsEntry("least", "2")
+        .containsEntry("set_by", "endpoint");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void showsWhichEntryMadeAPlanLive(int format) {
+    useFormat(format);
+    Planner planner = one.planner();
+    long imported = planner.importZone(address("api.example.", "192.0.2.1"));
+    long plan = planner.seal(address("api.example.", "192.0.2.2"));
+    planner.enactAll(plan);
+    planner.enactAll(plan);
+    Failures.refusal(() -> planner.enactAll(imported));
+
+    assertThat(entries(after(0)))
+        .filteredOn(entry -> entry.getEnactedPlan() > 0)
+        .extracting(AuditEntry::getEnactedPlan, AuditEntry::getUnchanged)
+        .containsExactly(
+            tuple(imported, false), tuple(plan, false), tuple(plan, true), tuple(imported, true));
+  }
+
+  @Test
+  void anEntryThatCannotBeShownDoesNotEndTheStream() {
+    State empty = State.EMPTY;
+    // No calendar has this time.
+    var facts = new Facts(List.of(new RequestIdReused("r-1", Instant.MAX)), 1, false, 0);
+    var broken =
+        new dev.holdfast.protocol.AuditEntry(
+            1,
+            Instant.EPOCH,
+            0,
+            "ada",
+            "",
+            "OpenPlan",
+            List.of(),
+            false,
+            "refused",
+            List.of(),
+            Optional.of(facts));
+    one.replica()
+        .continueFrom(
+            new State(
+                empty.rules(),
+                empty.counters(),
+                empty.zones(),
+                empty.plans(),
+                empty.targets(),
+                empty.backends(),
+                empty.freezes(),
+                empty.overrides(),
+                empty.access(),
+                empty.requests(),
+                empty.audit().with(broken),
+                empty.planners()));
+    apply(1);
+
+    List<AuditEntry> entries = entries(after(0));
+
+    assertThat(entries).extracting(AuditEntry::getCaller).containsExactly("ada", "busy");
+    assertThat(entries.getFirst().getResult()).contains("cannot be shown in full");
+    assertThat(entries.getFirst().getRefusals(0)).contains("r-1");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.protocol.Rules;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
@@ -12,12 +13,16 @@ import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.EnactPlanRequest;
+import dev.holdfast.v1.FreezeRequest;
+import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GrantRoleRequest;
+import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc.PlanServiceBlockingStub;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RevokeRoleRequest;
 import dev.holdfast.v1.SealPlanRequest;
@@ -100,6 +105,47 @@ class DisclosureTest {
         .setHeader(RequestHeader.newBuilder().setRequestId("same-id"))
         .addRecordSets(Planner.set(name, "A", "192.0.2.9"))
         .build();
+  }
+
+  @Test
+  void aRefusalThatWasStoredAsTextShowsOnlyRuleAndSubjectToOthersThanReadersOfAll() {
+    one.replica().continueFrom(one.replica().applied().state().with(Rules.of(5)));
+    one.node()
+        .freezes()
+        .freeze(
+            FreezeRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("merger"))
+                .addEndpoints("www.other.")
+                .build());
+    GetOutcomeRequest outcome = GetOutcomeRequest.newBuilder().setRequestId("same-id").build();
+    try (RunningNode.Connection other = one.node().connectAs("stranger")) {
+      var recordSets = RecordSetServiceGrpc.newBlockingStub(other.channel());
+
+      Refusal fresh = Failures.refusal(() -> recordSets.putRecordSets(put("www.other.")));
+      Refusal repeated = Failures.refusal(() -> recordSets.putRecordSets(put("www.other.")));
+      Refusal remembered =
+          OutcomeServiceGrpc.newBlockingStub(other.channel())
+              .getOutcome(outcome)
+              .getRefused()
+              .getRefusals(0);
+
+      assertThat(fresh.getMessage()).startsWith("www.other. is frozen by tester since");
+      assertThat(fresh.getFieldsMap()).containsEntry("author", "tester");
+      assertThat(List.of(repeated, remembered))
+          .allSatisfy(refusal -> {
+            assertThat(refusal.getRule()).isEqualTo("frozen");
+            assertThat(refusal.getSubject()).isEqualTo("www.other.");
+            assertThat(refusal.toString()).doesNotContain("tester", "merger");
+          });
+    }
+    Refusal ofAdmin =
+        OutcomeServiceGrpc.newBlockingStub(one.node().channel())
+            .getOutcome(outcome)
+            .getRefused()
+            .getRefusals(0);
+    assertThat(ofAdmin.getMessage())
+        .startsWith("frozen at www.other.: the rule asks for no freeze in force")
+        .endsWith(": merger");
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.audit.AuditEntry;
+import dev.holdfast.protocol.AuditEntry;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.Rule;

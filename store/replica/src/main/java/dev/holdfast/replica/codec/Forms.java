@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.Refusal;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -44,6 +45,21 @@ final class Forms {
   record Fixed32(int value) {}
 
   record Fixed64(long value) {}
+
+  /// A refusal has either its four texts, as in all formats before 6, or its cause.
+  record TextOrCause(
+      String rule, String subject, String limit, String figure, Optional<Refusal> cause) {
+
+    static TextOrCause of(Refusal refusal) {
+      return refusal instanceof Refusal.Text(var rule, var subject, var limit, var figure)
+          ? new TextOrCause(rule, subject, limit, figure, Optional.empty())
+          : new TextOrCause("", "", "", "", Optional.of(refusal));
+    }
+
+    Refusal refusal() {
+      return cause.orElseGet(() -> new Refusal.Text(rule, subject, limit, figure));
+    }
+  }
 
   private static final Map<Class<?>, Form> KNOWN = new HashMap<>();
 
@@ -85,6 +101,11 @@ final class Forms {
         Scalar.number(RecordType.class, RecordType::code, code -> RecordType.of((int) code)));
     KNOWN.put(RecordSets.class, contents());
     KNOWN.put(Change.class, change());
+    // This comes last, because the causes are made of the forms above.
+    KNOWN.put(
+        Refusal.class,
+        message(TextOrCause.class)
+            .as(it -> TextOrCause.of((Refusal) it), it -> ((TextOrCause) it).refusal()));
   }
 
   private Forms() {}

@@ -1,11 +1,11 @@
 package dev.holdfast.replica.codec;
 
-import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.AuditEntry;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
@@ -161,6 +161,7 @@ final class ItemCodec {
         .flag(entry.accepted())
         .text(entry.result())
         .texts(entry.refusals());
+    entry.facts().ifPresent(form::stored);
   }
 
   private static ItemEncoder of(ItemEncoder form, Item kind) {

@@ -1,8 +1,6 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.access.Access;
-import dev.holdfast.audit.AuditEntry;
-import dev.holdfast.audit.AuditLog;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
@@ -19,6 +17,8 @@ import dev.holdfast.outside.Targets;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.AuditEntry;
+import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.protocol.Counters;
 import dev.holdfast.protocol.ForgottenRequestIds;
 import dev.holdfast.protocol.RequestTable;

@@ -2,7 +2,6 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.access.Grant;
 import dev.holdfast.access.Token;
-import dev.holdfast.audit.AuditEntry;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
@@ -17,6 +16,7 @@ import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.AuditEntry;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.Digest;

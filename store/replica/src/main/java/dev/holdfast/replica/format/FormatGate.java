@@ -20,9 +20,6 @@ import java.util.function.Supplier;
 /// an entry that it cannot read.
 public final class FormatGate {
 
-  /// The rule that refuses a command which some member cannot read yet.
-  public static final String RULE = "format-not-yet";
-
   private final int newest;
   private volatile int inUse;
   private volatile String waitingFor = "the leader raises it once every member knows it";
@@ -76,11 +73,6 @@ public final class FormatGate {
             Reply.first(
                 revision,
                 Outcome.Refused.because(
-                    new Refusal(
-                        RULE,
-                        command,
-                        "format version %d in use, which every member has to know"
-                            .formatted(version),
-                        "version %d in use: %s".formatted(inUse, waitingFor)))));
+                    new Refusal.FormatNotYet(command, version, inUse, waitingFor))));
   }
 }

@@ -46,8 +46,8 @@ final class EventJson {
       json.beginObject();
       json.name("rule").value(refusal.rule());
       json.name("subject").value(refusal.subject());
-      json.name("limit").value(refusal.limit());
-      json.name("figure").value(refusal.figure());
+      json.name("limit").value(refusal.text().limit());
+      json.name("figure").value(refusal.text().figure());
       json.endObject();
     }
     json.endArray();

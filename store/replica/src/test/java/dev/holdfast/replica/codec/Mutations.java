@@ -8,7 +8,6 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import io.vavr.collection.HashMap;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -52,8 +51,10 @@ final class Mutations {
       case Optional<?> some -> ofOptional(path, some);
       case TreePSet<?> _ -> List.of();
       case TreePMap<?, ?> map -> ofMap(path, map);
-      case HashMap<?, ?> _ -> List.of();
+
       case RecentValues<?> row -> ofRow(path, row);
+      case SortedTable<?, ?> _ when path.endsWith(".sequenceById") || path.endsWith(".places") ->
+          List.of();
       case SortedTable<?, ?> table -> ofTable(path, table);
       case List<?> list -> ofList(path, list);
       case Rules _ -> List.of();

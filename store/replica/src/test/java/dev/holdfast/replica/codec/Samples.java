@@ -75,7 +75,7 @@ final class Samples {
     if (type == long.class || type == Long.class) {
       return random.nextLong(1, 1L << random.nextInt(1, 63));
     }
-    if (type == int.class) {
+    if (type == int.class || type == Integer.class) {
       return random.nextInt(1, 1 << random.nextInt(1, 31));
     }
     if (type == boolean.class) {
@@ -124,6 +124,9 @@ final class Samples {
     }
     if (type == Serial.class) {
       return new Serial(random.nextInt() | 1);
+    }
+    if (type == Network.class) {
+      return Network.of("192.0.%d.0/24".formatted(random.nextInt(256)));
     }
     if (type == GuardSettings.class) {
       return guards();

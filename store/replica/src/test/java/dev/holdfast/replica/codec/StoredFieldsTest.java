@@ -35,6 +35,7 @@ class StoredFieldsTest {
         List.of(
             Request.class,
             Reply.class,
+            Forms.TextOrCause.class,
             StateRecord.class,
             LogEntry.Stored.class,
             BackupManifest.class)) {

@@ -274,7 +274,7 @@ public final class DriftSurvey {
     return isOfOtherZone
         ? "the plan changes too many endpoints of another zone at once (%s)"
             .formatted(refusal.rule())
-        : RefusalText.withoutNextStep(refusal, state);
+        : RefusalText.withoutNextStep(refusal);
   }
 
   private DriftCause cause(Entry entry) {

@@ -1,9 +1,9 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.audit.AuditEntry;
-import dev.holdfast.audit.AuditLog;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.protocol.AuditEntry;
+import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.server.translation.AuditMessages;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.StreamAuditResponse;

@@ -3,7 +3,6 @@ package dev.holdfast.server.service;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.server.call.CallLogContext;
 import dev.holdfast.server.translation.RefusalText;
@@ -50,7 +49,7 @@ final class ChangeLog {
         .log(
             "{} was denied: {}{}",
             command(request),
-            RefusalText.of(refusal, State.EMPTY),
+            RefusalText.of(refusal),
             leftOut == 0 ? "" : "; %d more were denied and not logged".formatted(leftOut));
   }
 

@@ -252,7 +252,10 @@ final class Changes {
       Request request, Committed committed, Class<O> expected) {
     State after = replica.applied().state();
     ResponseHeader header = headers.of(committed);
-    Outcome outcome = committed.reply().outcome();
+    Outcome outcome =
+        committed.reply().repeat()
+            ? Permissions.disclosed(committed.reply().outcome(), after, request.caller())
+            : committed.reply().outcome();
     outcome.refusals().forEach(refusal -> refusedRules.accept(refusal.rule()));
     ChangeLog.committed(request, committed);
     if (outcome instanceof Outcome.Refused refused) {
@@ -279,7 +282,7 @@ final class Changes {
   /// The failure of a request that is refused before it enters the log.
   RuntimeException refused(Refusal refusal) {
     refusedRules.accept(refusal.rule());
-    return new Failure.Refused(List.of(Refusals.message(refusal, state())), 1, Optional.empty())
+    return new Failure.Refused(List.of(Refusals.message(refusal)), 1, Optional.empty())
         .toException();
   }
 

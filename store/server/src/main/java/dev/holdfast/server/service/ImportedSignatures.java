@@ -3,7 +3,6 @@ package dev.holdfast.server.service;
 import dev.holdfast.dns.zonefile.FileSignatures;
 import dev.holdfast.dns.zonefile.SignatureEnd;
 import dev.holdfast.dns.zonefile.ZoneFile;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Refusal;
@@ -41,12 +40,7 @@ final class ImportedSignatures {
 
   static Optional<Refusal> refusal(ZoneFile zone) {
     return FileSignatures.problemForNode(zone)
-        .map(problem ->
-            new Refusal(
-                Guards.SIGNED_ZONE,
-                zone.apex().toString(),
-                "signatures that resolvers accept",
-                problem));
+        .map(problem -> new Refusal.BadSignatures(zone.apex(), problem));
   }
 
   /// About signatures that end.

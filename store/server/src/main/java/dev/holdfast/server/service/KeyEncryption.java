@@ -5,7 +5,6 @@ import dev.holdfast.dns.signer.PrivateKey;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Rule;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.signing.MemberReports;
@@ -47,8 +46,7 @@ record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> member
   }
 
   private static RuntimeException refused(Changes changes, DomainName zone, String lack) {
-    return changes.refused(
-        new Refusal(Rule.NO_SECRET, zone.toString(), "one secret at all nodes", lack));
+    return changes.refused(new Refusal.NoSecret(zone, lack));
   }
 
   /// `add` with its TSIG key encrypted, where the cluster has a secret. The leader encrypts other

@@ -1,7 +1,6 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Permissions;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RequestKeys;
@@ -14,7 +13,6 @@ import dev.holdfast.v1.RefusedOutcome;
 import dev.holdfast.v1.UnknownRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
-import java.util.stream.Stream;
 
 /// Returns the outcome of a request by its id.
 final class OutcomeService extends OutcomeServiceGrpc.OutcomeServiceImplBase {
@@ -53,11 +51,10 @@ final class OutcomeService extends OutcomeServiceGrpc.OutcomeServiceImplBase {
               .getRefusedBuilder()
               .setRevision(entry.reply().revision())
               .setAt(Times.message(entry.at()));
-      refused.refusals().stream()
+      requests
+          .refusals(refused)
           .limit(MAX_REFUSALS)
-          .map(refusal ->
-              requests.seesAll() ? refusal : Permissions.disclosed(refusal, Stream.empty()))
-          .map(refusal -> Refusals.message(refusal, requests.state()))
+          .map(Refusals::message)
           .forEach(outcome::addRefusals);
     } else {
       response.setAccepted(

@@ -10,7 +10,6 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.KeyChange;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Rule;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -117,8 +116,7 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
                     asked.zsk().map(key -> key.dnskey(Dnskey.ZSK)).stream())
                 .anyMatch(key -> !own.contains(key));
     if (asksForOtherKeys && !changes.isAnswered(request.getHeader())) {
-      throw changes.refused(
-          new Refusal(Rule.KEYS_IN_USE, zone.toString(), "a zone without keys", "keys"));
+      throw changes.refused(new Refusal.SignedAlready(zone));
     }
     List<Dnskey> others = asked.otherKeys().stream().filter(key -> !own.contains(key)).toList();
     if (asked.shared().orElse(false) && others.isEmpty() && signing.stage().otherKeys().isEmpty()) {
@@ -203,9 +201,7 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
 
   private RuntimeException notSigned(DomainName zone) {
     return changes.refused(
-        changes.hasZone(zone)
-            ? new Refusal(Rule.NOT_SIGNED, zone.toString(), "a zone that the nodes sign", "none")
-            : new Refusal(Rule.NO_SUCH_ZONE, zone.toString(), "a zone of this name", "none"));
+        changes.hasZone(zone) ? new Refusal.NotSigned(zone) : new Refusal.NoSuchZone(zone));
   }
 
   private static DomainName zone(String name) {

@@ -1,10 +1,11 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
-import dev.holdfast.audit.AuditEntry;
-import dev.holdfast.audit.AuditLog;
+import dev.holdfast.protocol.AuditEntry;
+import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Permissions;
+import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.protocol.State;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -35,6 +36,14 @@ record VisibleRequests(State state, String caller, boolean seesAll) {
     return state.requests().find(id).filter(entry -> seesAll || isOwn(entry));
   }
 
+  /// The refusals of a remembered request, without the names that the caller may not read.
+  Stream<Refusal> refusals(Outcome outcome) {
+    return seesAll
+        ? outcome.refusals().stream()
+        : Permissions.disclosed(outcome, state, caller).refusals().stream()
+            .map(refusal -> Permissions.disclosed(refusal, Stream.empty()));
+  }
+
   /// Requests from before this may be missing here; absent if none is.
   Optional<Instant> forgottenBefore(Instant now) {
     Stream<Instant> ends =
@@ -62,6 +71,6 @@ record VisibleRequests(State state, String caller, boolean seesAll) {
         && audited.at().equals(entry.at())
         && audited.result().equals(entry.reply().result())
         && (!(entry.reply().outcome() instanceof Outcome.Refused refused)
-            || audited.refusals().contains(refused.refusals().getFirst().message()));
+            || audited.lists(refused.refusals().getFirst()));
   }
 }

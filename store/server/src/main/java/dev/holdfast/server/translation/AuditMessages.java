@@ -1,25 +1,89 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.protocol.AuditEntry.Facts;
+import dev.holdfast.protocol.Refusal;
 import dev.holdfast.v1.AuditEntry;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Entries of the audit log as messages.
 public final class AuditMessages {
 
+  private static final Logger LOG = LoggerFactory.getLogger(AuditMessages.class);
+
+  /// The commands whose subjects are record sets, with the type as a number where the state machine
+  /// has no mnemonic for it.
+  private static final Set<String> OF_RECORD_SETS = Set.of("PutRecordSets", "DeleteRecordSets");
+
+  private static final Set<String> ENACTING = Set.of("EnactPlan", "ImportZone");
+  private static final String PLAN = "plan ";
+
   private AuditMessages() {}
 
-  public static AuditEntry entry(dev.holdfast.audit.AuditEntry entry) {
-    return AuditEntry.newBuilder()
-        .setSequence(entry.sequence())
-        .setAt(Times.message(entry.at()))
-        .setRevision(entry.revision())
-        .setCaller(entry.caller())
-        .setReason(entry.reason())
-        .setCommand(entry.command())
-        .addAllSubjects(entry.subjects().stream().map(TypeText::withMnemonics).toList())
-        .setAccepted(entry.accepted())
-        .setResult(entry.result())
-        .addAllRefusals(entry.refusals().stream().map(RefusalText::ofStored).toList())
-        .build();
+  /// An entry that cannot be put into words is sent as it is stored, with a note, because a failure
+  /// would end every stream that covers the entry.
+  public static AuditEntry entry(dev.holdfast.protocol.AuditEntry entry) {
+    AuditEntry stored =
+        AuditEntry.newBuilder()
+            .setSequence(entry.sequence())
+            .setAt(Times.message(entry.at()))
+            .setRevision(entry.revision())
+            .setCaller(entry.caller())
+            .setReason(entry.reason())
+            .setCommand(entry.command())
+            .addAllSubjects(entry.subjects())
+            .setAccepted(entry.accepted())
+            .setResult(entry.result())
+            .addAllRefusals(entry.refusals())
+            .build();
+    try {
+      AuditEntry.Builder message = stored.toBuilder();
+      if (OF_RECORD_SETS.contains(entry.command())) {
+        message
+            .clearSubjects()
+            .addAllSubjects(entry.subjects().stream().map(TypeText::withMnemonics).toList());
+      }
+      entry.facts().ifPresentOrElse(facts -> add(facts, message), () -> addFromText(message));
+      return message.build();
+    } catch (RuntimeException failure) {
+      LOG.error("Audit entry {} cannot be shown in full", entry.sequence(), failure);
+      return stored.toBuilder()
+          .addAllRefusals(
+              entry.facts().map(Facts::refusals).orElse(List.of()).stream()
+                  .map(Object::toString)
+                  .toList())
+          .setResult(entry.result() + "; this entry cannot be shown in full, see the node's log")
+          .build();
+    }
+  }
+
+  private static void add(Facts facts, AuditEntry.Builder message) {
+    for (Refusal refusal : facts.refusals()) {
+      message
+          .addRefusals(RefusalText.withoutNextStep(refusal))
+          .addRefusalDetails(Refusals.message(refusal));
+    }
+    int more = facts.refusalCount() - facts.refusals().size();
+    if (more > 0) {
+      message.addRefusals("and %d more".formatted(more));
+    }
+    message.setUnchanged(!facts.changed()).setEnactedPlan(facts.enactedPlan());
+  }
+
+  /// Entries from before format 6 have nothing but text, whose wording is fixed for good. The
+  /// result of a command that found nothing to change begins with its count.
+  private static void addFromText(AuditEntry.Builder message) {
+    boolean isEnacting = ENACTING.contains(message.getCommand());
+    boolean hasCount = isEnacting || OF_RECORD_SETS.contains(message.getCommand());
+    message.setUnchanged(
+        !message.getAccepted() || hasCount && message.getResult().startsWith("0 "));
+    for (String subject : message.getSubjectsList()) {
+      if (isEnacting && subject.startsWith(PLAN)) {
+        message.setEnactedPlan(Long.parseLong(subject.substring(PLAN.length())));
+      }
+    }
   }
 }

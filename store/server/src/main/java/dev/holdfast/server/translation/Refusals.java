@@ -2,11 +2,12 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Permissions;
+import dev.holdfast.protocol.Refusal.GuardBroken;
+import dev.holdfast.protocol.Refusal.NoEarlierContents;
 import dev.holdfast.protocol.Rule;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
@@ -61,13 +62,12 @@ public final class Refusals {
 
   /// The failure of a call that is refused before it enters the log.
   public static StatusRuntimeException denied(dev.holdfast.protocol.Refusal refusal) {
-    return new Failure.NotPermitted(List.of(message(refusal, State.EMPTY)), Optional.empty())
-        .toException();
+    return new Failure.NotPermitted(List.of(message(refusal)), Optional.empty()).toException();
   }
 
   public static Refusal message(
       dev.holdfast.protocol.Refusal refusal, Command command, State after) {
-    Refusal message = message(refusal, after);
+    Refusal message = message(refusal);
     Refusal.Builder detailed =
         message.toBuilder()
             .setMessage(message.getMessage() + left(command, after) + nextSteps(refusal, command));
@@ -80,13 +80,16 @@ public final class Refusals {
   }
 
   /// A refusal whose command is not known.
-  public static Refusal message(dev.holdfast.protocol.Refusal refusal, State after) {
+  public static Refusal message(dev.holdfast.protocol.Refusal refusal) {
+    var text = refusal.text();
     return Refusal.newBuilder()
-        .setRule(refusal.rule())
-        .setSubject(refusal.subject())
-        .setLimit(refusal.limit())
-        .setFigure(refusal.figure())
-        .setMessage(RefusalText.of(refusal, after))
+        .setRule(text.rule())
+        .setSubject(text.subject())
+        .setLimit(text.limit())
+        .setFigure(text.figure())
+        .setMessage(RefusalText.of(refusal))
+        .setCause(RefusalFields.cause(refusal))
+        .putAllFields(RefusalFields.of(refusal))
         .build();
   }
 
@@ -102,15 +105,13 @@ public final class Refusals {
   /// The next steps that depend on the command.
   private static String nextSteps(dev.holdfast.protocol.Refusal refusal, Command command) {
     return switch (command) {
-      case Command.EnactPlan enact
-          when Guards.LIFTABLE.contains(refusal.rule())
-              && !refusal.rule().equals(Guards.SIGNED_ZONE) ->
+      case Command.EnactPlan enact when refusal instanceof GuardBroken broken ->
           (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
                   + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
                   + " enact %d --override ID' afterwards")
-              .formatted(refusal.rule(), RefusalText.placeOfOverride(refusal), enact.generation());
+              .formatted(broken.rule(), broken.name(), enact.generation());
       case Command.RollBack(Command.Selection.LiveFrom _, Command.Destination.Previous _, _, _)
-          when refusal.rule().equals(Rule.NOT_IN_HISTORY) ->
+          when refusal instanceof NoEarlierContents ->
           " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
       default -> "";
     };

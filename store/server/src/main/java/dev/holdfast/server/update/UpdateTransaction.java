@@ -98,12 +98,12 @@ public final class UpdateTransaction {
         upToDate.get().get(end.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS).state();
     Optional<Refusal> forbidden = forbidden(state, order);
     if (forbidden.isPresent()) {
-      return Optional.of(UpdateOutcome.refused(RefusalText.of(forbidden.get(), state)));
+      return Optional.of(UpdateOutcome.refused(RefusalText.of(forbidden.get())));
     }
     Optional<Outcome> earlier =
         state.requests().find(id).map(repeated -> repeated.reply().outcome());
     if (earlier.isPresent()) {
-      return outcome(earlier.get(), state);
+      return outcome(Permissions.disclosed(earlier.get(), state, order.caller()));
     }
     return switch (UpdateEvaluation.evaluate(state.zones(), order.message())) {
       case UpdateResult.Rejected rejected ->
@@ -115,10 +115,10 @@ public final class UpdateTransaction {
     };
   }
 
-  private static Optional<UpdateOutcome> outcome(Outcome earlier, State state) {
+  private static Optional<UpdateOutcome> outcome(Outcome earlier) {
     return switch (earlier) {
       case Outcome.Refused refused ->
-          Optional.of(UpdateOutcome.refused(RefusalText.of(refused.refusals().getFirst(), state)));
+          Optional.of(UpdateOutcome.refused(RefusalText.of(refused.refusals().getFirst())));
       case Outcome.Transacted made when !made.held() -> Optional.empty();
       default -> Optional.of(UpdateOutcome.DONE);
     };

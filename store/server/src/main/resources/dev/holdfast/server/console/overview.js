@@ -129,7 +129,7 @@ const waitingPlan = ({ plan, waitingEndpointCount }) => [
 export function view({ status, nodes = {}, entries = [], freezes = [], waitingPlans = [], targets = [], error, auditError }) {
   const newest = Math.max(0, ...Object.values(nodes).map(node => Number((node.status || {}).commitIndex || 0)));
   const alarms = warnings(nodes);
-  const isChange = entry => entry.accepted && !WITHOUT_CHANGE.test(entry.command) && !/^0 /.test(entry.result);
+  const isChange = entry => !entry.unchanged && !WITHOUT_CHANGE.test(entry.command);
   const recent = entries.filter(entry => Date.now() - new Date(entry.at) < HOUR).reverse();
   // Of an accepted command, a part can be refused.
   const refused = recent.filter(entry => entry.refusals);

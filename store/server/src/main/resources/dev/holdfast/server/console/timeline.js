@@ -10,10 +10,9 @@ const age = at => Math.max(0, (Date.now() - new Date(at)) / 1000);
 // When each plan became live first, by generation, from the entries of the audit log.
 export function madeLive(entries) {
   const times = {};
-  for (const { accepted, at, command, result, subjects = [] } of entries) {
-    const [, generation] = /^(EnactPlan|ImportZone)$/.test(command) && subjects.join('\n').match(/^plan (\d+)$/m) || [];
-    if (generation && accepted && !/^0 /.test(result)) {
-      times[generation] = times[generation] || at;
+  for (const { at, enactedPlan, unchanged } of entries) {
+    if (enactedPlan && !unchanged) {
+      times[enactedPlan] = times[enactedPlan] || at;
     }
   }
   return times;

@@ -2,12 +2,16 @@ package dev.holdfast.server.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Role;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.server.call.LogLimit;
 import dev.holdfast.testing.LogLines;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class DenialLogTest {
 
   private static final Refusal REFUSAL =
-      new Refusal("not-permitted", "bob", "role planner over any scope", "no role");
+      new Refusal.RoleMissing("bob", Role.PLANNER, Optional.of(new Area.Nowhere()), List.of());
 
   @AutoClose private final LogLines log = LogLines.of("dev.holdfast.changes");
   private final AtomicLong nanos = new AtomicLong();

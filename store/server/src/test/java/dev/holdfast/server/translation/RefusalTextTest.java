@@ -2,28 +2,31 @@ package dev.holdfast.server.translation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Goal: every rule refuses with an ordinary sentence and a next step.
+/// Goal: every cause of refusal has an ordinary sentence, a next step and fields, and its text is
+/// the one that released nodes store.
 ///
-/// `refusals.txt` lists refusals as the state machine stores them, each with its sentence below.
-/// `-Dgolden.rewrite=true` writes the sentences anew.
+/// `refusals.txt` has three lines for each of the [RefusalSamples]: its text, its sentence, and its
+/// cause and fields in the API. `-Dgolden.rewrite=true` writes that file anew. Never rewrite
+/// `released-refusals.txt`: it has the texts of release 6cfaf5de.
 class RefusalTextTest {
 
   private static final Path SENTENCES =
@@ -32,24 +35,27 @@ class RefusalTextTest {
   private static final Path CONTRACT =
       Path.of("../../grpc-api/src/main/protobuf/holdfast/v1/refusal.proto");
 
-  /// Of the state machine, whose refusals are in indented lines that begin with a dash.
-  private static final Path GOLDEN_FILES = Path.of("../protocol/src/test/resources/golden");
+  private static final Path RELEASED = SENTENCES.resolveSibling("released-refusals.txt");
+
+  private static final List<Refusal> SAMPLES =
+      Stream.concat(RefusalSamples.RELEASED.stream(), RefusalSamples.OTHERS.stream()).toList();
 
   /// Rules about members are not in the state machine; their refusals contain their own advice.
   private static final String MEMBERS = "  // Members:";
 
-  private final RefusalText texts =
-      new RefusalText(State.EMPTY, Instant.parse("2025-10-19T21:00:00Z"));
+  private final RefusalText texts = new RefusalText(Instant.parse("2025-10-19T21:00:00Z"));
 
   @Test
   void writesEachRefusalAsListed() throws IOException {
-    Map<String, String> sentences = new LinkedHashMap<>();
-    for (String stored : stored()) {
-      sentences.put(stored, texts.withNextStep(refusal(stored)));
-    }
     StringBuilder text = new StringBuilder();
-    sentences.forEach(
-        (stored, sentence) -> text.append(stored).append("\n    ").append(sentence).append("\n\n"));
+    for (Refusal refusal : SAMPLES) {
+      text.append(
+          "%s\n    %s\n    %s\n\n"
+              .formatted(
+                  refusal.message(),
+                  texts.withNextStep(refusal),
+                  (RefusalFields.cause(refusal) + " " + RefusalFields.of(refusal)).strip()));
+    }
     if (Boolean.getBoolean("golden.rewrite")) {
       Files.writeString(SENTENCES, text);
     }
@@ -57,48 +63,48 @@ class RefusalTextTest {
   }
 
   @Test
-  void theListHasEveryRule() throws IOException {
-    assertThat(stored()).extracting(stored -> refusal(stored).rule()).containsAll(rules());
+  void everyCauseHasTheTextThatTheReleaseStores() throws IOException {
+    assertThat(RefusalSamples.RELEASED)
+        .extracting(Refusal::message)
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(RELEASED));
   }
 
   @Test
-  void everyListedRefusalHasASentenceAndANextStep() throws IOException {
-    assertThat(stored())
-        .extracting(stored -> RefusalSentences.of(refusal(stored)))
-        .doesNotContain(RefusalSentence.OTHER)
-        .allSatisfy(sentence -> assertThat(sentence.nextStep()).isNotEmpty());
-  }
-
-  @Test
-  void everyRefusalOfTheStateMachinesTestsHasASentence() throws IOException {
-    try (Stream<Path> files = Files.list(GOLDEN_FILES)) {
-      List<Path> all = files.toList();
-      Set<String> refusals = new TreeSet<>();
-      for (Path file : all) {
-        Files.readAllLines(file).stream()
-            .map(String::strip)
-            .filter(line -> line.startsWith("- ") && line.contains(": the rule asks for "))
-            .map(line -> line.substring(2))
-            .forEach(refusals::add);
+  void theSamplesHaveEveryCauseAndEveryRule() {
+    Set<Class<?>> sampled = new HashSet<>();
+    for (Refusal refusal : SAMPLES) {
+      sampled.add(refusal.getClass());
+      if (refusal instanceof Refusal.GuardBroken broken) {
+        sampled.add(broken.violation().getClass());
       }
-      assertThat(refusals)
-          .hasSizeGreaterThan(50)
-          .allSatisfy(line ->
-              assertThat(RefusalSentences.of(refusal(line))).isNotEqualTo(RefusalSentence.OTHER));
     }
+
+    assertThat(sampled)
+        .contains(Refusal.class.getPermittedSubclasses())
+        .contains(Guard.Violation.class.getPermittedSubclasses());
+    assertThat(SAMPLES).extracting(Refusal::rule).containsAll(rules());
   }
 
   @Test
-  void namesNoMethodsOrFieldsOfTheApi() throws IOException {
-    assertThat(stored())
-        .extracting(stored -> RefusalSentences.of(refusal(stored)).nextStep())
-        .allSatisfy(step -> assertThat(step).doesNotContainPattern("[a-z][A-Z_]"));
+  void everyCauseHasANextStepWithoutNamesFromTheApi() {
+    assertThat(SAMPLES)
+        .filteredOn(refusal -> !(refusal instanceof Refusal.Text))
+        .allSatisfy(refusal ->
+            assertThat(
+                    RefusalText.of(refusal)
+                        .substring(RefusalText.withoutNextStep(refusal).length()))
+                .isNotEmpty()
+                .doesNotContainPattern("[a-z][A-Z_]"));
   }
 
   @Test
-  void writesRefusalsOfUnknownRulesWithAllTheirValues() {
-    assertThat(texts.withNextStep(new Refusal("new-rule", "a.example.", "at most 2 cats", "3")))
-        .isEqualTo("a.example. is refused: required is at most 2 cats, found 3 (new-rule)");
+  void aLongListBecomesItsCount() {
+    Refusal refusal =
+        new Refusal.NoEarlierContents(DomainName.ROOT, LongStream.range(0, 21).boxed().toList());
+
+    assertThat(RefusalFields.of(refusal))
+        .containsEntry("kept_count", "21")
+        .doesNotContainKey("kept");
   }
 
   @Test
@@ -111,16 +117,6 @@ class RefusalTextTest {
             .toList();
 
     assertThat(listed).containsExactlyInAnyOrderElementsOf(rules());
-  }
-
-  private static List<String> stored() throws IOException {
-    return Files.readAllLines(SENTENCES).stream()
-        .filter(line -> !line.isEmpty() && !line.startsWith(" "))
-        .toList();
-  }
-
-  private static Refusal refusal(String stored) {
-    return RefusalText.parse(stored).orElseThrow();
   }
 
   private static Set<String> rules() {

@@ -1,10 +1,13 @@
-package dev.holdfast.audit;
+package dev.holdfast.protocol;
 
 import dev.holdfast.collection.RecentValues;
 import java.util.Collection;
 import java.util.Optional;
 
-/// The newest audit entries, oldest first.
+/// The audit log: the newest applied commands with their outcomes, oldest first.
+///
+/// It is part of the replicated state, so all nodes have the same entries. It keeps a limited
+/// number of them; a collector that follows the stream can keep them all.
 ///
 /// @param entries by sequence; the only gap is the jump after a restore
 /// @param last the sequence of the newest entry; 0 before the first
