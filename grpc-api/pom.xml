@@ -75,14 +75,36 @@
           <excludes>
             <exclude>google/**</exclude>
           </excludes>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${grpc.version}</version>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
         </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <binaryMavenPlugins>
+                <binaryMavenPlugin>
+                  <groupId>io.grpc</groupId>
+                  <artifactId>protoc-gen-grpc-java</artifactId>
+                  <version>${grpc.version}</version>
+                </binaryMavenPlugin>
+              </binaryMavenPlugins>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The descriptors with their comments, from which GrpcReferenceTest generates docs/reference/grpc.md.
+                 This has an execution of its own, because writing descriptors turns off incremental generation. -->
+            <id>descriptors</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <javaEnabled>false</javaEnabled>
+              <registerAsCompilationRoot>false</registerAsCompilationRoot>
+              <outputDescriptorFile>${project.build.directory}/api.binpb</outputDescriptorFile>
+              <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
