@@ -134,6 +134,6 @@ class AccessCommandsIT {
     assertThat(LiveNodes.run("records", "transact", transaction).err())
         .contains("is not a valid transaction", "putt");
     assertThat(LiveNodes.run("records", "transact", "no-such.json").err())
-        .contains("cannot be read");
+        .contains("There is no file or folder no-such.json");
   }
 }

@@ -49,11 +49,11 @@ class BadInputIT {
         put(2, "the same as record_sets[0].values[0]", "www.bad.test.", "60 A 1.2.3.4 1.2.3.4"),
         put(
             2,
-            "'-1' is no whole number of seconds in 0..2147483647",
+            "'-1' is not a whole number of seconds from 0 to 2147483647",
             "www.bad.test.",
             "-1 A 1.2.3.4"),
-        put(2, "'2147483648' is no whole number", "www.bad.test.", "2147483648 A 1.2.3.4"),
-        put(2, "'1h' is no whole number", "www.bad.test.", "1h A 1.2.3.4"),
+        put(2, "'2147483648' is not a whole number", "www.bad.test.", "2147483648 A 1.2.3.4"),
+        put(2, "'1h' is not a whole number", "www.bad.test.", "1h A 1.2.3.4"),
         put(1, "never-empty", "www.bad.test.", "60 CNAME a.bad.test."),
         put(1, "no-such-zone", "www.not-here.test.", "60 A 1.2.3.4"));
   }
@@ -85,7 +85,7 @@ class BadInputIT {
             "--rule stale-generation --at a. --for 5m"),
         Arguments.of("0 s is not in 1 s to 7 d", "--rule never-empty --at a. --for 0s"),
         Arguments.of("8 d is not in 1 s to 7 d", "--rule never-empty --at a. --for 8d"),
-        Arguments.of("'-5m' is no time", "--rule never-empty --at a. --for -5m"),
+        Arguments.of("'-5m' is not a duration", "--rule never-empty --at a. --for -5m"),
         Arguments.of("Missing required option: '--for=TIME'", "--rule never-empty --at a."),
         Arguments.of("Missing required option: '--at=NAME'", "--rule never-empty --for 5m"),
         Arguments.of("write its A-label form 'xn--tda.'", "--rule never-empty --at ü. --for 5m"),

@@ -52,7 +52,7 @@ class ChaosCommandsTest {
     assertThat(time.err()).contains("--for must be greater than 0");
     assertThat(word.exitCode()).isEqualTo(2);
     assertThat(word.err())
-        .contains("--seed", "'x' is no whole number", "holdfast chaos simulate --help");
+        .contains("--seed", "'x' is not a whole number", "holdfast chaos simulate --help");
   }
 
   @Test

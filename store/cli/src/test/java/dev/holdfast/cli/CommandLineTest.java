@@ -45,6 +45,17 @@ class CommandLineTest {
         .allSatisfy(parameter -> assertThat(parameter.description()).isNotEmpty());
   }
 
+  /// The help lists options in alphabetical order, so none can build on its neighbour in the code.
+  @ParameterizedTest
+  @MethodSource("commands")
+  void noDescriptionLeansOnThatOfAnotherOption(CommandLine command) {
+    assertThat(command.getCommandSpec().options())
+        .allSatisfy(option ->
+            assertThat(String.join(" ", option.description()))
+                .as(option.longestName())
+                .doesNotContainPattern("^(The same|Likewise|As above)|that signer"));
+  }
+
   @Test
   void reportsAnInvalidValueOfACommandWithSubcommands() {
     Cli wrong = Cli.run("bench", "--rate", "x");
@@ -101,7 +112,7 @@ class CommandLineTest {
   void reportsAnInvalidDuration() {
     Cli run = Cli.run("cleanup", "--open-older-than", "soon");
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("'soon' is no time", "1h30m");
+    assertThat(run.err()).contains("'soon' is not a duration", "1h30m");
   }
 
   @Test
@@ -109,11 +120,11 @@ class CommandLineTest {
     for (String ttl : new String[] {"-1", "2147483648", "99999999999", "1h", "x", ""}) {
       Cli run = Cli.run("records", "put", "api.eu.example.", ttl, "A", "192.0.2.1");
       assertThat(run.exitCode()).isEqualTo(2);
-      assertThat(run.err()).contains("'%s' is no whole number of seconds".formatted(ttl));
+      assertThat(run.err()).contains("'%s' is not a whole number of seconds".formatted(ttl));
     }
     Cli run = Cli.run("zone", "create", "a.", "--name-server", "b.", "--refresh", "2147483648");
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("--refresh", "0..2147483647");
+    assertThat(run.err()).contains("--refresh", "0 to 2147483647");
   }
 
   @Test

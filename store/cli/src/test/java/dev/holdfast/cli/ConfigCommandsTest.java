@@ -72,7 +72,7 @@ class ConfigCommandsTest {
     assertThat(
             Cli.run("config", "create", "--cluster", "c", "--folder", other, "n=::1", "n=::2")
                 .err())
-        .contains("Node n is there twice");
+        .contains("Node n is listed twice");
     assertThat(Path.of(other)).doesNotExist();
   }
 
@@ -96,9 +96,9 @@ class ConfigCommandsTest {
     assertThat(check.out()).isEmpty();
     assertThat(check.err().lines())
         .containsExactly(
-            file + ":6: dns.thread: is no key here; did you mean 'threads'?",
-            file + ":7: limits.calls: '0' is no whole number in 1 to 100000",
-            "--set dns.max_age=soon: dns.max_age: 'soon' is no duration; write one such as 500ms,"
+            file + ":6: dns.thread: is an unknown key; did you mean 'threads'?",
+            file + ":7: limits.calls: '0' is not a whole number from 1 to 100000",
+            "--set dns.max_age=soon: dns.max_age: 'soon' is not a duration; write one such as 500ms,"
                 + " 2s, 10m, 24h or 7d");
     assertThat(Cli.run("node", "--config", file, "--set", age)).isEqualTo(check);
     assertThat(Cli.run("config", "show", "--config", file, "--set", age)).isEqualTo(check);

@@ -96,11 +96,11 @@ class OperatorCommandsIT {
   @Test
   void aZoneKeepsTheConfiguredAmountOfHistory() {
     assertThat(LiveNodes.done("zone", "keep-history", zone, "1").out())
-        .contains("keep 1 earlier content.");
+        .contains("keep 1 earlier version.");
     put("192.0.2.3");
     put("192.0.2.4");
     assertThat(LiveNodes.done("records", "history", api).out())
-        .contains("192.0.2.3", "keeps 1 earlier content of each endpoint")
+        .contains("192.0.2.3", "keeps 1 earlier version of each endpoint")
         .doesNotContain("192.0.2.1");
     Cli run = LiveNodes.run("zone", "keep-history", zone, "101");
     assertThat(run.exitCode()).isEqualTo(2);

@@ -84,7 +84,7 @@ class OutageIT {
 
       String backup = folder.resolve("lost.backup").toString();
       assertThat(LiveNodes.run("backup", "save", backup, "--timeout", "5s").err())
-          .contains("This command, too, does without a leader if given --local.");
+          .contains("This command works without a leader if you add --local.");
       LiveNodes.done("backup", "save", backup, "--local");
     } finally {
       lost.forEach(NodeProcess::start);

@@ -11,6 +11,8 @@ import dev.holdfast.v1.SealPlanResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -50,6 +52,36 @@ class PlanCommandsIT {
     Cli late = LiveNodes.run("plan", "enact", generation);
     assertThat(late.exitCode()).isEqualTo(1);
     assertThat(late.err()).contains("stale-generation");
+  }
+
+  @Test
+  void listsReportThatTheyWereCutShort() throws IOException {
+    plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
+    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    submit();
+
+    Cli plans = LiveNodes.done("plan", "list", "--limit", "1");
+    assertThat(plans.lines()).hasSize(2);
+    assertThat(plans.err()).contains("stops after 1 plan", "--limit");
+    assertThat(LiveNodes.done("plan", "list", "--limit", "100000").err()).isEmpty();
+
+    String[] records = {"records", "list", "--zone", zone, "--type", "A", "--limit"};
+    assertThat(LiveNodes.done(LiveNodes.with(records, "1")).err())
+        .contains("stops after 1 endpoint", "--limit");
+    assertThat(LiveNodes.done(LiveNodes.with(records, "2")).err()).isEmpty();
+  }
+
+  @Test
+  void enactingReportsThatNotAllRefusalsAreListed() throws IOException {
+    plan(
+        IntStream.range(0, 1001)
+            .mapToObj("n%d: {type: A, value: 192.0.2.1}"::formatted)
+            .collect(Collectors.joining("\n")));
+    String late = submit();
+    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+
+    assertThat(LiveNodes.run("plan", "enact", late).err())
+        .contains("Only 1000 of the 1001 refused endpoints", "holdfast plan diff " + late);
   }
 
   @Test

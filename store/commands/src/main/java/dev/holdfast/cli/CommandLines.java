@@ -105,14 +105,20 @@ final class CommandLines {
     return spec;
   }
 
-  private static <N> ITypeConverter<N> whole(Function<String, N> read) {
+  /// Numbers in arguments are counts, limits, ids and generations, so none of them is negative.
+  private static <N extends Number> ITypeConverter<N> whole(Function<String, N> read) {
     return text -> {
+      N number;
       try {
-        return read.apply(text);
+        number = read.apply(text);
       } catch (NumberFormatException _) {
         throw new TypeConversionException(
-            "'%s' is no whole number, or too large a one".formatted(text));
+            "'%s' is not a whole number, or is too large".formatted(text));
       }
+      if (number.longValue() < 0) {
+        throw new TypeConversionException("'%s' must not be negative".formatted(text));
+      }
+      return number;
     };
   }
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /// Prints what makes bash complete this command.
 @Command(
     name = "completion",
-    description = "Prints a script that makes bash complete commands and options.",
+    description = "Prints a script that lets bash complete the commands and options of holdfast.",
     footer = {"  source <(holdfast completion)", "  holdfast completion >> ~/.bash_completion"})
 final class Completion implements Callable<Integer> {
 

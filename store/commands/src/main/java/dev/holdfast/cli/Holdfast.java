@@ -85,7 +85,7 @@ final class Holdfast {
   @Option(
       names = "--debug",
       scope = ScopeType.INHERIT,
-      description = "Print the stack trace of a failure, and log more.")
+      description = "Log more, and print the stack trace if the command fails.")
   private boolean debug;
 
   boolean debug() {

@@ -63,6 +63,7 @@ public final class RunChaos implements Callable<Integer> {
 
   @Option(
       names = "--seed",
+      converter = Seeds.class,
       paramLabel = "S",
       description =
           "The number from which the schedule of faults is generated. Default: a random"

@@ -51,6 +51,7 @@ public final class Simulate implements Callable<Integer> {
 
   @Option(
       names = "--seed",
+      converter = Seeds.class,
       paramLabel = "S",
       description =
           "The seed of the first run. Each further run uses the next number. Default: a"

@@ -7,8 +7,9 @@ import picocli.CommandLine.Command;
     name = "access",
     description = {
       "Manages roles and tokens, and turns access control on or off.",
-      "Until access control is enabled, every caller may do everything. Then each caller needs a"
-          + " role."
+      "Until access control is enabled, every caller may do everything. Afterwards,"
+          + " each caller needs a role. Roles are granted to principals: the names in client"
+          + " certificates, or the names that tokens were created for."
     },
     subcommands = {
       EnableAccess.class,

@@ -23,12 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = {
-      "Creates a bearer token and prints it once.",
-      "The store keeps only a digest, so the token cannot be shown again.",
-      "With --tsig it creates a key that signs DNS messages, and prints it as a key file for dig,"
-          + " nsupdate and BIND.",
-      "Without --output json, standard output holds only the token, so that it can be redirected to"
-          + " a file."
+      "Creates a bearer token or a TSIG key, and prints it once.",
+      "The store keeps only a digest of a bearer token, so it cannot show the token" + " again.",
+      "With --tsig, the command creates a key that signs DNS messages, and prints it as"
+          + " a key file for dig, nsupdate and BIND.",
+      "Standard output contains only the token or key, so you can redirect it to a" + " file."
     },
     footer = {
       "  (umask 077; holdfast access token create ci-1 --for planner-eu --expires-in 90d >"
@@ -38,21 +37,23 @@ import picocli.CommandLine.Parameters;
     })
 final class CreateToken extends ClusterCommand {
 
-  @Parameters(paramLabel = "ID", description = "The token's id: characters a-z 0-9 _ -")
+  @Parameters(
+      paramLabel = "ID",
+      description = "An id for the token, of up to 63 of the characters a-z, 0-9, _ and -.")
   private String id;
 
   @Option(
       names = "--for",
       required = true,
       paramLabel = "PRINCIPAL",
-      description = "The principal that callers with this token act as.")
+      description = "The principal whose roles a caller with this token has.")
   private String principal;
 
   @Option(
       names = "--expires-in",
       converter = Durations.class,
       paramLabel = "TIME",
-      description = "How long the token is valid: 1s to 366d. Default: until it is revoked.")
+      description = "How long the token is valid, from 1s to 366d. Default: until it is revoked.")
   private Optional<Duration> expiresIn = Optional.empty();
 
   @Option(
@@ -62,7 +63,8 @@ final class CreateToken extends ClusterCommand {
       converter = TsigAlgorithms.class,
       paramLabel = "ALGORITHM",
       description =
-          "Create a TSIG key: hmac-sha256 (used if none is given), hmac-sha384 or hmac-sha512.")
+          "Create a TSIG key instead of a bearer token. The algorithm is hmac-sha256 (the"
+              + " default), hmac-sha384 or hmac-sha512.")
   private Optional<TsigAlgorithm> tsig = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();

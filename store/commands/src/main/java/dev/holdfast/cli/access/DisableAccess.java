@@ -12,8 +12,10 @@ import picocli.CommandLine.Mixin;
 /// Makes roles count no more.
 @Command(
     name = "disable",
-    description =
-        "Turns access control off: every caller may do everything. Roles and tokens are kept.",
+    description = {
+      "Turns access control off, so that every caller may do everything.",
+      "The roles and tokens are kept."
+    },
     footer = "  holdfast access disable --reason 'locked out of eu.example.'")
 final class DisableAccess extends ClusterCommand {
 

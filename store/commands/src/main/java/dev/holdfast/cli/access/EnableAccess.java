@@ -13,8 +13,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "enable",
     description = {
-      "Turns access control on: each caller needs a role for what it does.",
-      "You must be admin of the whole store, so that you can turn it off again."
+      "Turns access control on, so that each caller needs a role for what it does.",
+      "You must already have the role admin for the whole store, so that you can turn"
+          + " access control off again."
     },
     footer = "  holdfast access enable --reason 'going live'")
 final class EnableAccess extends ClusterCommand {

@@ -13,10 +13,13 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "grant",
     description = {
-      "Grants a principal a role for the store, a zone, or a name and all names below it.",
-      "Every role may read. planner: submit plans. enactor: enact plans, claims, reports, clean-up."
-          + " operator: both, and record sets, rollbacks, freezes, guards, overrides, zones.",
-      "admin: everything, including roles and tokens."
+      "Grants a principal a role for the store, for a zone, or for a name and all names"
+          + " below it.",
+      "A reader may only read, which all other roles may do too. A planner may submit"
+          + " plans. An enactor may enact plans, claim and report them for outside targets,"
+          + " and clean up. An operator may do all of that, and also change records, zones,"
+          + " guards, overrides and freezes, and roll back. An admin may do everything, which"
+          + " includes managing roles and tokens."
     },
     footer = {
       "  holdfast access grant ada admin --store --reason 'first admin'",

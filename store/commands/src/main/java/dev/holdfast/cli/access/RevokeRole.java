@@ -13,9 +13,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "revoke",
     description = {
-      "Revokes a role from a principal, for exactly the scope it was granted for.",
-      "'holdfast access list' shows the granted roles. Requests of this principal that are still in"
-          + " transit are refused when they arrive."
+      "Takes a role away from a principal.",
+      "Give exactly the scope for which the role was granted; 'holdfast access list'"
+          + " shows it. Requests of the principal that are still on their way are refused when"
+          + " they arrive."
     },
     footer = "  holdfast access revoke planner-eu planner --suffix eu.example. --reason 'moved'")
 final class RevokeRole extends ClusterCommand {

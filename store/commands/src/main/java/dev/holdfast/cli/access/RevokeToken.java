@@ -13,11 +13,14 @@ import picocli.CommandLine.Parameters;
 /// Makes a token useless.
 @Command(
     name = "revoke",
-    description = "Revokes a token. Its principal keeps its roles and other tokens.",
+    description = {
+      "Revokes a bearer token or a TSIG key.",
+      "Its principal keeps its roles and its other tokens."
+    },
     footer = "  holdfast access token revoke ci-1 --reason 'was in a log'")
 final class RevokeToken extends ClusterCommand {
 
-  @Parameters(paramLabel = "ID", description = "Id of the token.")
+  @Parameters(paramLabel = "ID", description = "The id of the token.")
   private String id;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

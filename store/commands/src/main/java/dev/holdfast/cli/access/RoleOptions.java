@@ -26,7 +26,10 @@ final class RoleOptions {
           "The principal: the name in a client certificate, or the name a token was created for.")
   private String principal;
 
-  @Parameters(index = "1", paramLabel = "ROLE", description = "One of ${COMPLETION-CANDIDATES}.")
+  @Parameters(
+      index = "1",
+      paramLabel = "ROLE",
+      description = "The role: one of ${COMPLETION-CANDIDATES}.")
   private Role role;
 
   @ArgGroup(multiplicity = "1")
@@ -35,19 +38,20 @@ final class RoleOptions {
   /// One of these.
   static final class Where {
 
-    @Option(names = "--store", description = "The whole store.")
+    @Option(names = "--store", description = "The role applies to the whole store.")
     private boolean store;
 
     @Option(
         names = "--zone",
         paramLabel = "ZONE",
-        description = "This zone, without zones below it.")
+        description = "The role applies to this zone, but not to other zones below it.")
     private String zone;
 
     @Option(
         names = "--suffix",
         paramLabel = "NAME",
-        description = "This name and all names below it, including zones there.")
+        description =
+            "The role applies to this name and all names below it, including the zones there.")
     private String suffix;
   }
 

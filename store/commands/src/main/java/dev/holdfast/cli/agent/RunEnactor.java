@@ -21,9 +21,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "enactor",
     description = {
-      "Enacts sealed plans until it is stopped. Several enactors may run at the same time.",
-      "Each plan is enacted in slices, each endpoint separately. Then the enactor requests a"
-          + " clean-up."
+      "Runs an enactor, which makes sealed plans live, until it is stopped.",
+      "Several enactors may run at the same time. An enactor sends each plan in slices,"
+          + " and the store accepts or refuses each endpoint separately. Afterwards the"
+          + " enactor asks the store to clean up old plans.",
+      "With --target, the enactor instead writes the live records of some zones to"
+          + " another DNS server or to Route 53."
     },
     footer = {
       "  holdfast enactor",
@@ -38,22 +41,25 @@ public final class RunEnactor extends ClusterCommand {
   @Option(
       names = "--atomic",
       description =
-          "Enact each plan completely or not at all, except fail-overs and the endpoints that newer plans name. Default: each endpoint separately.")
+          "Enact each plan completely or not at all. Fail-overs are an exception, and so"
+              + " are endpoints that newer plans name. Default: enact each endpoint that is not"
+              + " refused.")
   private boolean atomic;
 
   @Option(
       names = "--slice",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Endpoints per request, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The number of endpoints in one request, from 1 to 1000. Default:" + " ${DEFAULT-VALUE}.")
   private int slice;
 
   @Option(
       names = "--split",
-      description = {
-        "If max-endpoints-changed refuses a slice, split it in halves, down to single endpoints.",
-        "The guard then limits each slice, not the whole plan. Default: wait for an override."
-      })
+      description =
+          "If the guard max-endpoints-changed refuses a slice, split the slice in halves,"
+              + " down to single endpoints. The guard then limits each slice, and no longer the"
+              + " whole plan. Default: wait for an override.")
   private boolean split;
 
   @Option(
@@ -61,16 +67,17 @@ public final class RunEnactor extends ClusterCommand {
       paramLabel = "N",
       defaultValue = "5",
       description =
-          "How many of the newest sealed plans a clean-up keeps. Default: ${DEFAULT-VALUE}.")
+          "How many of the newest sealed plans the clean-up keeps. Default:" + " ${DEFAULT-VALUE}.")
   private int keep;
 
   @Option(
       names = "--recheck",
       paramLabel = "TIME",
       defaultValue = "30s",
-      converter = Durations.class,
+      converter = Durations.Positive.class,
       description =
-          "How often to look for new plans if no event arrives. Default: ${DEFAULT-VALUE}.")
+          "How often to check for new plans while the store sends no event. Default:"
+              + " ${DEFAULT-VALUE}.")
   private Duration recheck;
 
   @Option(
@@ -78,7 +85,7 @@ public final class RunEnactor extends ClusterCommand {
       paramLabel = "TIME",
       defaultValue = "0s",
       converter = Durations.class,
-      description = "Fault injection: delay before each write.")
+      description = "For tests: wait this long before each write, as a slow enactor would.")
   private Duration delay;
 
   @Option(
@@ -86,8 +93,8 @@ public final class RunEnactor extends ClusterCommand {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Fault injection: back off N times before the first write, as if other writers came"
-              + " first.")
+          "For tests: back off this many times before the first write, as if other writers"
+              + " had come first.")
   private int turns;
 
   @ArgGroup(exclusive = false, heading = "Another DNS server:%n")
@@ -99,7 +106,9 @@ public final class RunEnactor extends ClusterCommand {
         names = "--target",
         required = true,
         paramLabel = "TARGET",
-        description = "Name under which the store lists the server. See 'holdfast target'.")
+        description =
+            "The name under which the store lists the other DNS server; see 'holdfast"
+                + " target'.")
     private String name;
 
     @ArgGroup(exclusive = false, multiplicity = "1")
@@ -108,11 +117,10 @@ public final class RunEnactor extends ClusterCommand {
     @Option(
         names = "--drift",
         paramLabel = "ACTION",
-        description = {
-          "What happens to records that were changed by hand at the server:"
-              + " ${COMPLETION-CANDIDATES}.",
-          "Both log them. Default: repair."
-        })
+        description =
+            "What to do with records that somebody has changed directly at the other server."
+                + " 'repair' logs the change and undoes it, and 'report' only logs it. Default:"
+                + " repair.")
     private Drift drift = Drift.repair;
   }
 

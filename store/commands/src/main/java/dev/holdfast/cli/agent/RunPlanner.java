@@ -22,11 +22,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "planner",
     description = {
-      "Proposes a plan wherever the store differs from a folder of plan files and their health checks.",
-      "'holdfast drift' lists the names that stay different, and why.",
-      "Runs until it is stopped. An invalid file changes nothing in its zone, and an empty or missing folder changes nothing at all.",
-      "Write a plan file outside the folder, or under a name that starts with a dot, and rename it"
-          + " into place."
+      "Runs a planner, which keeps the store in line with a folder of plan files, until"
+          + " it is stopped.",
+      "The planner also runs the health checks in the files. Wherever the store differs"
+          + " from the files and the results of the checks, it submits a plan. 'holdfast"
+          + " drift' lists the names that stay different, and why.",
+      "An invalid file changes nothing in its zone, and an empty or missing folder"
+          + " changes nothing at all.",
+      "To replace a plan file safely, write the new one outside the folder, or under a"
+          + " name that starts with a dot, and then rename it."
     },
     footer = {
       "  holdfast planner plans/",
@@ -43,11 +47,9 @@ public final class RunPlanner extends ClusterCommand {
       names = "--every",
       paramLabel = "TIME",
       defaultValue = "500ms",
-      converter = Durations.class,
-      description = {
-        "How often to look for changes of the files and of the store.",
-        "Default: ${DEFAULT-VALUE}."
-      })
+      converter = Durations.Positive.class,
+      description =
+          "How often to check the files and the store for changes. Default:" + " ${DEFAULT-VALUE}.")
   private Duration interval;
 
   @Option(
@@ -55,11 +57,10 @@ public final class RunPlanner extends ClusterCommand {
       paramLabel = "TIME",
       defaultValue = "10s",
       converter = Durations.class,
-      description = {
-        "How long a plan file that was written in place must stay unchanged before it is read,"
-            + " since it may be incomplete. A file that is renamed into place is read at once.",
-        "Default: ${DEFAULT-VALUE}."
-      })
+      description =
+          "How long a file that was edited in place must stay unchanged before it is read,"
+              + " because it may be incomplete until then. A file that is renamed into the folder"
+              + " is read at once. Default: ${DEFAULT-VALUE}.")
   private Duration settle;
 
   @Option(
@@ -77,25 +78,28 @@ public final class RunPlanner extends ClusterCommand {
       names = "--check-timeout",
       paramLabel = "TIME",
       defaultValue = "2s",
-      converter = Durations.class,
-      description = {"When a health check without an answer fails.", "Default: ${DEFAULT-VALUE}."})
+      converter = Durations.Positive.class,
+      description =
+          "How long a health check waits for an answer before it fails. Default:"
+              + " ${DEFAULT-VALUE}.")
   private Duration checkTimeout;
 
   @Option(
       names = "--check-ca",
       paramLabel = "FILE",
       description =
-          "Certificates of your own authority, in PEM format, for HTTPS and gRPC checks. Read at the"
-              + " start; those that Java trusts stay trusted.")
+          "A PEM file with the certificates of your own certificate authorities, for HTTPS"
+              + " and gRPC health checks. It is read once, at the start. The authorities that Java"
+              + " trusts stay trusted.")
   private Path checkAuthority;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = {
-        "The name under which this planner makes plans and reports. Each planner needs its own, which should stay the same after a restart.",
-        "Default: the host name and the folder."
-      })
+      description =
+          "The name of this planner in its plans and reports. Give each planner its own"
+              + " name, and keep that name when you restart it. Default: the host name and the"
+              + " folder.")
   private String name;
 
   @Override

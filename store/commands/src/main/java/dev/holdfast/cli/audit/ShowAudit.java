@@ -17,10 +17,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "audit",
     description = {
-      "Shows the audit log: each change, its caller and its result, including refusals.",
-      "The store keeps the last 10 000 entries, in order and without gaps. To collect them all, use"
-          + " --follow --output json, which prints one object per line; after an interruption,"
-          + " continue with the last sequence number received: --since 1042."
+      "Shows the audit log: each change or refusal, with its caller and its result.",
+      "The store keeps the last 10 000 entries, numbered in order and without gaps. To"
+          + " collect all entries, use --follow --output json, which prints one object per"
+          + " line. After an interruption, continue with the last sequence number that you"
+          + " received, as in --since 1042."
     },
     footer = {
       "  holdfast audit --since 1h",
@@ -35,14 +36,12 @@ public final class ShowAudit extends ClusterCommand {
       names = "--since",
       paramLabel = "SEQUENCE|TIME",
       converter = Since.class,
-      description = {
-        "Start after this sequence number, this long ago (1h30m), or at this time"
-            + " (2026-01-31T12:00:00Z).",
-        "Default: the oldest entry."
-      })
+      description =
+          "Where to start: after a sequence number (1042), some time ago (1h30m), or at a"
+              + " point in time (2026-01-31T12:00:00Z). Default: at the oldest entry.")
   private StreamAuditRequest since = StreamAuditRequest.getDefaultInstance();
 
-  @Option(names = "--follow", description = "Continue with new entries as they arrive.")
+  @Option(names = "--follow", description = "Keep running, and print new entries as they arrive.")
   private boolean follow;
 
   @Option(

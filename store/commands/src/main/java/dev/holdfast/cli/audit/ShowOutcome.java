@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "outcome",
     description = {
-      "Shows the result of the change that was sent with a request id.",
-      "Exit codes: 0 the change was made, 1 it was refused, 3 the store does not know the request"
-          + " id."
+      "Shows whether a change was made, after its command ended without an answer.",
+      "The exit code is 0 if the change was made, 1 if it was refused, and 3 if the"
+          + " store does not know the request id."
     },
     footer = "  holdfast outcome 3f0f9a52-8d0e-4a64-9f0d-2b6f2f0a8f11")
 public final class ShowOutcome extends ClusterCommand {

@@ -37,7 +37,7 @@ final class BackupText {
                 manifest.version(),
                 backup.stateHash(),
                 backup.digest(),
-                Texts.counted(backup.octets(), "octet"),
+                Texts.counted(backup.octets(), "byte"),
                 manifest.formatVersion(),
                 counts(backup.state()).entrySet().stream()
                     .map(count -> "%s: %d".formatted(count.getKey(), count.getValue()))

@@ -26,9 +26,8 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Writes every zone as a zone file into a new folder.",
-      "All files show the same moment. With --from, the zones come from a backup, without a"
-          + " cluster.",
-      "Zone files hold only the records: no history, no plans, no weights."
+      "All files show the same moment. Zone files contain only records, so histories,"
+          + " plans and weights are not exported."
     },
     footer = {
       "  holdfast backup export zones/",
@@ -39,7 +38,10 @@ final class ExportZones extends ClusterCommand {
   @Parameters(paramLabel = "FOLDER", description = "The folder to create.")
   private Path folder;
 
-  @Option(names = "--from", paramLabel = "FILE", description = "Read the zones from this backup.")
+  @Option(
+      names = "--from",
+      paramLabel = "FILE",
+      description = "Read the zones from this backup file. The command then needs no cluster.")
   private Optional<Path> from = Optional.empty();
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

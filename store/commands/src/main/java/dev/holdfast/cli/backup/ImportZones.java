@@ -24,9 +24,10 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = {
       "Imports every zone file of a folder.",
-      "Works like 'holdfast zone import FOLDER', but reads all files first and sends nothing if one"
-          + " of them is invalid. Each zone is imported completely or not at all. If a zone is"
-          + " refused, it stays as it was, the others are still imported, and the exit code is 1."
+      "Unlike 'holdfast zone import FOLDER', this command sends nothing if one of the"
+          + " files is invalid. Each zone is imported completely or not at all. If the store"
+          + " refuses a zone, that zone stays as it was, the others are still imported, and"
+          + " the exit code is 1."
     },
     footer = {
       "  holdfast backup import zones/",
@@ -34,13 +35,13 @@ import picocli.CommandLine.Parameters;
     })
 final class ImportZones extends ClusterCommand {
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder.")
+  @Parameters(paramLabel = "FOLDER", description = "The folder with the zone files.")
   private Path folder;
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "The reason, stored with the change.")
+      description = "Why you import the zones. The store keeps this text with each change.")
   private String reason = "";
 
   @Mixin private ImportOptions options = new ImportOptions();

@@ -28,11 +28,13 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description = {
       "Creates the data folders of a new cluster from a backup.",
-      "The new cluster needs a new name. The live records are restored as one new generation; plans"
-          + " and overrides are not restored. Revisions, generations and serials continue far above"
-          + " the old ones, so that none is used twice.",
-      "Run it for all nodes at once, or on each node's machine with the same file and --leap. The"
-          + " printed state hash must be the same everywhere. Then start the nodes."
+      "The new cluster needs a name that differs from the old one. The live records are"
+          + " restored under one new generation, and plans and overrides are not restored."
+          + " Revisions, generations and serials continue far above the old ones, so that no"
+          + " number is used twice.",
+      "Run the command once for all nodes, or on each node's machine with the same"
+          + " backup and the same --leap. The state hash that it prints must be the same on"
+          + " all machines. Then start the nodes."
     },
     footer = {
       "  holdfast backup restore monday.backup --config n1.yaml --config n2.yaml",
@@ -42,22 +44,25 @@ final class RestoreBackup implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(paramLabel = "FILE", description = "The backup file.")
   private Path file;
 
   @Option(
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "Configuration file of a new node. Repeat the option for each node to create.")
+      description =
+          "The configuration file of a new node. Repeat the option for each node whose data"
+              + " folder you want to create.")
   private List<Path> configs = new ArrayList<>();
 
   @Option(
       names = "--leap",
       paramLabel = "NUMBER",
       description =
-          "Added to revisions, generations, ids and serials. Must exceed what the old cluster has"
-              + " added to them since the backup. Default: "
+          "The amount that is added to revisions, generations, ids and serials. It must"
+              + " exceed the amount by which the old cluster has raised them after the backup."
+              + " Default: "
               + Restoration.USUAL_LEAP
               + ".")
   private long leap = Restoration.USUAL_LEAP;

@@ -18,9 +18,10 @@ import picocli.CommandLine.Parameters;
     name = "save",
     description = {
       "Saves the whole state of a cluster to a file.",
-      "That includes zones with their history, plans, guards, freezes, overrides, targets, roles,"
-          + " tokens, recent request ids and the audit log. The cluster keeps serving meanwhile."
-          + " The file gets its name only after it was read back and checked."
+      "The backup contains the zones with their histories, the plans, guards, freezes,"
+          + " overrides, targets, roles and tokens, the recent request ids, and the audit log."
+          + " The cluster keeps working meanwhile. The file appears under its name only after"
+          + " it has been read back and checked."
     },
     footer = {
       "  holdfast backup save monday.backup",

@@ -17,9 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Checks a backup and shows what it contains.",
-      "Checks the digest, every record, and the hash of the state. Needs no cluster. The exit code"
-          + " is 1 if the backup is damaged."
+      "Checks a backup file, and shows what it contains.",
+      "The command checks the file's digest, every record, and the hash of the state."
+          + " It needs no cluster. The exit code is 1 if the backup is damaged."
     },
     footer = {
       "  holdfast backup verify monday.backup",
@@ -29,13 +29,13 @@ final class VerifyBackup implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(paramLabel = "FILE", description = "The backup file.")
   private Path file;
 
   @Option(
       names = "--output",
       paramLabel = "FORMAT",
-      description = "Output format: table or json. Default: table.")
+      description = "The format of the output: table or json. Default: table.")
   private OutputFormat format = OutputFormat.table;
 
   @Override

@@ -17,42 +17,50 @@ final class LoadFlags {
       names = "--mix",
       paramLabel = "WORK=SHARE,...",
       converter = Mixes.class,
-      description = "What is done, of write, read (linearizable) and local-read. Default: write.")
+      description =
+          "The kinds of operations and their shares, as in write=20,read=80. The kinds are"
+              + " write, read (linearizable) and local-read. Default: only writes.")
   private Mix mix = LoadOptions.DEFAULT.mix();
 
   @Option(
       names = "--in-flight",
       paramLabel = "N",
-      description = "Concurrent operations; with --rate, the maximum. Default: 256.")
+      description =
+          "The number of operations that run at the same time; with --rate, the most that"
+              + " may. Default: 256.")
   private int inFlight = LoadOptions.DEFAULT.inFlight();
 
   @Option(
       names = "--rate",
       paramLabel = "N",
-      description = "Operations started per second. Default: as many as are answered.")
+      description =
+          "Start this many operations per second. Default: as many as the cluster answers.")
   private int rate;
 
-  @Option(names = "--keys", paramLabel = "N", description = "Number of names. Default: 10000.")
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      description = "The number of names that are written and read. Default: 10000.")
   private int keys = LoadOptions.DEFAULT.keys();
 
   @Option(
       names = "--value-size",
       paramLabel = "N",
-      description = "Bytes per written value. Default: 256.")
+      description = "The size of each written value in bytes. Default: 256.")
   private int valueOctets = LoadOptions.DEFAULT.valueOctets();
 
   @Option(
       names = "--warm-up",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Warm-up time before the measurement. Default: 5s.")
+      description = "How long the load runs before the measurement starts. Default: 5s.")
   private Duration warmUp = LoadOptions.DEFAULT.warmUp();
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Measured time. Default: 10s.")
+      description = "How long to measure. Default: 10s.")
   private Duration measured = LoadOptions.DEFAULT.measured();
 
   LoadOptions options() {

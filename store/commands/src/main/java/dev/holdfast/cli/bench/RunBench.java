@@ -24,11 +24,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bench",
     description = {
-      "Puts load on a cluster and measures throughput and latency.",
-      "Writes to the zone load.example., which it creates if necessary and does not delete.",
-      "Without --rate, each worker starts its next operation when the last one has ended. With"
-          + " --rate, operations start on schedule, and latency counts from the scheduled time.",
-      "Operations that the cluster refuses as overload are counted as refused and not repeated."
+      "Puts load on a cluster, and measures throughput and latency.",
+      "The command writes to the zone load.example., which it creates if necessary and"
+          + " does not delete afterwards.",
+      "Without --rate, each worker starts its next operation when the previous one has"
+          + " ended. With --rate, operations start on a schedule, and their latency counts"
+          + " from the scheduled time.",
+      "An operation that the cluster refuses because of overload is counted as refused,"
+          + " and is not repeated."
     },
     footer = {
       "  holdfast bench",
@@ -45,7 +48,7 @@ public final class RunBench extends ClusterCommand {
   @Option(
       names = "--clients",
       paramLabel = "N",
-      description = "Number of clients, each with its own connections. Default: 1.")
+      description = "The number of clients, each with its own connections. Default: 1.")
   private int clients = 1;
 
   @Mixin private LoadFlags flags = new LoadFlags();

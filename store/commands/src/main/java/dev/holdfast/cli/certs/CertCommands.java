@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
     name = "certs",
     description = {
       "Creates certificates for nodes and clients.",
-      "The certificates are files, signed by the cluster's own authority. No node is contacted."
+      "The certificates are files that the cluster's own certificate authority (CA)"
+          + " signs. These commands contact no node."
     },
     subcommands = {InitAuthority.class, IssueNode.class, IssueClient.class},
     footer = {

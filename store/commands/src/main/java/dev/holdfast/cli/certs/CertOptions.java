@@ -23,7 +23,8 @@ final class CertOptions {
       paramLabel = "FOLDER",
       defaultValue = "certs",
       description =
-          "Folder of the authority's files and of new certificates. Default: ${DEFAULT-VALUE}.")
+          "The folder that contains the files of the certificate authority, and receives"
+              + " new certificates. Default: ${DEFAULT-VALUE}.")
   private Path folder;
 
   Path folder() {
@@ -51,7 +52,7 @@ final class CertOptions {
     CertificateAuthority authority = CertificateAuthority.load(folder);
     if (authority.certificate().getNotAfter().toInstant().isBefore(Instant.now())) {
       throw CommandException.refused(
-          "The authority in %s ended on %s, so nothing accepts what it signs. Create a new one in another --folder with 'holdfast certs init', and copy its ca.crt to all nodes and clients."
+          "The certificate authority in %s expired on %s, so certificates that it signs are not accepted. Create a new one in another --folder with 'holdfast certs init', and copy its ca.crt to all nodes and clients."
               .formatted(folder, end(authority.certificate())));
     }
     return authority;

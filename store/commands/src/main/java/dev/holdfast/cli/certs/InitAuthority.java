@@ -13,9 +13,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Creates a certificate authority for a cluster.",
-      "Every node and client needs its certificate, ca.crt. Its key, ca.key, signs certificates:"
-          + " with it, anyone can act as any node or client, so do not keep it on the nodes."
+      "Creates a certificate authority (CA) for a cluster.",
+      "Every node and client needs the CA's certificate, ca.crt. The CA's key, ca.key,"
+          + " signs certificates. Anyone who has this key can act as any node or client, so do"
+          + " not keep it on the nodes."
     },
     footer = {
       "  holdfast certs init --cluster example",
@@ -38,7 +39,7 @@ final class InitAuthority implements Callable<Integer> {
       names = "--days",
       paramLabel = "N",
       defaultValue = "3650",
-      description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
+      description = "For how many days the CA is valid. Default: ${DEFAULT-VALUE}.")
   private int days;
 
   @Override

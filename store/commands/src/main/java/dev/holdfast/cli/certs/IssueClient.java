@@ -14,8 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "client",
     description = {
-      "Creates a certificate for a client: a person or a program.",
-      "It holds no permissions; grant them with 'holdfast access grant'."
+      "Creates a certificate for a client, which may be a person or a program.",
+      "The certificate only proves the client's name. Grant roles to that name with"
+          + " 'holdfast access grant'."
     },
     footer = {
       "  holdfast certs client alice",
@@ -30,14 +31,14 @@ final class IssueClient implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "The client's name, as in roles and in the audit log.")
+      description = "The client's name, which roles and the audit log use.")
   private String name;
 
   @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "365",
-      description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
+      description = "For how many days the certificate is valid. Default: ${DEFAULT-VALUE}.")
   private int days;
 
   @Mixin private RenewOption renew = new RenewOption();

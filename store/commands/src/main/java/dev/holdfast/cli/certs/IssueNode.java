@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "node",
     description = {
       "Creates a certificate for a node.",
-      "Nodes accept each other only with such a certificate."
+      "A node that uses TLS replicates only with nodes that have such a certificate."
     },
     footer = {
       "  holdfast certs node node-1 --host ns1.example.net,192.0.2.1",
@@ -43,21 +43,23 @@ final class IssueNode implements Callable<Integer> {
       split = ",",
       paramLabel = "HOST",
       description =
-          "Host names and addresses of the node, without ports. Default with --renew: those of the"
-              + " certificate.")
+          "The host names and IP addresses of the node, without ports and separated by"
+              + " commas. With --renew, the default is the hosts of the old certificate.")
   private List<String> hosts = new ArrayList<>();
 
   @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "365",
-      description = "How long it is valid. Default: ${DEFAULT-VALUE}.")
+      description = "For how many days the certificate is valid. Default: ${DEFAULT-VALUE}.")
   private int days;
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "The cluster's name. Default: the one that the authority was created for.")
+      description =
+          "The cluster's name. Default: the name for which the certificate authority was"
+              + " created.")
   private Optional<String> cluster = Optional.empty();
 
   @Mixin private RenewOption renew = new RenewOption();

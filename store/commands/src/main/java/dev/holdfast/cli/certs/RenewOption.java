@@ -11,7 +11,9 @@ final class RenewOption {
 
   @Option(
       names = "--renew",
-      description = "Replace the certificate by one that is valid from today on, for the same key.")
+      description =
+          "Replace an existing certificate with one that is valid from today. The private"
+              + " key stays the same.")
   private boolean renew;
 
   boolean isSet() {

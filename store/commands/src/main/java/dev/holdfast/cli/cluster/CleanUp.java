@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
     name = "cleanup",
     description = {
       "Deletes the contents of old plans.",
-      "Live records stay, and rollbacks to earlier contents still work. Plans that are not yet"
-          + " enacted, or that an outside target holds, are kept and listed with the reason."
+      "Live records stay, and rollbacks to earlier records still work. A plan that"
+          + " still waits to be enacted, or that an outside target holds or has claimed, is"
+          + " kept and listed with the reason."
     },
     footer = {"  holdfast cleanup", "  holdfast cleanup --keep 20 --open-older-than 1h"})
 public final class CleanUp extends ClusterCommand {
@@ -40,7 +41,9 @@ public final class CleanUp extends ClusterCommand {
       names = "--open-older-than",
       converter = Durations.class,
       paramLabel = "TIME",
-      description = "Abandon open plans that are older than this. Default: 24h.")
+      description =
+          "Also give up the plans that were opened this long ago and are still not sealed."
+              + " Default: 24h.")
   private Optional<Duration> openOlderThan = Optional.empty();
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -61,7 +64,7 @@ public final class CleanUp extends ClusterCommand {
     return response.getSparedCount() == 0
         ? text
         : text
-            + " Spared: "
+            + " Kept: "
             + response.getSparedList().stream()
                 .map(spared -> spared.getGeneration() + " (" + reason(spared) + ")")
                 .collect(Collectors.joining(", "))
@@ -74,7 +77,7 @@ public final class CleanUp extends ClusterCommand {
       case REASON_HELD -> "held by a target";
       case REASON_CLAIMED -> "claimed for a target";
       case REASON_IN_HISTORY -> "in history";
-      case REASON_WANTED -> "wanted";
+      case REASON_WANTED -> "not enacted yet";
       case REASON_UNSPECIFIED, UNRECOGNIZED -> "unknown reason";
     };
   }

@@ -21,9 +21,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows the state of every node: reachable, leader, and progress.",
-      "The exit code is 3 if no node answers, otherwise 0. With --check it is also 3 if no leader"
-          + " is known. With --output json: one line for each node that answers."
+      "Shows whether each node answers, which node is the leader, and how far each has" + " come.",
+      "It also shows alarms, freezes and drift. The exit code is 3 if no node answers,"
+          + " and otherwise 0. With --output json, it prints one line for each node that"
+          + " answers."
     },
     footer = {
       "  holdfast status",
@@ -36,12 +37,13 @@ public final class Status extends ClusterCommand {
   @Option(
       names = "--hash",
       description =
-          "Also show the hash of each node's whole state. Takes longer the more the store holds.")
+          "Also show the hash of each node's whole state, and compare the hashes. This"
+              + " takes longer the larger the store is.")
   private boolean hash;
 
   @Option(
       names = "--check",
-      description = "Exit with 3 if no node knows a leader, for scripts and probes.")
+      description = "Also exit with 3 if no node has a leader. Use this in scripts and probes.")
   private boolean check;
 
   @Override

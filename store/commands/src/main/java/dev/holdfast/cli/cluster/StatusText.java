@@ -165,8 +165,7 @@ final class StatusText {
 
   private static String comparison(List<StatusResponse> answers) {
     if (answers.stream().map(StatusResponse::getStateHashIndex).distinct().count() > 1) {
-      return "The nodes stand at different log indexes; their hashes can be compared when they are"
-          + " equal.";
+      return "The nodes are at different log indexes, so their hashes cannot be compared. Run the command again.";
     }
     return answers.stream().map(StatusResponse::getStateHash).distinct().count() == 1
         ? "All states are equal."

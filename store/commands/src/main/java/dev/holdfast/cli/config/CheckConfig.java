@@ -14,10 +14,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Checks a node's configuration and lists every error with its place.",
-      "The exit code is 2 if there are errors. If there are none, the certificates it names are"
-          + " checked too. No node is started, and no folder is changed.",
-      "Root checks the files as the owner of the data folder, whom the node runs as."
+      "Checks a node's configuration, and lists every error with its place.",
+      "The exit code is 2 if there are errors. If there are none, the command also"
+          + " checks the certificates that the configuration names. It starts no node and"
+          + " changes no folder.",
+      "If you run it as root, it repeats the check as the owner of the data folder,"
+          + " because the node runs as that user."
     },
     footer = {
       "  holdfast config check --config node-1.yaml",

@@ -17,14 +17,15 @@ public final class ConfigOptions {
       required = true,
       paramLabel = "FILE",
       description =
-          "The node's configuration file. An environment variable such as HOLDFAST_DNS_THREADS"
-              + " overrides its key dns.threads, and --set overrides both.")
+          "The node's configuration file. An environment variable overrides a key of the"
+              + " file, for example HOLDFAST_DNS_THREADS the key dns.threads. --set overrides"
+              + " both.")
   private Path file;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Set one key, such as dns.threads=2. May be repeated.")
+      description = "Set one key, as in dns.threads=2. Repeat the option to set more keys.")
   private List<String> flags = new ArrayList<>();
 
   /// The configuration from file, environment and options.

@@ -22,9 +22,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "create",
     description = {
-      "Creates the configuration and certificates of a new cluster.",
-      "There is a folder for each node, to be copied to /etc/holdfast on its machine, and one for"
-          + " you. 'A cluster on three machines' in docs/operating.md shows the next steps."
+      "Creates the configuration files and certificates of a new cluster.",
+      "The command writes one folder for each node, which you copy to /etc/holdfast on"
+          + " that node's machine, and one folder with your own certificate. 'A cluster on"
+          + " three machines' in docs/operating.md shows the next steps."
     },
     footer = {
       "  holdfast config create --cluster main n1=192.0.2.1 n2=192.0.2.2 n3=192.0.2.3",
@@ -74,7 +75,7 @@ final class CreateConfig implements Callable<Integer> {
                 .formatted(node));
       }
       if (hosts.put(checked(parts[0]), Hosts.checked(parts[1])) != null) {
-        throw CommandException.usage("Node %s is there twice.".formatted(parts[0]));
+        throw CommandException.usage("Node %s is listed twice.".formatted(parts[0]));
       }
     }
     Path target = folder.orElse(Path.of(cluster));

@@ -27,10 +27,10 @@ final class ListKeys implements Callable<Integer> {
     return ExitCode.DONE.code();
   }
 
-  /// Without what only a page of the documentation can show.
+  /// Removes the Markdown. A link keeps its text, and names its page.
   private static String plain(String markdown) {
     return markdown
-        .replaceAll(",? ?\\[[^]]+]\\(([a-z]+\\.md)[^)]*\\)", " (see docs/$1)")
+        .replaceAll("\\[([^]]+)]\\(([a-z-]+\\.md)[^)]*\\)", "$1 (see docs/$2)")
         .replace("`", "");
   }
 }

@@ -14,8 +14,9 @@ import picocli.CommandLine.Spec;
     name = "show",
     description = {
       "Shows every value of a node's configuration, and where it was set.",
-      "That is a line of the file, an environment variable, an option, or the default. If there are"
-          + " errors, it lists them like 'config check'."
+      "A value comes from a line of the file, an environment variable, an option, or"
+          + " the default. If the configuration has errors, the command lists them as 'config"
+          + " check' does."
     },
     footer = {
       "  holdfast config show --config node-1.yaml",

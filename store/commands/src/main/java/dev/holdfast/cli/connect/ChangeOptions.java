@@ -12,15 +12,17 @@ public final class ChangeOptions {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "The reason, stored with the change.")
+      description =
+          "Why you make the change. The store keeps this text with the change and in the"
+              + " audit log.")
   private String reason = "";
 
   @Option(
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Request id of an earlier attempt whose result is unknown. The change is made only once,"
-              + " even if the earlier attempt succeeded.")
+          "Repeat an attempt whose result is unknown, with the request id that it printed."
+              + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
   public RequestHeader header() {

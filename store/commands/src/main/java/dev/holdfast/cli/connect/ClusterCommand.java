@@ -44,7 +44,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--output",
       paramLabel = "FORMAT",
-      description = "Output format: table, or json (the API's messages). Default: table.")
+      description =
+          "The format of the output: table for people, or json for the messages of the API."
+              + " Default: table.")
   private OutputFormat format = OutputFormat.table;
 
   @Override
@@ -108,7 +110,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
                 .formatted(
                     quorum,
                     spec.optionsMap().containsKey(ReadingOptions.LOCAL)
-                        ? " This command, too, does without a leader if given %s."
+                        ? " This command works without a leader if you add %s."
                             .formatted(ReadingOptions.LOCAL)
                         : ""))
         : Optional.empty();

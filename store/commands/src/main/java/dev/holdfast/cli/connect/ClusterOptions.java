@@ -6,6 +6,7 @@ import dev.holdfast.cli.console.UserName;
 import dev.holdfast.cli.running.DataFolder;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.config.HostPort;
 import io.grpc.ClientInterceptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,8 +27,10 @@ public final class ClusterOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       description = {
-        "gRPC addresses of nodes. One that answers is enough: it reports the others.",
-        "Default: $HOLDFAST_SERVERS, else the cluster that 'holdfast up' runs here, else "
+        "The gRPC addresses of nodes, separated by commas. One node that answers is"
+            + " enough, because it reports the addresses of the others.",
+        "Default: $HOLDFAST_SERVERS; if that is not set, the cluster that 'holdfast up'"
+            + " runs in the data folder; otherwise "
             + Servers.USUAL
             + "."
       })
@@ -38,7 +41,8 @@ public final class ClusterOptions {
       paramLabel = "FOLDER",
       defaultValue = DataFolder.STANDARD,
       description = {
-        "Data folder of a cluster started by 'holdfast up': call its nodes, with its certificate.",
+        "The data folder of a cluster that 'holdfast up' has started. The command reads"
+            + " that cluster's addresses and certificates from it.",
         "Default: ${DEFAULT-VALUE}."
       })
   private Path data;
@@ -49,16 +53,17 @@ public final class ClusterOptions {
       names = "--caller",
       paramLabel = "NAME",
       description = {
-        "Your name in the audit log, if no certificate or token names you.",
-        "Default: $HOLDFAST_CALLER, else your user name on this machine."
+        "Your name in the audit log. A certificate or token takes precedence over this" + " name.",
+        "Default: $HOLDFAST_CALLER, or your user name on this machine."
       })
   private String caller = System.getenv().getOrDefault("HOLDFAST_CALLER", UserName.ofThisProcess());
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = Durations.class,
-      description = "How long to try before giving up. Default: 10s.")
+      converter = Durations.Positive.class,
+      description =
+          "How long to keep trying each call to the cluster, such as 30s or 2m. Default:" + " 10s.")
   private Duration timeout = Duration.ofSeconds(10);
 
   /// A client, which has not called anyone yet.
@@ -71,6 +76,8 @@ public final class ClusterOptions {
       Servers found, List<ClientInterceptor> interceptors, UnaryOperator<ClientOptions> changing)
       throws IOException {
     try {
+      // The client would find an invalid host name only at its first call.
+      found.addresses().forEach(HostPort::parse);
       Duration firstTry = timeout.compareTo(LONGEST_TRY) < 0 ? timeout : LONGEST_TRY;
       return HoldfastClient.connect(
           found.addresses(),

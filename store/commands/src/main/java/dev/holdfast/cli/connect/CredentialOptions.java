@@ -18,29 +18,34 @@ public final class CredentialOptions {
       names = "--ca",
       paramLabel = "FILE",
       description = {
-        "The certificate of the cluster's authority. Without it, the connection is not encrypted.",
-        "Default: $HOLDFAST_CA_FILE, else the certificate of the cluster that 'holdfast up' runs"
-            + " here."
+        "The certificate of the cluster's certificate authority (CA). Without a CA, the"
+            + " connection is not encrypted.",
+        "Default: $HOLDFAST_CA_FILE, or the CA of the cluster that 'holdfast up' runs in"
+            + " the data folder."
       })
   private Optional<Path> ca = Optional.empty();
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "Your certificate. Default: $HOLDFAST_CERT_FILE.")
+      description = {
+        "Your client certificate. It needs --key.",
+        "Default: $HOLDFAST_CERT_FILE. For a cluster of 'holdfast up', its operator"
+            + " certificate is used if you give neither a CA nor a token."
+      })
   private Optional<Path> certificate = Optional.empty();
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "The private key of your certificate. Default: $HOLDFAST_KEY_FILE.")
+      description = "The private key of your client certificate. Default: $HOLDFAST_KEY_FILE.")
   private Optional<Path> key = Optional.empty();
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       description = {
-        "A file that holds your token, if you use a token instead of a certificate.",
+        "A file that contains your bearer token, if you use a token instead of a" + " certificate.",
         "Default: $HOLDFAST_TOKEN_FILE."
       })
   private Optional<Path> tokenFile = Optional.empty();

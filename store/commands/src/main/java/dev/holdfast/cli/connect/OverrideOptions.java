@@ -11,7 +11,9 @@ public final class OverrideOptions {
       names = "--override",
       split = ",",
       paramLabel = "ID",
-      description = "Overrides to use, by id. Grant them first with 'holdfast override grant'.")
+      description =
+          "The ids of overrides that permit this change to break a guard, separated by"
+              + " commas. 'holdfast override grant' creates an override and prints its id.")
   private List<Long> ids = new ArrayList<>();
 
   public List<Long> ids() {

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.connect;
 
-import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.ReadOptions;
 import picocli.CommandLine.Option;
@@ -13,23 +12,22 @@ public final class ReadingOptions {
   @Option(
       names = LOCAL,
       description =
-          "Read from the called node without asking a majority. Works on a node that is cut off,"
-              + " but the result may be old.")
+          "Read the called node's own copy, without confirming with a majority that it is"
+              + " current. This works when the cluster has no leader, but the result may be out of"
+              + " date.")
   private boolean local;
 
   @Option(
       names = "--min-revision",
       paramLabel = "N",
       description =
-          "Wait until the called node has reached this revision, such as the one your last change"
-              + " printed.")
+          "Wait until the called node has applied this revision of the store. The revision"
+              + " counts accepted changes; --output json shows it in the header of each change's"
+              + " response.")
   private long minRevision;
 
   public ReadOptions message() {
-    if (minRevision < 0) {
-      throw CommandException.usage(
-          "--min-revision is %d; revisions begin with 0.".formatted(minRevision));
-    }
+
     return ReadOptions.newBuilder()
         .setMinRevision(minRevision)
         .setConsistency(

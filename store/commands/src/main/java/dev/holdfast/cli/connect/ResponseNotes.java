@@ -93,7 +93,7 @@ final class ResponseNotes implements ClientInterceptor {
     // After a retry, the reported change may be this command's own.
     if (answer.getRepeat() && asked.getTriedFor().equals(firstTry.getTriedFor())) {
       console.note(
-          "Request %s had been made before, at revision %d, and was not carried out again. What came of it then:"
+          "Request %s had been made before, at revision %d, and was not carried out again. Its result was:"
               .formatted(asked.getRequestId(), answer.getRevision()));
     }
     answer.getWarningsList().forEach(console::note);

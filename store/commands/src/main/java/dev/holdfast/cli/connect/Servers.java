@@ -38,7 +38,8 @@ record Servers(List<String> addresses, String origin, Optional<LocalCertificates
                 "'holdfast up' in this folder",
                 home(cluster.servers(), running, folder)))
         .orElse(
-            new Servers(List.of(USUAL), "the usual address, as none was given", Optional.empty()));
+            new Servers(
+                List.of(USUAL), "the default, because no address was given", Optional.empty()));
   }
 
   /// Those of the folder's cluster have its certificates, however they were named.

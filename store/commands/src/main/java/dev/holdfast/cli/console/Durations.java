@@ -21,18 +21,38 @@ public final class Durations implements ITypeConverter<Duration> {
           "h", Duration.ofHours(1),
           "d", Duration.ofDays(1));
 
+  /// Commands count their time in nanoseconds, which overflow after 292 years.
+  private static final Duration LONGEST = Duration.ofDays(36_500);
+
+  /// Parses an interval or a timeout, which must not be 0.
+  public static final class Positive implements ITypeConverter<Duration> {
+
+    @Override
+    public Duration convert(String text) {
+      Duration time = new Durations().convert(text);
+      if (time.isZero()) {
+        throw new TypeConversionException("'%s' is too short; the least is 1ms".formatted(text));
+      }
+      return time;
+    }
+  }
+
   @Override
   public Duration convert(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     if (!WHOLE.matcher(lower).matches()) {
       throw new TypeConversionException(
-          "'%s' is no time; write a number with ms, s, m, h or d, such as 5s or 1h30m"
+          "'%s' is not a duration; write a number with ms, s, m, h or d, such as 5s or 1h30m"
               .formatted(text));
     }
     Duration sum = Duration.ZERO;
     Matcher parts = PART.matcher(lower);
     while (parts.find()) {
       sum = sum.plus(UNITS.get(parts.group(2)).multipliedBy(Long.parseLong(parts.group(1))));
+    }
+    if (sum.compareTo(LONGEST) > 0) {
+      throw new TypeConversionException(
+          "'%s' is too long; the most is %dd".formatted(text, LONGEST.toDays()));
     }
     return sum;
   }

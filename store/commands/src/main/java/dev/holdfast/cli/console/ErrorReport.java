@@ -130,8 +130,9 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
     return switch (unusable) {
       case NoSuchFileException missing ->
           "There is no file or folder " + missing.getMessage() + ".";
-      case AccessDeniedException denied -> denied.getMessage() + " may not be read or written.";
-      case NotDirectoryException file -> file.getMessage() + " is no folder.";
+      case AccessDeniedException denied ->
+          denied.getMessage() + " cannot be used: permission denied.";
+      case NotDirectoryException file -> file.getMessage() + " is not a folder.";
       default -> "A file could not be used: " + unusable.getMessage();
     };
   }

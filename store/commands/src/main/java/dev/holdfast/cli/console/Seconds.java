@@ -10,7 +10,7 @@ public final class Seconds implements ITypeConverter<Integer> {
   public Integer convert(String text) {
     if (!text.matches("[0-9]{1,10}") || Long.parseLong(text) > Integer.MAX_VALUE) {
       throw new TypeConversionException(
-          "'%s' is no whole number of seconds in 0..%d".formatted(text, Integer.MAX_VALUE));
+          "'%s' is not a whole number of seconds from 0 to %d".formatted(text, Integer.MAX_VALUE));
     }
     return Integer.valueOf(text);
   }

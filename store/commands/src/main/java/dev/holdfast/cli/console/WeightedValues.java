@@ -38,7 +38,7 @@ public final class WeightedValues {
       int end = word.lastIndexOf('=');
       if (end < 0) {
         throw CommandException.usage(
-            "%s has no weight, and others have; write %s=10, for each address or for none."
+            "%s has no weight, but other addresses have one. Give a weight, as in %s=10, for every address or for none."
                 .formatted(word, word));
       }
       set.addValues(word.substring(0, end));

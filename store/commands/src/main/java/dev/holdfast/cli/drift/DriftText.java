@@ -129,7 +129,16 @@ public final class DriftText {
           Times.print(planner.getReportedAt()),
           zones(planner, ZONES_IN_ROW));
     }
-    String notes = planners.stream().flatMap(DriftText::notes).collect(Collectors.joining("\n"));
+    Stream<String> cut =
+        planners.stream()
+                .anyMatch(
+                    planner -> planner.getZoneCount() > ZONES_IN_ROW && planner.getZonesCount() > 1)
+            ? Stream.of(
+                "Add --output json to see more zones of a planner, or name a zone to see its planners.")
+            : Stream.empty();
+    String notes =
+        Stream.concat(planners.stream().flatMap(DriftText::notes), cut)
+            .collect(Collectors.joining("\n"));
     return notes.isEmpty() ? table.toString() : table + "\n\n" + notes;
   }
 

@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drift",
     description = {
-      "Lists the names whose live records differ from what their planner wants, and why.",
-      "It also shows the next step for each cause, and the planners. A planner that has not reported for a minute is stuck or gone."
-          + " Drift does not change the exit code, unless --check is given."
+      "Lists the names whose live records differ from what their planner wants, and" + " why.",
+      "It also shows the next step for each cause, and the state of each planner. A"
+          + " planner that has not reported for a minute counts as stuck or gone. Drift"
+          + " changes the exit code only if you give --check."
     },
     footer = {
       "  holdfast drift",
@@ -40,29 +41,32 @@ public final class ShowDrift extends ClusterCommand {
   @Parameters(
       paramLabel = "ZONE",
       arity = "0..1",
-      description = "Only this zone and its planners. A role for this zone is enough then.")
+      description =
+          "Show only this zone and its planners. For that, a role for this zone is enough.")
   private String zone = "";
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "Maximum number of names. Default: ${DEFAULT-VALUE}.",
+      description =
+          "List at most this many names. A note reports if there are more. Default:"
+              + " ${DEFAULT-VALUE}.",
       defaultValue = "100")
   private int limit;
 
   @Option(
       names = "--check",
       description =
-          "Exit with 1 if a name drifts, if a planner is silent or reports trouble, or if there is"
-              + " no planner.")
+          "Exit with 1 if a name differs, if a planner is stuck, gone or reports trouble,"
+              + " or if there is no planner.")
   private boolean check;
 
   @Option(
       names = "--forget",
       paramLabel = "PLANNER",
       description =
-          "Remove the report of a planner that has stopped for good, which ends its alert. No"
-              + " record changes.")
+          "Remove the last report of a planner that you have stopped permanently, which"
+              + " ends its alert. No record changes.")
   private Optional<String> forget = Optional.empty();
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

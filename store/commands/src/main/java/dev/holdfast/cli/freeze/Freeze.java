@@ -14,8 +14,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "freeze",
     description = {
-      "Freezes endpoints, a zone or the whole store: changes are refused until they are unfrozen.",
-      "No override permits a change to what is frozen. Reads and DNS keep working."
+      "Freezes endpoints, a zone or the whole store, so that their records cannot" + " change.",
+      "The store refuses every change until you run 'holdfast unfreeze', and no"
+          + " override lifts a freeze. Reads and DNS keep working."
     },
     footer = {
       "  holdfast freeze api.eu.example. --reason 'half of it does not answer, looking'",
@@ -31,13 +32,15 @@ public final class Freeze extends ClusterCommand {
       names = "--reason",
       required = true,
       paramLabel = "TEXT",
-      description = "The reason. It is shown with every change that the freeze refuses.")
+      description = "Why you freeze. Every refusal that the freeze causes shows this text.")
   private String reason;
 
   @Option(
       names = "--request-id",
       paramLabel = "ID",
-      description = "Request id of an earlier attempt whose result is unknown.")
+      description =
+          "Repeat an attempt whose result is unknown, with the request id that it printed."
+              + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
   @Override

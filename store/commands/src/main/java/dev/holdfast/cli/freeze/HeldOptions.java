@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 /// Options that select what to freeze; exactly one is given.
 final class HeldOptions {
 
-  @Parameters(paramLabel = "NAME", arity = "1..*", description = "Endpoints.")
+  @Parameters(paramLabel = "NAME", arity = "1..*", description = "The names of endpoints.")
   private List<String> names = new ArrayList<>();
 
   @Option(names = "--zone", paramLabel = "ZONE", description = "A zone with all its endpoints.")

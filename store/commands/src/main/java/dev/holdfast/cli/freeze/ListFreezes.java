@@ -30,7 +30,8 @@ public final class ListFreezes extends ClusterCommand {
       paramLabel = "NAME",
       arity = "0..1",
       description =
-          "Only the freezes that apply to this endpoint: its own, its zone's, the store's.")
+          "List only the freezes that apply to this endpoint: its own, that of its zone,"
+              + " and that of the store.")
   private String name = "";
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
@@ -46,7 +47,7 @@ public final class ListFreezes extends ClusterCommand {
 
   private String text(List<FreezeInForce> freezes) {
     if (freezes.isEmpty()) {
-      return name.isEmpty() ? "Nothing is frozen." : "No freeze holds %s.".formatted(name);
+      return name.isEmpty() ? "Nothing is frozen." : "No freeze applies to %s.".formatted(name);
     }
     Table table = Table.of("FROZEN", "SINCE", "BY", "REASON");
     freezes.forEach(freeze ->

@@ -14,8 +14,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "unfreeze",
     description = {
-      "Removes a freeze. Name exactly what was frozen.",
-      "Enactors then enact the newest plan there, if it is newer than the live records."
+      "Ends a freeze.",
+      "Name exactly what was frozen; 'holdfast freezes' lists it. Enactors then enact"
+          + " the newest plan for these endpoints, if that plan is newer than the live"
+          + " records."
     },
     footer = {
       "  holdfast unfreeze api.eu.example. --reason 'all of it answers again'",

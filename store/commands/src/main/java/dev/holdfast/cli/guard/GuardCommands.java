@@ -5,7 +5,11 @@ import picocli.CommandLine.Command;
 /// The commands on guards.
 @Command(
     name = "guards",
-    description = "Sets, shows and lists the rules that changes of a zone must pass.",
+    description = {
+      "Sets, shows and lists guards: the rules that every change in a zone must pass.",
+      "The guards never-empty and cname-alone are always on. The others are off until"
+          + " you set them."
+    },
     subcommands = {SetGuards.class, ShowGuards.class, ListGuards.class},
     footer = {
       "  holdfast guards set eu.example. --min-addresses 2 --max-removal 50%% --ttl-range 30s..1h",

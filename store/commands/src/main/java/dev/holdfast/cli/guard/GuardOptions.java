@@ -16,21 +16,23 @@ final class GuardOptions {
   @Option(
       names = "--min-addresses",
       paramLabel = "N",
-      description = "Minimum number of addresses of an endpoint that has any.")
+      description = "An endpoint that has addresses must keep at least this many.")
   private Optional<Integer> minAddresses = Optional.empty();
 
   @Option(
       names = "--max-removal",
       paramLabel = "N%",
       converter = Percentages.class,
-      description = "Maximum share of an endpoint's addresses that one change may remove.")
+      description = "One change may remove at most this share of an endpoint's addresses.")
   private Optional<Integer> maxRemoval = Optional.empty();
 
   @Option(
       names = "--velocity",
       paramLabel = "N%/TIME",
       converter = Velocities.class,
-      description = "Maximum share of an endpoint's addresses that may be removed within a time.")
+      description =
+          "All changes within the given time together may remove at most this share of an"
+              + " endpoint's addresses.")
   private Optional<VelocityLimit> velocity = Optional.empty();
 
   @Option(
@@ -38,29 +40,34 @@ final class GuardOptions {
       paramLabel = "N%",
       converter = Percentages.class,
       description =
-          "Maximum share of the zone's endpoints that one change may touch; for zones only.")
+          "One change may touch at most this share of the zone's endpoints. This guard"
+              + " cannot be combined with --endpoint.")
   private Optional<Integer> maxEndpointsChanged = Optional.empty();
 
   @Option(
       names = "--ttl-range",
       paramLabel = "MIN..MAX",
       converter = TtlRanges.class,
-      description = "Allowed range of TTLs, limits included.")
+      description = "Every TTL must lie in this range, as in 30s..1h. Both limits are allowed.")
   private Optional<TtlRange> ttlRange = Optional.empty();
 
-  @Option(names = "--families", description = "An endpoint with addresses needs both A and AAAA.")
+  @Option(
+      names = "--families",
+      description = "An endpoint that has addresses must have both A and AAAA records.")
   private boolean families;
 
   @Option(
       names = "--no-families",
-      description = "Turn --families off for this endpoint, although its zone requires it.")
+      description =
+          "With --endpoint: do not require both A and AAAA records at this endpoint, even"
+              + " if its zone does.")
   private boolean noFamilies;
 
   @Option(
       names = "--allowed-networks",
       split = ",",
       paramLabel = "CIDR",
-      description = "Networks that all addresses must belong to.")
+      description = "Every address must belong to one of these networks, separated by commas.")
   private List<String> allowedNetworks = new ArrayList<>();
 
   GuardSettings message() {

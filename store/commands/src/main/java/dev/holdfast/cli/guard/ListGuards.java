@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ListGuards extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -13,7 +13,8 @@ final class Percentages implements ITypeConverter<Integer> {
   public Integer convert(String text) {
     if (!WHOLE.matcher(text).matches()) {
       throw new TypeConversionException(
-          "'%s' is no share; write whole per cents, such as 30%%".formatted(text));
+          "'%s' is not a percentage; write a whole number with a percent sign, such as 30%%"
+              .formatted(text));
     }
     return Integer.valueOf(text.substring(0, text.length() - 1));
   }

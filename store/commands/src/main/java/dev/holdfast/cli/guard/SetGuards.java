@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set",
     description = {
-      "Replaces the guards of a zone or of one of its endpoints.",
-      "Guards that are not given are removed. An endpoint's own guards take precedence over its"
-          + " zone's.",
-      "Records that are live already are not checked."
+      "Replaces the guards of a zone, or of one of its endpoints.",
+      "Guards that you do not give are removed. An endpoint's own guards take"
+          + " precedence over those of its zone.",
+      "The guards apply to later changes. Records that are already live are not" + " checked."
     },
     footer = {
       "  holdfast guards set eu.example. --min-addresses 2 --max-removal 50%% --velocity 60%%/1h",
@@ -32,18 +32,21 @@ import picocli.CommandLine.Parameters;
     })
 final class SetGuards extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
       names = "--endpoint",
       paramLabel = "NAME",
-      description = "An endpoint of the zone. Default: the zone as a whole.")
+      description =
+          "Set the guards of this endpoint of the zone. Default: those of the whole zone.")
   private String endpoint = "";
 
   @Mixin private GuardOptions guards = new GuardOptions();
 
-  @Option(names = "--clear", description = "Remove all guards set there.")
+  @Option(
+      names = "--clear",
+      description = "Remove all guards of the zone or, with --endpoint, of that endpoint.")
   private boolean clear;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description = {
-      "Shows the guards that apply to an endpoint, with their limits and where each is set.",
-      "For a zone, it shows those that apply to its apex and to all endpoints without their own"
-          + " guards."
+      "Shows the guards that apply to an endpoint, with their limits and where each is" + " set.",
+      "For the name of a zone, it shows the guards of the zone's apex. Those that are"
+          + " set at the zone also apply to every endpoint that has no setting of its own."
     },
     footer = {"  holdfast guards show api.eu.example.", "  holdfast guards show eu.example."})
 final class ShowGuards extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE|NAME", description = "Name of an endpoint or a zone.")
+  @Parameters(paramLabel = "ZONE|NAME", description = "The name of an endpoint or a zone.")
   private String name;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -14,7 +14,7 @@ final class TtlRanges implements ITypeConverter<TtlRange> {
     String[] ends = text.split("\\.\\.", -1);
     if (ends.length != 2) {
       throw new TypeConversionException(
-          "'%s' is no range of TTLs; write one such as 30s..1h".formatted(text));
+          "'%s' is not a range of TTLs; write one such as 30s..1h".formatted(text));
     }
     return TtlRange.newBuilder().setMinSeconds(end(ends[0])).setMaxSeconds(end(ends[1])).build();
   }
@@ -23,7 +23,8 @@ final class TtlRanges implements ITypeConverter<TtlRange> {
     Duration ttl = new Durations().convert(text);
     if (ttl.toMillisPart() != 0 || ttl.toSeconds() > Integer.MAX_VALUE) {
       throw new TypeConversionException(
-          "'%s' is no TTL; those are whole seconds, at most %d".formatted(text, Integer.MAX_VALUE));
+          "'%s' is not a TTL; a TTL is a whole number of seconds, at most %d"
+              .formatted(text, Integer.MAX_VALUE));
     }
     return (int) ttl.toSeconds();
   }

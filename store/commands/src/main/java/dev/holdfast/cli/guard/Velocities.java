@@ -14,7 +14,7 @@ final class Velocities implements ITypeConverter<VelocityLimit> {
     String[] parts = text.split("/", -1);
     if (parts.length != 2) {
       throw new TypeConversionException(
-          "'%s' is no share of a window; write one such as 30%%/1h".formatted(text));
+          "'%s' is not a percentage with a time; write one such as 30%%/1h".formatted(text));
     }
     return VelocityLimit.newBuilder()
         .setPercent(new Percentages().convert(parts[0]))

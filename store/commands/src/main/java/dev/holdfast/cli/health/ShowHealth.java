@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "health",
     description = {
-      "Shows the backends of each pool, which planner reports what since when, and what would"
-          + " change it.",
-      "A backend is down while more than half of the planners that check it report so. Planners"
-          + " check the backends in their plan files; see 'holdfast planner --help'."
+      "Shows whether the backends of each pool are up or down, and what each planner" + " reports.",
+      "A backend is down while more than half of the planners that check it report it"
+          + " down. The planners check the backends that their plan files name; see 'holdfast"
+          + " planner --help'."
     },
     footer = {
       "  holdfast health",
@@ -41,8 +41,8 @@ public final class ShowHealth extends ClusterCommand {
       names = "--plans",
       paramLabel = "FILE|FOLDER",
       description =
-          "The planners' plan files. With them the text also shows what each record set would be if"
-              + " a backend changed.")
+          "The plan files that the planners use. With them, the command also shows what"
+              + " each record set would become if a backend went up or down.")
   private Optional<Path> plans = Optional.empty();
 
   @Override

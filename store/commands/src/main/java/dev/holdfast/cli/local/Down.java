@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
     name = "down",
     description = {
       "Stops the cluster that 'holdfast up' has started.",
-      "It stops only those processes: enactors and planner first, then the nodes. The data is kept;"
-          + " the next 'holdfast up' continues with it."
+      "It stops only the processes of that cluster: first the enactors and the planner,"
+          + " then the nodes. The data is kept, and the next 'holdfast up' continues with it."
     },
     footer = {"  holdfast down", "  holdfast down --data other-data --grace 30s"})
 public final class Down implements Callable<Integer> {
@@ -44,7 +44,8 @@ public final class Down implements Callable<Integer> {
       defaultValue = "10s",
       converter = Durations.class,
       description =
-          "How long to wait for processes to end before killing them. Default: ${DEFAULT-VALUE}.")
+          "How long to wait for the processes to stop before they are killed. Default:"
+              + " ${DEFAULT-VALUE}.")
   private Duration grace;
 
   @Override

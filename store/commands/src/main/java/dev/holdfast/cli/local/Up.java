@@ -23,9 +23,10 @@ import picocli.CommandLine.Spec;
     name = "up",
     description = {
       "Starts three nodes, a planner and three enactors on this machine.",
-      "Each is a process of its own; the command prints their addresses. The first start imports an"
-          + " example zone and an example plan. If some processes of a running cluster have ended,"
-          + " they are started again."
+      "Each of them is a separate process, and the command prints the addresses of the"
+          + " nodes. The first start imports an example zone and an example plan. If the"
+          + " cluster is already running but some of its processes have stopped, the command"
+          + " starts those again."
     },
     footer = {
       "  holdfast up",
@@ -45,37 +46,45 @@ public final class Up implements Callable<Integer> {
       names = "--data",
       paramLabel = "FOLDER",
       defaultValue = DataFolder.STANDARD,
-      description = "The data folder. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The folder for the cluster's data, logs and certificates. Default:"
+              + " ${DEFAULT-VALUE}.")
   private Path data;
 
   @Option(
       names = "--base-port",
       paramLabel = "PORT",
       description = {
-        "Base port: gRPC uses +1 to +3, DNS +11 to +13, HTTP +21 to +23, replication +31 to +33,"
-            + " example web servers +41.",
-        "Default: the data folder's base port, else 7200."
+        "The number from which all ports are counted. gRPC uses the ports +1 to +3, DNS"
+            + " +11 to +13, HTTP +21 to +23, replication +31 to +33, and the example web servers"
+            + " +41.",
+        "Default: the base port of the previous run in this data folder, or 7200."
       })
   private Optional<Integer> basePort = Optional.empty();
 
-  @Option(names = "--detach", description = "Run in the background; stop it with 'holdfast down'.")
+  @Option(
+      names = "--detach",
+      description = "Run the cluster in the background. 'holdfast down' stops it.")
   private boolean detach;
 
-  @Option(names = "--fresh", description = "Delete the data of earlier runs in the folder first.")
+  @Option(
+      names = "--fresh",
+      description = "First delete the data that earlier runs have left in the data folder.")
   private boolean fresh;
 
   @Option(
       names = "--trace",
       description =
-          "Record in each node's folder which commands it applies and how it agrees with the others,"
-              + " as trace.jsonl and trace.consensus.jsonl, for 'holdfast check --trace-file'.")
+          "Let each node record the commands that it applies in trace.jsonl, and its steps"
+              + " of the consensus in trace.consensus.jsonl. 'holdfast check --trace-file' checks"
+              + " these files against the specification.")
   private boolean traced;
 
   @Option(
       names = "--insecure",
       description =
-          "Start without certificates: nothing is encrypted, and anyone who can reach a port of"
-              + " this machine may do anything.")
+          "Start without certificates. Nothing is encrypted, and anyone who can reach the"
+              + " cluster's ports on this machine may do anything.")
   private boolean insecure;
 
   @Override

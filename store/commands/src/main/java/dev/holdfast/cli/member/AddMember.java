@@ -13,8 +13,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "add",
     description = {
-      "Adds a new node as a learner, which replicates but does not vote.",
-      "Start the node first, with 'join: true'. The command returns when the node has caught up."
+      "Adds a new node to the cluster as a learner, which receives all changes but does"
+          + " not vote.",
+      "Start the node first, with 'join: true' in its configuration. The command"
+          + " returns when the node has caught up. Then 'holdfast cluster promote' makes it a"
+          + " voter."
     },
     footer = {
       "  holdfast cluster add --config n4.yaml",
@@ -23,7 +26,10 @@ import picocli.CommandLine.Parameters;
     })
 final class AddMember extends MemberCommand {
 
-  @Parameters(arity = "0..1", paramLabel = "ID", description = "The new member's id.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The id of the new node. You can leave it out if you give --config.")
   private Optional<String> id = Optional.empty();
 
   @Mixin private NewMember member = new NewMember();
@@ -32,7 +38,8 @@ final class AddMember extends MemberCommand {
       names = "--if-configuration",
       paramLabel = "N",
       description =
-          "Apply only if the membership version is still N. Default: the current version.")
+          "Make the change only if the cluster's configuration still has this number, which"
+              + " 'holdfast cluster status' shows. Default: the current number.")
   private Optional<Long> version = Optional.empty();
 
   @Override

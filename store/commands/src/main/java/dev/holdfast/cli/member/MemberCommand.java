@@ -17,7 +17,7 @@ abstract class MemberCommand extends ClusterCommand {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "The reason, written to the leader's log.")
+      description = "Why you make the change. The leader writes this text to its log.")
   private String reason = "";
 
   @Override
@@ -29,7 +29,7 @@ abstract class MemberCommand extends ClusterCommand {
       throw new CommandException(
           ExitCode.UNREACHABLE,
           unknown.getMessage()
-              + " 'holdfast cluster status' shows how far it has come; giving the command again is"
+              + " 'holdfast cluster status' shows whether the change was made. Running the command again is"
               + " safe.",
           unknown);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.member;
 
+import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.server.config.InvalidConfigException;
 import dev.holdfast.server.config.MemberConfig;
@@ -20,19 +21,32 @@ final class NewMember {
       description = "The new node's configuration file, from which its id and addresses are read.")
   private Optional<Path> config = Optional.empty();
 
-  @Option(names = "--raft", paramLabel = "HOST:PORT", description = "Address for replication.")
+  @Option(
+      names = "--raft",
+      converter = Addresses.class,
+      paramLabel = "HOST:PORT",
+      description = "The new node's address for replication.")
   private String raft = "";
 
-  @Option(names = "--grpc", paramLabel = "HOST:PORT", description = "Address for gRPC calls.")
+  @Option(
+      names = "--grpc",
+      converter = Addresses.class,
+      paramLabel = "HOST:PORT",
+      description = "The new node's address for gRPC calls.")
   private String grpc = "";
 
-  @Option(names = "--dns", paramLabel = "HOST:PORT", description = "Address for DNS.")
+  @Option(
+      names = "--dns",
+      converter = Addresses.class,
+      paramLabel = "HOST:PORT",
+      description = "The new node's address for DNS.")
   private String dns = "";
 
   @Option(
       names = "--http",
+      converter = Addresses.class,
       paramLabel = "HOST:PORT",
-      description = "Address for metrics and health.")
+      description = "The new node's address for the console, metrics and health.")
   private String http = "";
 
   /// @param id as given on the command line

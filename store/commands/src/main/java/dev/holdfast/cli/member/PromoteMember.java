@@ -12,18 +12,19 @@ import picocli.CommandLine.Parameters;
 /// Lets a learner vote.
 @Command(
     name = "promote",
-    description = "Makes a learner that has caught up a voter.",
+    description = "Makes a learner a voter, once it has caught up.",
     footer = {"  holdfast cluster promote n4"})
 final class PromoteMember extends MemberCommand {
 
-  @Parameters(paramLabel = "ID", description = "Id of the learner.")
+  @Parameters(paramLabel = "ID", description = "The id of the learner.")
   private String id;
 
   @Option(
       names = "--if-configuration",
       paramLabel = "N",
       description =
-          "Apply only if the membership version is still N. Default: the current version.")
+          "Make the change only if the cluster's configuration still has this number, which"
+              + " 'holdfast cluster status' shows. Default: the current number.")
   private Optional<Long> version = Optional.empty();
 
   @Override

@@ -13,20 +13,22 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "remove",
     description = {
-      "Removes a member permanently: its id cannot be used again. The node need not be running.",
-      "If the member is the leader, it transfers leadership first."
+      "Removes a member from the cluster permanently.",
+      "Its id cannot be used again. The node does not have to be running. If it is the"
+          + " leader, it first transfers the leadership to another voter."
     },
     footer = {"  holdfast cluster remove n3 --reason 'its disk is gone'"})
 final class RemoveMember extends MemberCommand {
 
-  @Parameters(paramLabel = "ID", description = "Id of the member.")
+  @Parameters(paramLabel = "ID", description = "The id of the member.")
   private String id;
 
   @Option(
       names = "--if-configuration",
       paramLabel = "N",
       description =
-          "Apply only if the membership version is still N. Default: the current version.")
+          "Make the change only if the cluster's configuration still has this number, which"
+              + " 'holdfast cluster status' shows. Default: the current number.")
   private Optional<Long> version = Optional.empty();
 
   @Override

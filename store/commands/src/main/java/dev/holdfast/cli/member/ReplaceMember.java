@@ -20,10 +20,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replace",
     description = {
-      "Replaces a member by a new node, whether the old one still runs or not.",
-      "Adds the new node, promotes it when it has caught up, and removes the old one permanently.",
-      "Start the new node first, with 'join: true'.",
-      "If the command is interrupted, run it again: it continues where it stopped."
+      "Replaces a member with a new node, whether the old one still runs or not.",
+      "Start the new node first, with 'join: true' in its configuration. The command"
+          + " adds that node, makes it a voter when it has caught up, and then removes the old"
+          + " member permanently.",
+      "If the command is interrupted, run it again. It continues where it stopped."
     },
     footer = {
       "  holdfast cluster replace n3 --config n4.yaml --reason 'disk of n3 is gone'",
@@ -34,14 +35,14 @@ final class ReplaceMember extends MemberCommand {
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
-  @Parameters(index = "0", paramLabel = "OLD", description = "Id of the member to remove.")
+  @Parameters(index = "0", paramLabel = "OLD", description = "The id of the member to remove.")
   private String old;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NEW",
-      description = "Id of the new member.")
+      description = "The id of the new node. You can leave it out if you give --config.")
   private Optional<String> id = Optional.empty();
 
   @Mixin private NewMember member = new NewMember();

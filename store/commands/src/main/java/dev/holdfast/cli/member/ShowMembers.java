@@ -11,8 +11,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description = {
-      "Shows the members, whether they vote, the leader, and how far each is behind.",
-      "The leader answers this. If there is none, use 'holdfast status', which asks every node."
+      "Shows the members of the cluster, whether they vote, and how far each is behind"
+          + " the leader.",
+      "The leader answers this command. If there is no leader, use 'holdfast status',"
+          + " which asks every node."
     },
     footer = {"  holdfast cluster status", "  holdfast cluster status --output json"})
 final class ShowMembers extends ClusterCommand {

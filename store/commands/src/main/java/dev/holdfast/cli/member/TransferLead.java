@@ -12,13 +12,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transfer",
     description = {
-      "Transfers leadership to another voter; without an id, to the most up-to-date one.",
-      "Changes wait for a moment meanwhile. Clients that retry see no failure."
+      "Makes another voter the leader.",
+      "Changes wait for a moment during the transfer. Clients that retry their calls"
+          + " see no failure."
     },
     footer = {"  holdfast cluster transfer n2", "  holdfast cluster transfer"})
 final class TransferLead extends MemberCommand {
 
-  @Parameters(arity = "0..1", paramLabel = "ID", description = "Id of the new leader.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The id of the new leader. Default: the voter that is most up to date.")
   private Optional<String> id = Optional.empty();
 
   @Override

@@ -22,10 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "adopt",
     description = {
-      "Compares zones of a DNS server with the store; with --yes, writes what is live in the"
-          + " store.",
-      "Names that only the server has stay as they are.",
-      "Ends with 1 if a rule refuses some of it."
+      "Takes over zones of another DNS server, so that an enactor can write to them.",
+      "The command shows how the zones at the server differ from the store. With --yes,"
+          + " it also writes the store's live records to the server and marks them as"
+          + " Holdfast's. Names that only the server has stay as they are.",
+      "The exit code is 1 if a rule refuses some of the changes."
     },
     footer = {
       "  holdfast target adopt edge-1 --dns-server 192.0.2.53:53 --tsig-key edge-1.key --zone"
@@ -35,12 +36,14 @@ import picocli.CommandLine.Parameters;
     })
 final class AdoptZones extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Mixin private DnsServerOptions server = new DnsServerOptions();
 
-  @Option(names = "--yes", description = "Write the changes; else they are only shown.")
+  @Option(names = "--yes", description = "Write the changes. Default: only show them.")
   private boolean confirmed;
 
   @Override

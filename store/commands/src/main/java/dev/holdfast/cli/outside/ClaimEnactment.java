@@ -19,20 +19,23 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "claim",
     description = {
-      "Claims a plan for an outside target, so that clean-up keeps its contents.",
-      "Claim a plan before you push it to the target. Claiming again renews the claim."
+      "Claims a plan for an outside target, so that the clean-up keeps the plan's" + " contents.",
+      "Claim a plan before you write it to the target with your own tools. Claiming it"
+          + " again renews the claim."
     },
     footer = "  holdfast target claim edge-1 --plan 17 --for 1h --reason 'pushing by hand'")
 final class ClaimEnactment extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Option(
       names = "--plan",
       required = true,
       paramLabel = "GENERATION",
-      description = "The sealed plan.")
+      description = "The generation (number) of the sealed plan.")
   private long plan;
 
   @Option(
@@ -40,7 +43,7 @@ final class ClaimEnactment extends ClusterCommand {
       required = true,
       converter = Durations.class,
       paramLabel = "TIME",
-      description = "How long the claim lasts: 1s to 7d.")
+      description = "How long the claim lasts, from 1s to 7d.")
   private Duration time;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -5,6 +5,7 @@ import dev.holdfast.agents.outside.Route53Connection;
 import dev.holdfast.agents.outside.Route53Target;
 import dev.holdfast.agents.outside.Target;
 import dev.holdfast.agents.outside.TsigKey;
+import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.record.DomainName;
@@ -24,37 +25,43 @@ public final class DnsServerOptions {
 
   @Option(
       names = "--dns-server",
+      converter = Addresses.class,
       paramLabel = "HOST:PORT",
-      description = "The primary DNS server of the zones. It takes updates (RFC 2136) over TCP.")
+      description =
+          "The primary DNS server of the zones. It must accept dynamic updates (RFC 2136)"
+              + " over TCP. This option needs --tsig-key.")
   private Optional<String> server = Optional.empty();
 
   @Option(
       names = "--tsig-key",
       paramLabel = "FILE",
-      description = "The key for updates and zone transfers, as 'tsig-keygen' prints it.")
+      description =
+          "The file with the TSIG key for updates and zone transfers, in the format that"
+              + " 'tsig-keygen' prints.")
   private Optional<Path> key = Optional.empty();
 
   @Option(
       names = "--route53",
       description =
-          "Write to Amazon Route 53 instead, with the credentials of the AWS environment variables,"
-              + " profile or role.")
+          "Use Amazon Route 53 instead of a DNS server. The credentials come from the AWS"
+              + " environment variables, profile or role.")
   private boolean route53;
 
   @Option(
       names = "--route53-endpoint",
+      converter = Addresses.Url.class,
       paramLabel = "URL",
-      description = "Another service with the same API.")
+      description = "With --route53: the URL of another service that has the API of Route 53.")
   private Optional<URI> endpoint = Optional.empty();
 
   @Option(
       names = "--zone-id",
       split = ",",
       paramLabel = "ID",
-      description = {
-        "The ID of the hosted zone at Route 53, one for each --zone and in their order.",
-        "Needed for private zones, and where the account has several public ones of the name."
-      })
+      description =
+          "With --route53: the ID of the hosted zone, one for each --zone and in the same"
+              + " order. You need it for a private zone, and if the account has several public"
+              + " zones of the same name.")
   private List<String> ids = List.of();
 
   @Option(
@@ -62,7 +69,9 @@ public final class DnsServerOptions {
       required = true,
       split = ",",
       paramLabel = "ZONE",
-      description = "The zones to write; each exists in the store and at the server.")
+      description =
+          "The zones, separated by commas. Each must exist both in the store and at the"
+              + " server.")
   private List<String> zones;
 
   /// @param name under which the store lists the server; checked here as the store checks it,

@@ -15,12 +15,14 @@ import picocli.CommandLine.Parameters;
     name = "forget",
     description = {
       "Deletes all claims and reports of an outside target that no longer exists.",
-      "Clean-up may then delete plans that only this target held."
+      "The clean-up may then delete the plans that only this target held."
     },
     footer = "  holdfast target forget edge-1 --reason 'switched off'")
 final class ForgetTarget extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -17,7 +17,9 @@ import picocli.CommandLine.Mixin;
 /// Lists outside targets.
 @Command(
     name = "list",
-    description = "Lists the outside targets, with the plans they have claimed and hold.",
+    description =
+        "Lists the outside targets, with the plans that are claimed for them and that"
+            + " they hold.",
     footer = {"  holdfast target list", "  holdfast target list --output json"})
 final class ListTargets extends ClusterCommand {
 

@@ -17,15 +17,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "release",
     description = {
-      "Removes Holdfast's markers from zones of a DNS server. All other records stay.",
-      "Enactors stop writing there."
+      "Hands zones of another DNS server back, by removing Holdfast's marker records.",
+      "All other records stay. Enactors stop writing to these zones."
     },
     footer =
         "  holdfast target release edge-1 --dns-server 192.0.2.53:53 --tsig-key edge-1.key --zone"
             + " eu.example.")
 final class ReleaseZones extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Mixin private DnsServerOptions server = new DnsServerOptions();

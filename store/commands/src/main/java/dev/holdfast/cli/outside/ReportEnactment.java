@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Reports that an outside target holds a plan, at the given endpoints or at all of them.",
-      "Each endpoint is accepted or refused separately: a report of a newer plan is never replaced."
+      "Records that an outside target holds a plan, at the given endpoints or at all of" + " them.",
+      "The store accepts or refuses each endpoint separately. It refuses an endpoint"
+          + " for which a newer plan was already reported."
     },
     footer = {
       "  holdfast target report edge-1 --plan 17 --at api.eu.example.",
@@ -32,14 +33,16 @@ import picocli.CommandLine.Parameters;
     })
 final class ReportEnactment extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Option(
       names = "--plan",
       required = true,
       paramLabel = "GENERATION",
-      description = "The sealed plan.")
+      description = "The generation (number) of the sealed plan.")
   private long plan;
 
   @ArgGroup(multiplicity = "1")
@@ -51,10 +54,12 @@ final class ReportEnactment extends ClusterCommand {
         names = "--at",
         split = ",",
         paramLabel = "NAME",
-        description = "The endpoints at which the target holds it.")
+        description = "The endpoints at which the target holds the plan, separated by commas.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--all", description = "All endpoints of the plan.")
+    @Option(
+        names = "--all",
+        description = "The target holds the plan at all endpoints of the plan.")
     private boolean all;
   }
 

@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description = {
-      "Shows an outside target's claims, and the plan it holds at each endpoint, as reported.",
-      "With a DNS server and its zones, reads there what it holds. That includes direct changes,"
-          + " which are not reported."
+      "Shows the claims of an outside target, and which plan was reported for each" + " endpoint.",
+      "If you name a DNS server and its zones, the command instead reads from that"
+          + " server what it holds. This also shows direct changes, such as those of 'records"
+          + " put', which are never reported."
     },
     footer = {
       "  holdfast target show edge-1",
@@ -38,7 +39,9 @@ import picocli.CommandLine.Parameters;
     })
 final class ShowTarget extends ClusterCommand {
 
-  @Parameters(paramLabel = "TARGET", description = "Name of the target.")
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "The name under which the store lists the outside target.")
   private String name;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
@@ -59,7 +62,8 @@ final class ShowTarget extends ClusterCommand {
             .filter(listed -> listed.getName().equals(name))
             .findFirst()
             .orElseThrow(() ->
-                CommandException.refused("Target %s was forgotten just now.".formatted(name)));
+                CommandException.refused(
+                    "Target %s was deleted while this command ran.".formatted(name)));
     console.show(
         ListHeldEndpointsResponse.newBuilder().addAllEndpoints(endpoints),
         () -> claims(target) + "\n\n" + held(endpoints));

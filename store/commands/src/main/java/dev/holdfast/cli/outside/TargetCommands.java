@@ -6,8 +6,10 @@ import picocli.CommandLine.Command;
 @Command(
     name = "target",
     description = {
-      "Shows and records which plans outside targets claim and hold.",
-      "Takes over zones of other DNS servers, and hands them back."
+      "Manages outside targets: other DNS servers to which enactors write the store's"
+          + " records.",
+      "These commands show and record which plans a target holds. They also take over"
+          + " zones of a target, and hand them back."
     },
     subcommands = {
       ListTargets.class,

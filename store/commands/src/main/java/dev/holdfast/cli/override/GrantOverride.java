@@ -24,9 +24,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grant",
     description = {
-      "Permits changes to break the given guards at the given endpoints, for a limited time.",
-      "Pass the printed id to the change with --override, or grant it --for-enactors. No override permits an older plan to"
-          + " replace a newer one."
+      "Permits changes to break the given guards at the given endpoints, for a limited" + " time.",
+      "The command prints the id of the override. Pass that id to your change with"
+          + " --override, or use --for-enactors if an enactor makes the change. No override"
+          + " lets an older plan replace a newer one, or lifts a freeze."
     },
     footer = {
       "  holdfast override grant --rule never-empty --at api.eu.example. --for 10m --reason"
@@ -46,7 +47,7 @@ final class GrantOverride extends ClusterCommand {
       split = ",",
       paramLabel = "RULE",
       completionCandidates = Liftable.class,
-      description = "Guards to override, of ${COMPLETION-CANDIDATES}.")
+      description = "The guards that may be broken, separated by commas: ${COMPLETION-CANDIDATES}.")
   private List<String> rules;
 
   @Option(
@@ -55,8 +56,10 @@ final class GrantOverride extends ClusterCommand {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Endpoints it applies to; for zone-not-empty, zones. For never-empty, the DHCP leases below"
-              + " them too: names with a DHCID record.")
+          "The endpoints at which the override applies, separated by commas. For"
+              + " zone-not-empty, signed-zone and max-endpoints-changed, name zones instead. An"
+              + " override of never-empty also covers the DHCP leases below these names, that is,"
+              + " the names with a DHCID record.")
   private List<String> names;
 
   @Option(
@@ -65,31 +68,38 @@ final class GrantOverride extends ClusterCommand {
       converter = Validity.class,
       paramLabel = "TIME",
       description =
-          "How long it is valid: 1s to 7d. With never-empty also 'ever': it then lets DHCP leases end,"
-              + " and nothing else.")
+          "How long the override is valid, from 1s to 7d. For never-empty you can also give"
+              + " 'ever': that override does not expire, but only permits DHCP leases to end.")
   private Duration time;
 
   @Option(
       names = "--uses",
       paramLabel = "N",
       description =
-          "How many changes may use it. All slices of a plan count as one change of an override for"
-              + " enactors. Default: 1, or with --for-enactors one for each name.")
+          "How many changes may use the override. With --for-enactors, all slices of one"
+              + " plan count as one change. Default: 1, or with --for-enactors one for each name.")
   private int uses;
 
   @Option(
       names = "--for-enactors",
       description =
-          "Let every enactment of a plan use it, without --override. Enactors use no other overrides.")
+          "Apply the override to every enactment of a plan, without --override. Enactors"
+              + " use only overrides of this kind.")
   private boolean forEnactors;
 
-  @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "The reason.")
+  @Option(
+      names = "--reason",
+      required = true,
+      paramLabel = "TEXT",
+      description = "Why the guards may be broken. The store keeps this text with the override.")
   private String reason;
 
   @Option(
       names = "--request-id",
       paramLabel = "ID",
-      description = "Request id of an earlier attempt whose result is unknown.")
+      description =
+          "Repeat an attempt whose result is unknown, with the request id that it printed."
+              + " The store makes the change only once, even if the earlier attempt succeeded.")
   private String requestId = "";
 
   /// The guards that can be overridden, for help and completion.

@@ -13,11 +13,11 @@ import picocli.CommandLine.Parameters;
 /// Takes a permission back.
 @Command(
     name = "revoke",
-    description = "Revokes an override. Changes already made with it stay.",
+    description = "Revokes an override. Changes that were already made with it stay.",
     footer = "  holdfast override revoke 3 --reason 'not needed after all'")
 final class RevokeOverride extends ClusterCommand {
 
-  @Parameters(paramLabel = "ID", description = "Id of the override.")
+  @Parameters(paramLabel = "ID", description = "The id of the override.")
   private long id;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

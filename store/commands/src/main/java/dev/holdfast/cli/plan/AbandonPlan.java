@@ -15,8 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "abandon",
     description = {
-      "Deletes the contents of an open or sealed plan, to make room for others.",
-      "Live records stay. A plan that an outside target holds cannot be abandoned."
+      "Gives up an open or sealed plan, and deletes its contents.",
+      "Records that are already live stay live. A plan that an outside target holds or"
+          + " has claimed cannot be abandoned."
     },
     footer = {
       "  holdfast plan list --state sealed",
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
     })
 final class AbandonPlan extends ClusterCommand {
 
-  @Parameters(paramLabel = "GENERATION", description = "Generation of the plan.")
+  @Parameters(paramLabel = "GENERATION", description = "The generation (number) of the plan.")
   private long generation;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -22,10 +22,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-      "Shows what enacting a plan would change at each endpoint, and which rules would refuse it.",
-      "Changes nothing. The exit code is 1 if something would be refused.",
-      "Prints a digest. 'plan enact --reviewed DIGEST' makes exactly the changes shown here, or"
-          + " none."
+      "Shows what enacting a plan would change, and which rules would refuse it.",
+      "The command changes nothing. Its exit code is 1 if any part of the plan would be"
+          + " refused.",
+      "If the plan can be enacted, the last line is a 'plan enact' command with a"
+          + " digest of this comparison. That command makes exactly the changes that were"
+          + " shown, or none."
     },
     footer = {
       "  holdfast plan diff 17",
@@ -35,19 +37,23 @@ import picocli.CommandLine.Parameters;
     })
 final class DiffPlan extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "GEN", description = "Generation of the plan.")
+  @Parameters(index = "0", paramLabel = "GEN", description = "The generation (number) of the plan.")
   private long generation;
 
-  @Parameters(index = "1..*", paramLabel = "NAME", description = "Endpoints. Default: all.")
+  @Parameters(
+      index = "1..*",
+      paramLabel = "NAME",
+      description = "Compare only these endpoints. Default: all endpoints of the plan.")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--all", description = "Also show endpoints without a change.")
+  @Option(names = "--all", description = "Also show the endpoints that would not change.")
   private boolean all;
 
   @Option(
       names = "--atomic",
       description =
-          "Compare as if enacted at all endpoints or none. Default: each endpoint separately.")
+          "Check the plan as 'plan enact --atomic' would, at all endpoints together."
+              + " Default: check each endpoint separately.")
   private boolean atomic;
 
   @Mixin private OverrideOptions overrides = new OverrideOptions();

@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
+import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.RecordSet;
@@ -29,6 +30,11 @@ public final class DiffText {
         .map(ErrorReport::line)
         .map("! "::concat)
         .forEach(lines::add);
+    if (diff.getChangeRefusalsCount() >= Limits.NAMES_PER_CALL) {
+      lines.add(
+          "The store lists only the first %d of these refusals. To see others, compare a part of the plan: holdfast plan diff %d NAME..."
+              .formatted(Limits.NAMES_PER_CALL, generation));
+    }
     if (diff.getChangeRefusalsCount() > 0) {
       lines.add(
           "With --atomic it would be refused, and nothing would change. For each endpoint"

@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "enact",
     description = {
-      "Enacts a sealed plan, at all its endpoints or at the given ones.",
-      "The exit code is 1 if any endpoint was refused. 'holdfast plan diff' prints the command with"
-          + " --reviewed."
+      "Makes a sealed plan live, at all of its endpoints or at the given ones.",
+      "The exit code is 1 if any endpoint was refused. To see the changes first, run"
+          + " 'holdfast plan diff'."
     },
     footer = {
       "  holdfast plan enact 17",
@@ -30,15 +30,20 @@ import picocli.CommandLine.Parameters;
     })
 final class EnactPlan extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "GEN", description = "Generation of the plan.")
+  @Parameters(index = "0", paramLabel = "GEN", description = "The generation (number) of the plan.")
   private long generation;
 
-  @Parameters(index = "1..*", paramLabel = "NAME", description = "Endpoints. Default: all.")
+  @Parameters(
+      index = "1..*",
+      paramLabel = "NAME",
+      description = "Enact the plan only at these endpoints. Default: all endpoints of the plan.")
   private List<String> names = new ArrayList<>();
 
   @Option(
       names = "--atomic",
-      description = "Enact at all endpoints or none. Default: each endpoint separately.")
+      description =
+          "If any endpoint is refused, change none. Default: enact each endpoint that is"
+              + " not refused.")
   private boolean atomic;
 
   @Option(
@@ -46,8 +51,8 @@ final class EnactPlan extends ClusterCommand {
       paramLabel = "DIGEST",
       converter = Digests.class,
       description =
-          "Enact only if the plan and the live records are still as 'holdfast plan diff' showed"
-              + " them.")
+          "The digest that 'holdfast plan diff' printed. The plan is enacted only if it and"
+              + " the live records are still as that command showed them.")
   private ByteString reviewed = ByteString.EMPTY;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

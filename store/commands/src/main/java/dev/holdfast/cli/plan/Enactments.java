@@ -26,6 +26,13 @@ final class Enactments {
         console.note(ErrorReport.line(refusal));
       }
     }
+    long listed =
+        response.getVerdictsList().stream().filter(it -> it.getRefusalsCount() > 0).count();
+    if (listed < response.getRefusedCount()) {
+      console.note(
+          "Only %d of the %d refused endpoints are listed. To see all: holdfast plan diff %d"
+              .formatted(listed, response.getRefusedCount(), generation));
+    }
     return response.getRefusedCount() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -37,7 +44,7 @@ final class Enactments {
                 Texts.counted(
                     response.getEnactedCount() + response.getAlreadyLiveCount(), "endpoint"));
     if (response.getAlreadyLiveCount() > 0) {
-      text += ", at %d of them before".formatted(response.getAlreadyLiveCount());
+      text += ", of which %d had it already".formatted(response.getAlreadyLiveCount());
     }
     return response.getRefusedCount() == 0
         ? text + "."

@@ -4,6 +4,7 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Limited;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
@@ -45,13 +46,17 @@ final class ListPlans extends ClusterCommand {
       names = "--state",
       split = ",",
       paramLabel = "STATE",
-      description = "Only plans in this state: open, sealed or cleaned.")
+      description =
+          "List only plans in these states: open (being written), sealed (complete), or"
+              + " cleaned (its contents are deleted).")
   private List<State> states = new ArrayList<>();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "Maximum number of plans. Default: ${DEFAULT-VALUE}.",
+      description =
+          "List at most this many plans. A note reports if there are more. Default:"
+              + " ${DEFAULT-VALUE}.",
       defaultValue = "100")
   private long limit;
 
@@ -64,28 +69,31 @@ final class ListPlans extends ClusterCommand {
             .addAllStates(states.stream().map(state -> state.message).toList())
             .setRead(reading.message())
             .build();
-    List<Plan> plans = client.plans().list(request).limit(limit).toList();
-    console.show(ListPlansResponse.newBuilder().addAllPlans(plans), () -> text(plans));
+    Limited<Plan> plans = Limited.of(client.plans().list(request), limit);
+    console.show(ListPlansResponse.newBuilder().addAllPlans(plans.entries()), () -> text(plans));
+    plans.noteCut(console, "plan", "Raise --limit to see older ones.");
     return ExitCode.DONE;
   }
 
-  private static String text(List<Plan> plans) {
+  private static String text(Limited<Plan> plans) {
     if (plans.isEmpty()) {
       return "No plan matches.";
     }
     Table table =
         Table.of(
             "GENERATION", "STATE", "ENDPOINTS", "RECORD SETS", "OPENED", "SOURCE", "BY", "REASON");
-    plans.forEach(plan ->
-        table.row(
-            plan.getGeneration(),
-            PlanTexts.state(plan),
-            plan.getEndpointCount(),
-            plan.getRecordSetCount(),
-            Times.print(plan.getOpenedAt()),
-            PlanTexts.source(plan),
-            plan.getAuthor(),
-            plan.getReason()));
+    plans
+        .entries()
+        .forEach(plan ->
+            table.row(
+                plan.getGeneration(),
+                PlanTexts.state(plan),
+                plan.getEndpointCount(),
+                plan.getRecordSetCount(),
+                Times.print(plan.getOpenedAt()),
+                PlanTexts.source(plan),
+                plan.getAuthor(),
+                plan.getReason()));
     return table.toString();
   }
 }

@@ -5,7 +5,12 @@ import picocli.CommandLine.Command;
 /// The commands on plans.
 @Command(
     name = "plan",
-    description = "Submits, compares, lists, shows, enacts and abandons plans, and rolls back.",
+    description = {
+      "Submits, compares, lists, shows, enacts and abandons plans, and rolls back" + " changes.",
+      "A plan contains the desired records of some endpoints (names). Its number is"
+          + " called its generation. To enact a plan is to make its records live, and a plan"
+          + " never replaces a newer one."
+    },
     subcommands = {
       SubmitPlan.class,
       DiffPlan.class,

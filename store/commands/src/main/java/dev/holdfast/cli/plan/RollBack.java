@@ -23,8 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rollback",
     description = {
-      "Restores the earlier records of endpoints, as a new generation. All are restored or none.",
-      "Needs no enactor. Freezes the endpoints, so that the next plan does not undo the rollback."
+      "Restores the earlier records of endpoints, under a new generation.",
+      "Either all of the endpoints are restored or none, and no enactor is needed. The"
+          + " command then freezes the endpoints, so that the next plan does not undo the"
+          + " rollback. 'holdfast unfreeze' ends the freeze."
     },
     footer = {
       "  holdfast plan rollback api.eu.example. --reason 'the new address does not answer'",
@@ -38,28 +40,31 @@ final class RollBack extends ClusterCommand {
 
   static final class What {
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Endpoints to roll back.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "The endpoints to roll back.")
     private List<String> names = new ArrayList<>();
 
     @Option(
         names = "--plan",
         paramLabel = "GEN",
         description =
-            "Roll back the endpoints that this plan changed, except those that were changed again.")
+            "Roll back the endpoints that this plan changed, except those that were changed"
+                + " again afterwards.")
     private Optional<Long> plan = Optional.empty();
   }
 
   @Option(
       names = "--to",
       paramLabel = "GEN",
-      description = "Generation whose records to restore. Default: the previous one.")
+      description =
+          "Restore the records of this generation; 'holdfast records history' lists the"
+              + " generations. Default: the records before the last change.")
   private Optional<Long> to = Optional.empty();
 
   @Option(
       names = "--leave-unfrozen",
       description =
-          "Do not freeze the endpoints. The next plan that names them replaces the restored"
-              + " records.")
+          "Do not freeze the endpoints. The next plan that names them then replaces the"
+              + " restored records.")
   private boolean leaveUnfrozen;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -77,7 +82,18 @@ final class RollBack extends ClusterCommand {
     to.ifPresent(request::setToGeneration);
     RollBackResponse response = client.plans().rollBack(request.build());
     console.show(response, () -> text(response) + names(response.getScope()));
+    if (isCut(response.getScope())) {
+      console.note(
+          "Not all names are listed. 'holdfast plan show %d --contents' lists the plan's endpoints, and 'holdfast records history NAME' shows whether one was restored."
+              .formatted(request.getAllOfPlan()));
+    }
     return ExitCode.DONE;
+  }
+
+  private static boolean isCut(PlanRollBackScope scope) {
+    return scope.getRestoredCount() > scope.getRestoredNamesCount()
+        || scope.getChangedAgainCount() > scope.getChangedAgainNamesCount()
+        || scope.getUnknownCount() > scope.getUnknownNamesCount();
   }
 
   private static String names(PlanRollBackScope scope) {

@@ -25,14 +25,15 @@ import picocli.CommandLine.Parameters;
 /// Shows one plan.
 @Command(
     name = "show",
-    description = "Shows a plan and, with --contents, its records.",
+    description =
+        "Shows the state, author and reason of a plan, and at how many endpoints it is" + " live.",
     footer = {"  holdfast plan show 17", "  holdfast plan show 17 --contents --output json"})
 final class ShowPlan extends ClusterCommand {
 
-  @Parameters(paramLabel = "GEN", description = "Generation of the plan.")
+  @Parameters(paramLabel = "GEN", description = "The generation (number) of the plan.")
   private long generation;
 
-  @Option(names = "--contents", description = "Also show its records.")
+  @Option(names = "--contents", description = "Also show the records of the plan.")
   private boolean contents;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -28,9 +28,11 @@ import picocli.CommandLine.Parameters;
     name = "submit",
     description = {
       "Submits a plan file, or all plan files of a folder, as one sealed plan.",
-      "A file is named after its zone: eu.example.yaml in octoDNS's format, or eu.example.zone as a"
-          + " zone file. If any file is invalid, no plan is submitted.",
-      "For the endpoints it names, a plan lists all records. Other endpoints are not changed."
+      "Each file is named after its zone: eu.example.yaml is in the format of octoDNS,"
+          + " and eu.example.zone is a zone file. If any file is invalid, no plan is"
+          + " submitted.",
+      "The plan replaces the records of the endpoints that it names, and leaves all"
+          + " other endpoints as they are."
     },
     footer = {
       "  holdfast plan submit eu.example.yaml",
@@ -42,22 +44,27 @@ import picocli.CommandLine.Parameters;
     })
 final class SubmitPlan extends ClusterCommand {
 
-  @Parameters(paramLabel = "FILE|FOLDER", description = "A plan file, or a folder of them.")
+  @Parameters(paramLabel = "FILE|FOLDER", description = "A plan file, or a folder of plan files.")
   private Path place;
 
-  @Option(names = "--enact", description = "Also enact it. Default: leave that to an enactor.")
+  @Option(
+      names = "--enact",
+      description = "Make the plan live at once. Default: leave that to an enactor.")
   private boolean enact;
 
   @Option(
       names = "--atomic",
       description =
-          "With --enact: enact at all endpoints or none. Default: each endpoint separately.")
+          "With --enact: if any endpoint is refused, change none. Default: enact each"
+              + " endpoint that is not refused.")
   private boolean atomic;
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "The reason, stored with the plan. Default: the path it was read from.")
+      description =
+          "Why you submit the plan. The store keeps this text with the plan. Default: a"
+              + " text with the name of the file or folder.")
   private Optional<String> reason = Optional.empty();
 
   @Mixin private OverrideOptions overrides = new OverrideOptions();

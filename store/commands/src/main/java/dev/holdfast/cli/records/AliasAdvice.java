@@ -27,14 +27,14 @@ final class AliasAdvice {
             .toList();
     String name = refused.getName();
     if (types.contains(ALIAS)) {
-      return "%s is an alias, which has nothing beside it. To end that, put its addresses first:%n  holdfast records put %s %d A ADDRESS"
+      return "%s is an alias (CNAME), so it cannot have other records. To replace the alias, put addresses there first:%n  holdfast records put %s %d A ADDRESS"
           .formatted(name, name, refused.getTtlSeconds());
     }
     if (types.contains(NAME_SERVERS)) {
       return "%s has name servers, so it cannot be an alias. Put the addresses of %s there:%n  holdfast records put %s %d A ADDRESS"
           .formatted(name, refused.getValues(0), name, refused.getTtlSeconds());
     }
-    return "%s holds %s, and an alias stands alone. To replace all of it in one step (for several names at once, see 'holdfast records transact'):%n  %s"
+    return "%s has records of type %s, and an alias (CNAME) must be the only record of its name. To replace them in one step (for several names at once, see 'holdfast records transact'):%n  %s"
         .formatted(name, String.join(", ", types), replacing(refused));
   }
 

@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete",
     description = {
-      "Deletes a record set or, without TYPE, all record sets of a name.",
-      "To delete the last record set that is answered, you need an override of never-empty."
+      "Deletes one record set of a name or, without TYPE, all of its record sets.",
+      "The guard never-empty refuses to delete a name's last addresses or its last"
+          + " record set. To do that, grant an override first with 'holdfast override grant'."
     },
     footer = {
       "  holdfast records delete api.eu.example. TXT",
@@ -27,10 +28,14 @@ import picocli.CommandLine.Parameters;
     })
 final class DeleteRecords extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the endpoint.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the endpoint.")
   private String name;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "TYPE", description = "A, AAAA, TXT ...")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "TYPE",
+      description = "The type of the record set, such as A, AAAA or TXT. Default: all types.")
   private String type = "";
 
   @Mixin private PreconditionOptions preconditions = new PreconditionOptions();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "get",
     description = {
       "Shows the live records of the given names, all read at the same moment.",
-      "The exit code is 1 if one of them never had any."
+      "The exit code is 1 if one of the names has never had records."
     },
     footer = {
       "  holdfast records get api.eu.example.",
@@ -27,14 +27,14 @@ import picocli.CommandLine.Parameters;
     })
 final class GetRecords extends ClusterCommand {
 
-  @Parameters(arity = "1..*", paramLabel = "NAME", description = "Names of endpoints.")
+  @Parameters(arity = "1..*", paramLabel = "NAME", description = "The names of the endpoints.")
   private List<String> names;
 
   @Option(
       names = "--type",
       split = ",",
       paramLabel = "TYPE",
-      description = "Only record sets of these types.")
+      description = "Show only record sets of these types, separated by commas.")
   private List<String> types = new ArrayList<>();
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

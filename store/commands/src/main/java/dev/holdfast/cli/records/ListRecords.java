@@ -4,6 +4,7 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Limited;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.ListRecordSetsResponse;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 /// Lists live endpoints.
 @Command(
     name = "list",
-    description = "Lists live records, in canonical order of names.",
+    description = "Lists the live records, sorted by name in the canonical order of DNS.",
     footer = {
       "  holdfast records list --zone eu.example.",
       "  holdfast records list --under api.eu.example. --type A"
@@ -30,13 +31,14 @@ final class ListRecords extends ClusterCommand {
       names = "--type",
       split = ",",
       paramLabel = "TYPE",
-      description = "Only record sets of these types.")
+      description = "Show only record sets of these types, separated by commas.")
   private List<String> types = new ArrayList<>();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "Maximum number of endpoints. Default: all.")
+      description =
+          "List at most this many endpoints. A note reports if there are more. Default:" + " all.")
   private long limit = Long.MAX_VALUE;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
@@ -49,10 +51,11 @@ final class ListRecords extends ClusterCommand {
             .addAllTypes(types)
             .setRead(reading.message())
             .build();
-    List<LiveEndpoint> endpoints = client.recordSets().list(request).limit(limit).toList();
+    Limited<LiveEndpoint> endpoints = Limited.of(client.recordSets().list(request), limit);
     console.show(
-        ListRecordSetsResponse.newBuilder().addAllEndpoints(endpoints),
-        () -> endpoints.isEmpty() ? "No endpoint matches." : LiveTable.of(endpoints));
+        ListRecordSetsResponse.newBuilder().addAllEndpoints(endpoints.entries()),
+        () -> endpoints.isEmpty() ? "No endpoint matches." : LiveTable.of(endpoints.entries()));
+    endpoints.noteCut(console, "endpoint", "Leave out --limit to see all.");
     return ExitCode.DONE;
   }
 }

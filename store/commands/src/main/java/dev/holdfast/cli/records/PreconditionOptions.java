@@ -17,14 +17,18 @@ final class PreconditionOptions {
         names = "--if-generation",
         paramLabel = "GEN",
         description =
-            "Apply only if this is still the endpoint's live generation, so nobody else has changed"
-                + " it.")
+            "Make the change only if this is still the endpoint's live generation, which"
+                + " shows that nobody has changed the endpoint after you read it.")
     private Optional<Long> generation = Optional.empty();
 
-    @Option(names = "--if-present", description = "Apply only if the endpoint has record sets.")
+    @Option(
+        names = "--if-present",
+        description = "Make the change only if the endpoint has record sets.")
     private boolean present;
 
-    @Option(names = "--if-absent", description = "Apply only if the endpoint has no record sets.")
+    @Option(
+        names = "--if-absent",
+        description = "Make the change only if the endpoint has no record sets.")
     private boolean absent;
   }
 

@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "put",
     description = {
-      "Creates or replaces one record set; other types at the name stay.",
-      "A CNAME replaces addresses, and addresses replace a CNAME."
+      "Creates or replaces the record set of one name and type.",
+      "Record sets of other types stay, with one exception: a CNAME replaces the name's"
+          + " addresses, and addresses replace its CNAME."
     },
     footer = {
       "  holdfast records put api.eu.example. 60 A 192.0.2.1 192.0.2.2",
@@ -35,17 +36,20 @@ import picocli.CommandLine.Parameters;
     })
 final class PutRecords extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the endpoint.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the endpoint.")
   private String name;
 
   @Parameters(
       index = "1",
       converter = Seconds.class,
       paramLabel = "TTL",
-      description = "TTL in seconds.")
+      description = "The TTL in seconds.")
   private int ttlSeconds;
 
-  @Parameters(index = "2", paramLabel = "TYPE", description = "A, AAAA, CNAME, TXT ...")
+  @Parameters(
+      index = "2",
+      paramLabel = "TYPE",
+      description = "The type of the records, such as A, AAAA, CNAME or TXT.")
   private String type;
 
   @Parameters(
@@ -53,9 +57,10 @@ final class PutRecords extends ClusterCommand {
       arity = "1..*",
       paramLabel = "VALUE",
       description =
-          "Each value as in a zone file, in quotes if it has blanks. An address may have a weight,"
-              + " 0 to 65535, as in 192.0.2.1=10: then each query is answered with one address,"
-              + " chosen by weight.")
+          "The value of each record, written as in a zone file. Put a value in quotes if it"
+              + " contains spaces. An address may have a weight from 0 to 65535, as in"
+              + " 192.0.2.1=10. Each query is then answered with one address, which is chosen by"
+              + " weight.")
   private List<String> values;
 
   @Option(

@@ -8,28 +8,35 @@ import picocli.CommandLine.Option;
 /// Which endpoints a command is about.
 final class SelectionOptions {
 
-  @Option(names = "--zone", paramLabel = "ZONE", description = "Only endpoints of this zone.")
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Select only the endpoints of this zone.")
   private String zone = "";
 
   @Option(
       names = "--under",
       paramLabel = "NAME",
-      description = "Only endpoints at or below this name.")
+      description = "Select only the endpoints at or below this name.")
   private String under = "";
 
   @Option(
       names = "--prefix",
       paramLabel = "TEXT",
-      description = "Only endpoints whose name starts with this text.")
+      description = "Select only the endpoints whose name starts with this text.")
   private String prefix = "";
 
   @Option(
       names = "--part",
       paramLabel = "TEXT",
-      description = "Only endpoints with this text anywhere in their name.")
+      description = "Select only the endpoints that have this text anywhere in their name.")
   private String part = "";
 
-  @Option(names = "--name", split = ",", paramLabel = "NAME", description = "Only these endpoints.")
+  @Option(
+      names = "--name",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Select only these endpoints, separated by commas.")
   private List<String> names = new ArrayList<>();
 
   Selection message() {

@@ -23,8 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description = {
-      "Shows an endpoint's live and earlier records, newest first, with author, time and reason.",
-      "'holdfast plan rollback NAME --to GEN' restores any of them."
+      "Shows the live and earlier records of an endpoint, newest first, with author,"
+          + " time and reason.",
+      "'holdfast plan rollback NAME --to GEN' restores the records of any generation in"
+          + " the list."
     },
     footer = {
       "  holdfast records history api.eu.example.",
@@ -32,7 +34,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ShowHistory extends ClusterCommand {
 
-  @Parameters(paramLabel = "NAME", description = "Name of the endpoint.")
+  @Parameters(paramLabel = "NAME", description = "The name of the endpoint.")
   private String name;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
@@ -61,7 +63,7 @@ final class ShowHistory extends ClusterCommand {
     lines.add(HistoryTable.of(history.getContentsList()));
     lines.add(
         "Its zone keeps %s of each endpoint."
-            .formatted(Texts.counted(history.getHistoryLimit(), "earlier content")));
+            .formatted(Texts.counted(history.getHistoryLimit(), "earlier version")));
     if (history.hasFreeze()) {
       lines.add(frozen(history.getFreeze()));
     }

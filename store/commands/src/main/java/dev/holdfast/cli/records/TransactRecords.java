@@ -22,10 +22,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transact",
     description = {
-      "Checks conditions on live records and makes one of two changes, in one step.",
-      "FILE is a TransactRequest of the API in JSON: 'comparisons', 'then' if all of them hold, and"
-          + " 'otherwise'.",
-      "Exit codes: 0 one of the changes was made; the output shows which. 1 refused."
+      "Checks conditions on live records and makes one of two changes, all in one step.",
+      "FILE contains the API's message TransactRequest as JSON. If all of its"
+          + " 'comparisons' are true, the store makes the change in 'then'. If not, it makes"
+          + " the change in 'otherwise'.",
+      "The exit code is 0 in both cases, and the output shows which change was made."
+          + " The exit code is 1 if a rule refused the change."
     },
     footer = {
       "  holdfast records transact move.json --reason 'api moves to the new address'",
@@ -38,14 +40,14 @@ import picocli.CommandLine.Parameters;
     })
 final class TransactRecords extends ClusterCommand {
 
-  @Parameters(paramLabel = "FILE", description = "The transaction, in JSON.")
+  @Parameters(paramLabel = "FILE", description = "The file with the transaction, in JSON.")
   private Path file;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
   @Override
-  protected ExitCode run(HoldfastClient client, Console console) {
+  protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     TransactRequest request =
         read(file).setHeader(change.header()).addAllOverrideIds(overrides.ids()).build();
     TransactResponse response = client.recordSets().transact(request);
@@ -53,7 +55,7 @@ final class TransactRecords extends ClusterCommand {
     return ExitCode.DONE;
   }
 
-  private static TransactRequest.Builder read(Path file) {
+  private static TransactRequest.Builder read(Path file) throws IOException {
     TransactRequest.Builder request = TransactRequest.newBuilder();
     try {
       JsonFormat.parser().merge(TextFile.read(file), request);
@@ -62,9 +64,6 @@ final class TransactRecords extends ClusterCommand {
           ExitCode.USAGE,
           "%s is not a valid transaction: %s".formatted(file, wrong.getMessage()),
           wrong);
-    } catch (IOException unreadable) {
-      throw new CommandException(
-          ExitCode.USAGE, "%s cannot be read: %s".formatted(file, unreadable), unreadable);
     }
     return request;
   }

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "watch",
     description = {
-      "Prints changes as they happen, in order and without gaps, until it is interrupted.",
-      "With --output json: one line for each event."
+      "Prints the changes of records as they happen, until you interrupt it.",
+      "The changes come in order and without gaps. With --output json, each event is" + " one line."
     },
     footer = {
       "  holdfast records watch --zone eu.example.",
@@ -41,10 +41,17 @@ final class WatchRecords extends ClusterCommand {
 
   static final class Start {
 
-    @Option(names = "--after", paramLabel = "REVISION", description = "Start after this revision.")
+    @Option(
+        names = "--after",
+        paramLabel = "REVISION",
+        description =
+            "Start with the changes after this revision of the store. Default: start with the"
+                + " next change.")
     private Optional<Long> after = Optional.empty();
 
-    @Option(names = "--current", description = "Start with the live records.")
+    @Option(
+        names = "--current",
+        description = "Print the live records first, and then their changes.")
     private boolean current;
   }
 
@@ -52,7 +59,7 @@ final class WatchRecords extends ClusterCommand {
       names = "--for",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Stop after this time.")
+      description = "Stop after this time, such as 30s.")
   private Optional<Duration> time = Optional.empty();
 
   @Override

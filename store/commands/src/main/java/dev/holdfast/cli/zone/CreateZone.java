@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 /// Makes a zone that holds nothing but its top.
 @Command(
     name = "create",
-    description = "Creates an empty zone, with only SOA and NS records.",
+    description = "Creates a zone that has only its SOA and NS records.",
     footer = {
       "  holdfast zone create eu.example. --name-server ns1.eu.example.,ns2.eu.example.",
       "  holdfast zone create eu.example. --name-server ns1.example. --reason 'new region'"
     })
 final class CreateZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
@@ -33,7 +33,9 @@ final class CreateZone extends ClusterCommand {
       required = true,
       split = ",",
       paramLabel = "NAME",
-      description = "The zone's name servers, as full names; the first is the primary.")
+      description =
+          "The full names of the zone's name servers, separated by commas. The SOA record"
+              + " names the first one as the primary.")
   private List<String> nameServers;
 
   @Option(
@@ -41,7 +43,7 @@ final class CreateZone extends ClusterCommand {
       converter = Seconds.class,
       paramLabel = "SECONDS",
       defaultValue = "3600",
-      description = "TTL of the SOA and NS records. Default: ${DEFAULT-VALUE}.")
+      description = "The TTL of the SOA and NS records. Default: ${DEFAULT-VALUE}.")
   private int ttlSeconds;
 
   @Mixin private SoaOptions soa = new SoaOptions();

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "delete",
     description = {
       "Deletes a zone with all its endpoints.",
-      "If the zone still has records, you need an override of zone-not-empty."
+      "If the zone still has records, first grant an override of zone-not-empty with"
+          + " 'holdfast override grant'."
     },
     footer = {
       "  holdfast zone delete eu.example.",
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
     })
 final class DeleteZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

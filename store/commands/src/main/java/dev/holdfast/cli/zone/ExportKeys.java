@@ -29,16 +29,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export-keys",
     description = {
-      "Writes the private keys of a signed zone as files of BIND, for another signer.",
-      "Knot reads them with 'keymgr ZONE import-bind FILE'. Needs the role admin."
+      "Writes the private keys of a signed zone to files in BIND's format, for another"
+          + " signer.",
+      "Knot reads these files with 'keymgr ZONE import-bind FILE'. The command needs"
+          + " the role admin."
     },
     footer = "  holdfast zone export-keys eu.example. keys/")
 final class ExportKeys extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(index = "0", paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
-  @Parameters(index = "1", paramLabel = "FOLDER", description = "Is created if it is missing.")
+  @Parameters(
+      index = "1",
+      paramLabel = "FOLDER",
+      description = "The folder for the key files. It is created if it does not exist.")
   private Path folder;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -23,11 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Writes a zone as a zone file, as it is at one moment.",
-      "Zone files have no weights: weighted addresses are written without them, and omitted if"
-          + " their weight is 0 while others have more. A comment in the file and a note on stderr"
-          + " report this.",
-      "With --output json: one line for each endpoint."
+      "Prints a zone as a zone file. All records are read at the same moment.",
+      "Zone files have no weights, so weighted addresses are written without them. An"
+          + " address of weight 0 is left out if other addresses have a higher weight. A"
+          + " comment in the file and a note on standard error report this.",
+      "With --output json, it prints one line for each endpoint."
     },
     footer = {
       "  holdfast zone export eu.example.",
@@ -36,13 +36,15 @@ import picocli.CommandLine.Parameters;
     })
 final class ExportZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Write to this file. If anything fails, the file is not changed.")
+      description =
+          "Write the zone to this file instead of printing it. If anything fails, the file"
+              + " is not changed.")
   private Optional<Path> file = Optional.empty();
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

@@ -3,6 +3,7 @@ package dev.holdfast.cli.zone;
 import dev.holdfast.agents.primary.PrimaryServer;
 import dev.holdfast.cli.agent.UntilTerminated;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
@@ -25,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "follow",
     description = {
-      "Keeps a zone equal to that of another primary DNS server, until 'zone take-over'.",
-      "The zone is frozen meanwhile: nobody else can change it here. If the command is stopped, the"
-          + " zone stays as it is; run the command again to continue."
+      "Keeps a zone equal to the zone at another primary DNS server, until 'zone" + " take-over'.",
+      "Meanwhile the zone is frozen in this store, so that nobody else can change it."
+          + " If you stop the command, the zone stays as it is. Run the command again to"
+          + " continue."
     },
     footer = {
       "  holdfast zone follow eu.example. --from 192.0.2.53 --tsig transfer.key",
@@ -37,31 +39,35 @@ import picocli.CommandLine.Parameters;
     })
 final class FollowZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String name;
 
   @Mixin private PrimaryOptions server = new PrimaryOptions();
 
   @Option(
       names = "--notify",
+      converter = Addresses.class,
       paramLabel = "HOST:PORT",
-      description = {
-        "Receive NOTIFY messages of the primary at this address, over UDP.",
-        "Without it, changes arrive after the refresh time of the zone's SOA."
-      })
+      description =
+          "Listen at this address for the primary's NOTIFY messages, over UDP. Without this"
+              + " option, changes arrive only after the refresh time in the zone's SOA record.")
   private Optional<String> notify = Optional.empty();
 
   @Option(
       names = "--notify-from",
+      converter = Addresses.Host.class,
       split = ",",
       paramLabel = "ADDRESS",
-      description = {
-        "Other addresses from which the primary sends NOTIFY messages.",
-        "Default: only the address that --from names."
-      })
+      description =
+          "Further IP addresses from which the primary sends NOTIFY messages. Default:"
+              + " accept them only from the address in --from.")
   private List<InetAddress> notifyFrom = List.of();
 
-  @Option(names = "--replace", description = "Replace a zone that exists and is not followed yet.")
+  @Option(
+      names = "--replace",
+      description =
+          "If the store already has this zone and does not follow it yet, replace it with"
+              + " the primary's zone.")
   private boolean replace;
 
   @Override

@@ -12,18 +12,18 @@ public final class ImportOptions {
 
   @Option(
       names = "--replace",
-      description = {
-        "Also retire live names that are not in the file, in the same step.",
-        "To retire a name that has records, you need an override of never-empty."
-      })
+      description =
+          "In the same step, delete the records of live names that are not in the file."
+              + " Each such name needs an override of never-empty; the command prints how to grant"
+              + " it.")
   private boolean replace;
 
   @Option(
       names = "--unchanged-since",
       paramLabel = "REVISION",
       description =
-          "With --replace: refuse the zone if a name to retire has changed since this revision,"
-              + " which --dry-run printed.")
+          "With --replace: refuse the zone if a name that would be deleted has changed"
+              + " after this revision. --dry-run prints the revision to use.")
   private long revision = -1;
 
   @Option(names = "--dry-run", description = "Show the changes without making them.")
@@ -31,14 +31,17 @@ public final class ImportOptions {
 
   @Option(
       names = "--strict",
-      description = "Refuse zones whose files have warnings, instead of only printing them.")
+      description =
+          "Refuse a zone if its file has warnings. Default: print the warnings and import"
+              + " the zone.")
   private boolean strict;
 
   @Option(
       names = "--freeze",
       description =
-          "Freeze the zone afterwards, so that only another import with --freeze can change it. Use"
-              + " it for signed zones, whose signatures no other change keeps.")
+          "Freeze the zone after the import, so that only another import with --freeze can"
+              + " change it. Use this for a zone that was signed elsewhere, because any other"
+              + " change would make its signatures invalid.")
   private boolean freeze;
 
   public ImportOptions() {

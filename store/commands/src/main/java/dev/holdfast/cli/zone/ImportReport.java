@@ -75,7 +75,7 @@ final class ImportReport {
 
   private List<String> notes(ZoneResult result) {
     return switch (result) {
-      case ZoneResult.Live live -> ImportText.notes(live);
+      case ZoneResult.Live live -> ImportText.notes(live, console.isJson());
       case ZoneResult.Shown _ -> List.of();
       case ZoneResult.Refused(FoundZone source, RuntimeException because) -> {
         hint.add(because);
@@ -97,6 +97,11 @@ final class ImportReport {
   ExitCode conclude(boolean dryRun, String rest) {
     progress.clear();
     hint.text().ifPresent(console::note);
+    if (total > LISTED && !console.isJson()) {
+      console.note(
+          "With more than %d zones, not every zone gets a line. --output json prints one for each."
+              .formatted(LISTED));
+    }
     List<String> parts = new ArrayList<>();
     parts.add("%d new".formatted(added));
     parts.add("%d changed".formatted(changed));

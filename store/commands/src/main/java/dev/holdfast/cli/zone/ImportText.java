@@ -5,15 +5,10 @@ import dev.holdfast.cli.plan.DiffText;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.LiveEndpoint;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Results of imports in sentences.
 final class ImportText {
-
-  /// Names of one zone that are listed.
-  private static final int NAMES = 20;
 
   private ImportText() {}
 
@@ -39,22 +34,26 @@ final class ImportText {
             String.join(", ", parts));
   }
 
-  /// Notes beside the result.
-  static List<String> notes(ZoneResult.Live live) {
+  /// The notes beside the result. Retired names are always listed in full, because a second run
+  /// cannot show them.
+  ///
+  /// @param whole whether other long lists are printed in full too
+  static List<String> notes(ZoneResult.Live live, boolean whole) {
     List<String> notes = new ArrayList<>();
     String zone = live.source().zone().apex().toString();
     List<LiveEndpoint> missing = live.before().missing();
     if (!missing.isEmpty()) {
       notes.add(
           live.retired()
-              ? "Retired in %s: %s".formatted(zone, names(missing))
+              ? "Retired in %s: %s".formatted(zone, names(missing, true))
               : "%s live in %s but not in %s, and kept. Add --replace to retire them, and --dry-run to see that first: %s"
-                  .formatted(are(missing.size()), zone, live.source().file(), names(missing)));
+                  .formatted(
+                      are(missing.size()), zone, live.source().file(), names(missing, whole)));
     }
     if (!live.elsewhere().isEmpty()) {
       notes.add(
           "%s: skipped names that belong to another zone of this store: %s"
-              .formatted(live.source().file(), list(live.elsewhere())));
+              .formatted(live.source().file(), Texts.listed(live.elsewhere(), whole)));
     }
     return notes;
   }
@@ -63,14 +62,8 @@ final class ImportText {
     return count == 1 ? "1 name is" : count + " names are";
   }
 
-  private static String names(List<LiveEndpoint> endpoints) {
-    return list(endpoints.stream().map(LiveEndpoint::getName).toList());
-  }
-
-  private static String list(Collection<?> names) {
-    String listed =
-        names.stream().limit(NAMES).map(Object::toString).collect(Collectors.joining(", "));
-    return names.size() > NAMES ? "%s and %d more".formatted(listed, names.size() - NAMES) : listed;
+  private static String names(List<LiveEndpoint> endpoints, boolean whole) {
+    return Texts.listed(endpoints.stream().map(LiveEndpoint::getName).toList(), whole);
   }
 
   static String shown(ZoneResult.Shown shown, boolean replace) {
@@ -102,7 +95,7 @@ final class ImportText {
     if (!replace && !missing.isEmpty()) {
       lines.add(
           "%s live and not in %s (--replace would retire them): %s"
-              .formatted(are(missing.size()), shown.source().file(), names(missing)));
+              .formatted(are(missing.size()), shown.source().file(), names(missing, false)));
     }
     if (replace && !missing.isEmpty()) {
       lines.add(

@@ -22,11 +22,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Imports zone files, or zones of another DNS server. Each zone is imported completely or not"
-          + " at all.",
-      "In an existing zone, the file replaces the SOA and the endpoints it names. Live names that"
-          + " are not in the file are listed, and stay unless you add --replace.",
-      "If a zone is refused, the others are still imported, and the exit code is 1."
+      "Imports zone files, or copies zones from another DNS server.",
+      "Each zone is imported completely or not at all. If a zone is refused, the others"
+          + " are still imported, and the exit code is 1.",
+      "If the zone already exists, the file replaces its SOA record and the endpoints"
+          + " that the file names. Live names that are not in the file are listed, and stay"
+          + " unless you add --replace."
     },
     footer = {
       "  holdfast zone import eu.example.zone",
@@ -40,16 +41,17 @@ final class ImportZone extends ClusterCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE|FOLDER|ZONE",
-      description = "Zone files, or folders of them; with --from, names of zones.")
+      description =
+          "Zone files, or folders of zone files. With --from, the names of zones instead.")
   private List<Path> places;
 
   @Option(
       names = "--origin",
       paramLabel = "NAME",
       description = {
-        "Origin of relative names, until the file sets $ORIGIN.",
-        "Default: the owner of the SOA, else taken from the file name: eu.example.zone,"
-            + " db.eu.example."
+        "The origin of relative names, until the file sets $ORIGIN.",
+        "Default: the name of the file's SOA record, or else the zone in a file name such"
+            + " as eu.example.zone or db.eu.example."
       })
   private Optional<String> origin = Optional.empty();
 

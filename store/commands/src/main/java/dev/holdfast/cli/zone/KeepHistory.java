@@ -15,8 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keep-history",
     description = {
-      "Sets how many earlier versions each endpoint of a zone keeps for rollbacks. Default: 10.",
-      "If you lower the number, each endpoint drops its oldest versions at its next change."
+      "Sets how many earlier versions each endpoint of a zone keeps for rollbacks.",
+      "A new zone keeps 10. If you lower the number, each endpoint drops its oldest"
+          + " versions at its next change."
     },
     footer = {
       "  holdfast zone keep-history eu.example. 25",
@@ -24,10 +25,13 @@ import picocli.CommandLine.Parameters;
     })
 final class KeepHistory extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(index = "0", paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
-  @Parameters(index = "1", paramLabel = "N", description = "0 to 100.")
+  @Parameters(
+      index = "1",
+      paramLabel = "N",
+      description = "The number of earlier versions, from 0 to 100.")
   private int contents;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -44,7 +48,7 @@ final class KeepHistory extends ClusterCommand {
         client.zones().setHistoryLimit(request),
         () ->
             "Endpoints of zone %s keep %s."
-                .formatted(zone, Texts.counted(contents, "earlier content")));
+                .formatted(zone, Texts.counted(contents, "earlier version")));
     return ExitCode.DONE;
   }
 }

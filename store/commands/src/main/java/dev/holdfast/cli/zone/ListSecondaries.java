@@ -14,8 +14,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "secondaries",
     description = {
-      "Lists the serial of each zone at each secondary.",
-      "The secondaries are those in the nodes' configuration, under dns.notify."
+      "Lists which serial of each zone each secondary server has.",
+      "The secondaries are those that the key dns.notify lists in the nodes'" + " configuration."
     },
     footer = {"  holdfast zone secondaries", "  holdfast zone secondaries --output json"})
 final class ListSecondaries extends ClusterCommand {

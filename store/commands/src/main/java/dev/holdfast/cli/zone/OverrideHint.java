@@ -14,9 +14,13 @@ final class OverrideHint {
   private final Set<String> names = new TreeSet<>();
   private int zones;
 
+  /// Whether the store left out refusals, because they did not fit into its response.
+  private boolean incomplete;
+
   void add(RuntimeException refusal) {
     if (refusal instanceof RefusedException refused && refused.names(NeverEmpty.RULE)) {
       zones++;
+      incomplete |= refused.totalCount() > refused.refusals().size();
       refused.refusals().stream()
           .filter(one -> one.getRule().equals(NeverEmpty.RULE))
           .map(Refusal::getSubject)
@@ -28,13 +32,16 @@ final class OverrideHint {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "To retire these names: holdfast override grant --rule %s --at %s --uses %d --for 1h --reason TEXT, then add --override with the id it prints.%s"
+            "To retire these names: holdfast override grant --rule %s --at %s --uses %d --for 1h --reason TEXT, then add --override with the id it prints.%s%s"
                 .formatted(
                     NeverEmpty.RULE,
                     String.join(",", names),
                     zones,
                     names.size() > Limits.NAMES_PER_CALL
                         ? " One override takes %d names.".formatted(Limits.NAMES_PER_CALL)
+                        : "",
+                    incomplete
+                        ? " More names were refused than are listed here; --dry-run shows all that would be retired."
                         : ""));
   }
 }

@@ -18,16 +18,18 @@ final class PrimaryOptions {
   @Option(
       names = "--from",
       paramLabel = "HOST[:PORT]",
-      description = {
-        "Take the zone from this primary DNS server, by zone transfer.",
-        "An IPv6 address with a port needs brackets."
-      })
+      description =
+          "The primary DNS server from which the zone is read by a zone transfer. The"
+              + " default port is 53. An IPv6 address with a port needs brackets, as in"
+              + " [2001:db8::53]:5353.")
   private Optional<String> server = Optional.empty();
 
   @Option(
       names = "--tsig",
       paramLabel = "FILE",
-      description = "The key for the transfer, as 'tsig-keygen' prints it.")
+      description =
+          "The file with the TSIG key for the zone transfer, in the format that"
+              + " 'tsig-keygen' prints.")
   private Optional<Path> key = Optional.empty();
 
   Optional<PrimaryServer> primary() throws IOException {

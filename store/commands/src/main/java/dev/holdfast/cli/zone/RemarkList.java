@@ -27,12 +27,16 @@ final class RemarkList {
     }
     files++;
     count += remarks.size();
-    int printed = Math.min(remarks.size(), Math.min(OF_FILE, IN_ALL - listed));
+    int printed =
+        console.isJson()
+            ? remarks.size()
+            : Math.min(remarks.size(), Math.min(OF_FILE, IN_ALL - listed));
     remarks.subList(0, printed).forEach(remark -> console.note(remark.toString()));
     listed += printed;
     if (printed > 0 && printed < remarks.size()) {
       console.note(
-          "%s: %s more".formatted(found.file(), Texts.counted(remarks.size() - printed, "remark")));
+          "%s: %s more (--output json lists all)"
+              .formatted(found.file(), Texts.counted(remarks.size() - printed, "remark")));
     }
   }
 
@@ -44,6 +48,6 @@ final class RemarkList {
             .formatted(
                 Texts.counted(count, "remark"),
                 Texts.counted(files, "file"),
-                listed < IN_ALL ? "" : " (import a file alone to see its own)");
+                listed == count ? "" : " (--output json lists all)");
   }
 }

@@ -16,18 +16,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "roll",
     description = {
-      "Begins to replace a key of a signed zone. The nodes take the further steps.",
-      "'holdfast zone signing' shows them."
+      "Starts to replace a key of a signed zone.",
+      "The nodes take the remaining steps by themselves, and 'holdfast zone signing'"
+          + " shows the next one."
     },
     footer = {"  holdfast zone roll eu.example.", "  holdfast zone roll eu.example. --ksk"})
 final class RollKey extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
       names = "--ksk",
-      description = "Roll the key that the parent knows. Default: the zone-signing key.")
+      description =
+          "Replace the key-signing key, whose DS record the parent zone publishes. A zone"
+              + " with a single key needs this option. Default: replace the zone-signing key.")
   private boolean ksk;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -14,14 +14,15 @@ import picocli.CommandLine.Parameters;
 /// Shows how a zone is signed.
 @Command(
     name = "signing",
-    description = "Shows a zone's keys, what its parent publishes, and the next roll-over.",
+    description =
+        "Shows the DNSSEC keys of a zone, the DS records at its parent, and the next" + " steps.",
     footer = {
       "  holdfast zone signing eu.example.",
       "  holdfast zone signing eu.example. --output json"
     })
 final class ShowSigning extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();

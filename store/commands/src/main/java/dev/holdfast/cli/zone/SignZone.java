@@ -28,8 +28,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sign",
     description = {
-      "Signs a zone with DNSSEC, and prints the DS record for its parent.",
-      "For a signed zone it changes the settings that you give, and cancels 'zone unsign'."
+      "Signs a zone with DNSSEC, and prints the DS record for its parent zone.",
+      "If the zone is already signed, the command changes the settings that you give,"
+          + " and cancels an earlier 'zone unsign'."
     },
     footer = {
       "  holdfast zone sign eu.example.",
@@ -38,46 +39,62 @@ import picocli.CommandLine.Parameters;
     })
 final class SignZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
       names = "--algorithm",
       paramLabel = "N",
-      description = "13 (ECDSA P-256) or 15 (Ed25519). Default: 13.")
+      description =
+          "The signing algorithm: 13 (ECDSA P-256) or 15 (Ed25519). Default: that of the"
+              + " key in --ksk, or else 13.")
   private Optional<String> algorithm = Optional.empty();
 
   @Option(
       names = "--keys",
       paramLabel = "N",
-      description = "1 key for everything, or 2: one for the parent, one for records. Default: 2.")
+      description =
+          "The number of keys. With 2, the zone has a key-signing key (KSK), whose DS"
+              + " record the parent publishes, and a zone-signing key (ZSK), which signs the"
+              + " records. With 1, a single key does both. Default: as many as you give with --ksk"
+              + " and --zsk, or else 2.")
   private Optional<Integer> keys = Optional.empty();
 
   @Option(
       names = "--ksk",
       paramLabel = "FILE",
       description =
-          "The key that the parent knows, from an earlier signer: a .private file of BIND or a"
-              + " .pem file of Knot.")
+          "Use the key-signing key of an earlier signer instead of a new one. Give a"
+              + " .private file of BIND or a .pem file of Knot.")
   private Optional<Path> ksk = Optional.empty();
 
-  @Option(names = "--zsk", paramLabel = "FILE", description = "The same for the zone-signing key.")
+  @Option(
+      names = "--zsk",
+      paramLabel = "FILE",
+      description =
+          "Use the zone-signing key of an earlier signer instead of a new one. Give a"
+              + " .private file of BIND or a .pem file of Knot. This option needs --ksk.")
   private Optional<Path> zsk = Optional.empty();
 
   @Option(
       names = "--shared",
       description =
-          "Another signer answers for the zone too (RFC 8901). The DNSKEY records that the zone"
-              + " has stay published.")
+          "Declare that another provider also signs and serves this zone (RFC 8901). The"
+              + " DNSKEY records that the zone already has stay published.")
   private boolean shared;
 
   @Option(
       names = "--other-keys",
       paramLabel = "FILE",
-      description = "DNSKEY records of that signer, as dig prints them; they replace earlier ones.")
+      description =
+          "A file with the DNSKEY records of another provider that also signs this zone, as"
+              + " dig prints them. They replace those that were given earlier. This option implies"
+              + " --shared.")
   private Optional<Path> otherKeys = Optional.empty();
 
-  @Option(names = "--alone", description = "The other signer no longer answers for the zone.")
+  @Option(
+      names = "--alone",
+      description = "End --shared, because no other provider serves this zone any more.")
   private boolean alone;
 
   @Mixin private SigningOptions settings = new SigningOptions();

@@ -20,35 +20,41 @@ final class SigningOptions {
       paramLabel = "TIME",
       converter = Durations.class,
       description =
-          "Of signatures, 1m to 180d; fixed while the zone is signed. TTLs are cut to half of it."
-              + " Default: 14d.")
+          "How long signatures are valid, from 1m to 180d. It cannot be changed while the"
+              + " zone is signed. TTLs are limited to half of this time. Default: 14d.")
   private Optional<Duration> validity = Optional.empty();
 
   @Option(
       names = "--propagation",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Added to every wait, for secondaries that are not in dns.notify. Default: 5m.")
+      description =
+          "The time that is added to every wait in a key rollover, so that secondaries"
+              + " which dns.notify does not list can catch up. Default: 5m.")
   private Optional<Duration> propagation = Optional.empty();
 
   @Option(
       names = "--zsk-lifetime",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Roll the zone-signing key after this time; 0s for never. Default: 90d.")
+      description =
+          "Replace the zone-signing key automatically after this time; 0s means never."
+              + " Default: 90d.")
   private Optional<Duration> zskLifetime = Optional.empty();
 
   @Option(
       names = "--ksk-lifetime",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "The same for the key that the parent knows. Default: never.")
+      description =
+          "Replace the key-signing key automatically after this time; 0s means never. For a"
+              + " zone with a single key, this is the lifetime of that key. Default: never.")
   private Optional<Duration> kskLifetime = Optional.empty();
 
   @Option(
       names = "--nsec3",
       negatable = true,
-      description = "Send NSEC3 records to secondaries instead of NSEC.")
+      description = "Use NSEC3 records instead of NSEC records in zone transfers to secondaries.")
   private Boolean nsec3;
 
   @Option(
@@ -56,8 +62,9 @@ final class SigningOptions {
       paramLabel = "ADDRESS",
       split = ",",
       description =
-          "The servers of the parent, which are asked for the DS. Default, or 'auto': the parent in"
-              + " this store, else those that dns.resolver finds.")
+          "The addresses of the parent zone's name servers, which the nodes ask for the DS"
+              + " record. Default, or with 'auto': the parent zone in this store if there is one,"
+              + " and otherwise the servers that the resolver in dns.resolver finds.")
   private List<String> parents = new ArrayList<>();
 
   SigningSettings message() {

@@ -11,14 +11,15 @@ final class SoaOptions {
       names = "--mailbox",
       paramLabel = "NAME",
       description =
-          "The responsible person's mailbox as a name. Default: hostmaster below the zone.")
+          "The email address of the person responsible for the zone, written as a DNS name:"
+              + " ada.example.com. for ada@example.com. Default: hostmaster.ZONE.")
   private String mailbox = "";
 
   @Option(
       names = "--refresh",
       converter = Seconds.class,
       paramLabel = "SECONDS",
-      description = "SOA refresh interval. Default: ${DEFAULT-VALUE}.",
+      description = "How often secondaries check the zone for changes. Default: ${DEFAULT-VALUE}.",
       defaultValue = "3600")
   private int refresh;
 
@@ -26,7 +27,9 @@ final class SoaOptions {
       names = "--retry",
       converter = Seconds.class,
       paramLabel = "SECONDS",
-      description = "SOA retry interval. Default: ${DEFAULT-VALUE}.",
+      description =
+          "How long secondaries wait after a failed check before they try again. Default:"
+              + " ${DEFAULT-VALUE}.",
       defaultValue = "600")
   private int retry;
 
@@ -34,7 +37,9 @@ final class SoaOptions {
       names = "--expire",
       converter = Seconds.class,
       paramLabel = "SECONDS",
-      description = "SOA expiry. Default: ${DEFAULT-VALUE}.",
+      description =
+          "How long secondaries keep answering while they cannot reach the primary."
+              + " Default: ${DEFAULT-VALUE}.",
       defaultValue = "1209600")
   private int expire;
 

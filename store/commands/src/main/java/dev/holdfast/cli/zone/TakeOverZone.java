@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "take-over",
     description = {
-      "Makes this store the primary of a zone that it follows, if it equals that of the old"
-          + " primary.",
-      "Stop all changes at the old primary first."
+      "Stops following another primary server, and makes this store the primary of the" + " zone.",
+      "First stop all changes at the old primary. The command checks that the zone in"
+          + " the store equals the zone at the old primary, and then unfreezes it."
     },
     footer = {
       "  holdfast zone take-over eu.example. --from 192.0.2.53 --tsig transfer.key",
@@ -34,12 +34,16 @@ final class TakeOverZone extends ClusterCommand {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String name;
 
   @Mixin private PrimaryOptions server = new PrimaryOptions();
 
-  @Option(names = "--unchecked", description = "Do not compare: the old primary no longer answers.")
+  @Option(
+      names = "--unchecked",
+      description =
+          "Skip the comparison with the old primary. Use this if that server no longer"
+              + " answers.")
   private boolean unchecked;
 
   @Override

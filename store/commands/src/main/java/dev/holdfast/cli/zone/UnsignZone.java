@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "unsign",
     description = {
-      "Ends the signing of a zone, in safe steps.",
-      "The zone asks its parent to delete the DS, and stays signed until no cache can have it."
+      "Stops signing a zone, in steps that keep it valid for resolvers.",
+      "The zone first asks its parent to delete the DS record. It stays signed until no"
+          + " cache can still have that record."
     },
     footer = {
       "  holdfast zone unsign eu.example.",
@@ -25,14 +26,14 @@ import picocli.CommandLine.Parameters;
     })
 final class UnsignZone extends ClusterCommand {
 
-  @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
   private String zone;
 
   @Option(
       names = "--now",
       description =
-          "Delete keys and signatures at once. Resolvers that have the DS reject these nodes'"
-              + " answers.")
+          "Delete the keys and signatures at once. Resolvers that still have the DS record"
+              + " then reject the answers of these nodes.")
   private boolean now;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -28,9 +28,6 @@ public record ZoneImports(
     List<Long> overrideIds,
     ImportOptions options) {
 
-  /// Files left out that are named.
-  private static final int NAMED = 20;
-
   /// @param origin what names without final dot end in; else each file or its name says so
   /// @param allReadable whether nothing is sent where one file cannot be used
   public ExitCode run(List<Path> places, Optional<DomainName> origin, boolean allReadable)
@@ -71,7 +68,7 @@ public record ZoneImports(
     return reading;
   }
 
-  private static void requireZones(List<Path> places, ZoneFiles files) {
+  private void requireZones(List<Path> places, ZoneFiles files) {
     if (files.files().isEmpty()) {
       throw CommandException.usage(
           "%s holds no zone file%s."
@@ -105,7 +102,7 @@ public record ZoneImports(
     console.out().println(console.isJson() ? ImportJson.pretty(result) : text(result));
     console.out().flush();
     if (result instanceof ZoneResult.Live live) {
-      ImportText.notes(live).forEach(console::note);
+      ImportText.notes(live, console.isJson()).forEach(console::note);
     }
     return ExitCode.DONE;
   }
@@ -183,14 +180,13 @@ public record ZoneImports(
     return report;
   }
 
-  private static String leftOut(List<String> files) {
+  private String leftOut(List<String> files) {
     return files.isEmpty()
         ? ""
         : "; left out %s: %s".formatted(Texts.counted(files.size(), "file"), listed(files));
   }
 
-  private static String listed(List<String> files) {
-    String named = String.join(", ", files.subList(0, Math.min(NAMED, files.size())));
-    return files.size() > NAMED ? "%s and %d more".formatted(named, files.size() - NAMED) : named;
+  private String listed(List<String> files) {
+    return Texts.listed(files, console.isJson());
   }
 }

@@ -20,7 +20,8 @@ class DurationsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "5", "s", "-5s", "5 s", "1.5s", "5s!", "1y"})
   void refusesInvalidDurations(String text) {
-    assertThatThrownBy(() -> new Durations().convert(text)).hasMessageContaining("is no time");
+    assertThatThrownBy(() -> new Durations().convert(text))
+        .hasMessageContaining("is not a duration");
   }
 
   @Test

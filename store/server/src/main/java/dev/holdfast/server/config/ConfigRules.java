@@ -41,7 +41,8 @@ final class ConfigRules {
         .find(Keys.MEMBER_ID, place)
         .filter(id -> !ids.add(id))
         .ifPresent(id ->
-            values.problem(Keys.MEMBER_ID.at(place), "'%s' is a member already".formatted(id)));
+            values.problem(
+                Keys.MEMBER_ID.at(place), "'%s' is listed as a member twice".formatted(id)));
     for (Key<HostPort> key : ADDRESSES) {
       values.find(key, place).ifPresent(address -> checkAddress(key, place, address));
     }
@@ -61,7 +62,7 @@ final class ConfigRules {
               .formatted(address));
     }
     Optional.ofNullable(owners.putIfAbsent(address, path))
-        .ifPresent(other -> values.problem(path, "is used for %s already".formatted(other)));
+        .ifPresent(other -> values.problem(path, "has the same address as %s".formatted(other)));
   }
 
   private void checkNode() {
@@ -111,7 +112,7 @@ final class ConfigRules {
     if (min.isPresent() && alarm.isPresent() && alarm.get() < min.get()) {
       values.problem(
           Keys.FREE_SPACE_ALARM.name(),
-          "%d octets is below free_space_min, %d octets: a node would stop before the alarm"
+          "%d bytes is less than free_space_min (%d bytes), so a node would stop before the alarm is raised"
               .formatted(alarm.get(), min.get()));
     }
   }
@@ -129,7 +130,7 @@ final class ConfigRules {
         .find(Keys.DNS_TLS)
         .flatMap(address -> Optional.ofNullable(owners.get(address)))
         .ifPresent(other ->
-            values.problem(Keys.DNS_TLS.name(), "is used for %s already".formatted(other)));
+            values.problem(Keys.DNS_TLS.name(), "has the same address as %s".formatted(other)));
   }
 
   private void checkCookieSecret() {

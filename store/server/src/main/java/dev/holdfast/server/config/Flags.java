@@ -40,7 +40,7 @@ final class Flags {
     }
     Set<String> names = Keys.all().stream().map(Key::name).collect(Collectors.toSet());
     return NearestKey.of(path, names)
-        .map("is no key; did you mean '%s'?"::formatted)
-        .orElse("is no key; 'holdfast config keys' lists them");
+        .map("is an unknown key; did you mean '%s'?"::formatted)
+        .orElse("is an unknown key; 'holdfast config keys' lists them");
   }
 }

@@ -28,7 +28,16 @@ public record HostPort(String host, int port) {
       // Reported below, like every other text that is no address.
     }
     throw new IllegalArgumentException(
-        "'%s' is no address and port; write one such as 127.0.0.1:7201".formatted(given));
+        "'%s' is not a host and port; %s".formatted(given, remedy(given)));
+  }
+
+  private static String remedy(String invalid) {
+    if (invalid.contains("://")) {
+      return "leave out the scheme of the URL, as in 127.0.0.1:7201";
+    }
+    return invalid.contains("_")
+        ? "a host name cannot contain '_', so use another name or the IP address"
+        : "write one such as 127.0.0.1:7201";
   }
 
   private static String withoutBrackets(String host) {

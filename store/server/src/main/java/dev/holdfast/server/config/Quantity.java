@@ -27,7 +27,7 @@ final class Quantity {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || !TIMES.containsKey(form.group(2))) {
       throw new IllegalArgumentException(
-          "'%s' is no duration; write one such as 500ms, 2s, 10m, 24h or 7d".formatted(text));
+          "'%s' is not a duration; write one such as 500ms, 2s, 10m, 24h or 7d".formatted(text));
     }
     return Duration.of(Long.parseLong(form.group(1)), TIMES.get(form.group(2)));
   }
@@ -37,12 +37,12 @@ final class Quantity {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || !OCTETS.containsKey(form.group(2))) {
       throw new IllegalArgumentException(
-          "'%s' is no size; write one such as 512KiB, 64MiB or 1GiB".formatted(text));
+          "'%s' is not a size; write one such as 512KiB, 64MiB or 1GiB".formatted(text));
     }
     long unit = OCTETS.get(form.group(2));
     long count = Long.parseLong(form.group(1));
     if (count > Long.MAX_VALUE / unit) {
-      throw new IllegalArgumentException("'%s' is more than can be counted".formatted(text));
+      throw new IllegalArgumentException("'%s' is too large".formatted(text));
     }
     return count * unit;
   }

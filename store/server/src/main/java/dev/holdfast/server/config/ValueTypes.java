@@ -54,7 +54,7 @@ final class ValueTypes {
               || Long.parseLong(text) < least
               || Long.parseLong(text) > most) {
             throw new IllegalArgumentException(
-                "'%s' is no whole number in %d to %d".formatted(text, least, most));
+                "'%s' is not a whole number from %d to %d".formatted(text, least, most));
           }
           return Integer.parseInt(text);
         });
@@ -69,7 +69,7 @@ final class ValueTypes {
           Duration value = Quantity.duration(text);
           if (value.compareTo(from) < 0 || value.compareTo(to) > 0) {
             throw new IllegalArgumentException(
-                "'%s' is not in %s to %s".formatted(text, least, most));
+                "'%s' is outside the range %s to %s".formatted(text, least, most));
           }
           return value;
         });
@@ -84,7 +84,7 @@ final class ValueTypes {
           long value = Quantity.octets(text);
           if (value < from || value > to) {
             throw new IllegalArgumentException(
-                "'%s' is not in %s to %s".formatted(text, least, most));
+                "'%s' is outside the range %s to %s".formatted(text, least, most));
           }
           return value;
         });
@@ -109,7 +109,7 @@ final class ValueTypes {
                 .findFirst()
                 .orElseThrow(() ->
                     new IllegalArgumentException(
-                        "'%s' is none of %s".formatted(text, String.join(", ", words)))));
+                        "'%s' is not one of %s".formatted(text, String.join(", ", words)))));
   }
 
   /// Values of `kind` for all zones, or for the one named before an equals sign.
@@ -152,7 +152,7 @@ final class ValueTypes {
   private static String word(String text) {
     if (!text.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,62}")) {
       throw new IllegalArgumentException(
-          "'%s' is no name of 1 to 63 letters, digits, - and _".formatted(text));
+          "'%s' is not a valid name; use 1 to 63 letters, digits, - and _".formatted(text));
     }
     return text;
   }
@@ -170,7 +170,8 @@ final class ValueTypes {
     int end = text.indexOf('=');
     if (end <= 0) {
       throw new IllegalArgumentException(
-          "'%s' is no logger=level, such as dev.holdfast.changes=debug".formatted(text));
+          "'%s' does not have the form logger=level, such as dev.holdfast.changes=debug"
+              .formatted(text));
     }
     return new LogConfig.LoggerLevel(
         text.substring(0, end).strip(),
@@ -189,7 +190,7 @@ final class ValueTypes {
       // Reported below, like every other invalid text.
     }
     throw new IllegalArgumentException(
-        "'%s' is no URL with host and port; write one such as http://127.0.0.1:4317"
+        "'%s' is not a URL with host and port; write one such as http://127.0.0.1:4317"
             .formatted(text));
   }
 

@@ -58,7 +58,7 @@ final class Variables {
     return place.find() ? key.name().replace("[]", "[" + place.group(1) + "]") : key.name();
   }
 
-  /// The error of a variable that is no key; empty for variables of others.
+  /// The error of a variable that is an unknown key; empty for variables of others.
   private static Optional<String> unknown(String name) {
     if (KUBERNETES.matcher(name).matches()) {
       return Optional.empty();
@@ -67,8 +67,12 @@ final class Variables {
         Keys.all().stream().map(key -> tail(Key.variable(path(key, name)))).toList();
     Optional<String> nearest = NearestKey.of(tail(name), known).map(Key.PREFIX::concat);
     return nearest
-        .map("gives no key; did you mean %s?"::formatted)
-        .or(() -> section(name).map("gives no key of %s"::formatted));
+        .map("does not match a configuration key; did you mean %s?"::formatted)
+        .or(() ->
+            section(name)
+                .map(
+                    "does not match a key in the section %s; 'holdfast config keys' lists them"
+                        ::formatted));
   }
 
   /// A variable's name without the common prefix, which would make all names look similar.

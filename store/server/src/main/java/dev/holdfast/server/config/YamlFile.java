@@ -5,6 +5,7 @@ import dev.holdfast.dns.textfile.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,10 +77,16 @@ final class YamlFile {
     } catch (CharacterCodingException notUtf8) {
       problem(0, "", "is not UTF-8");
     } catch (IOException unreadable) {
-      String reason = Files.exists(file) ? unreadable.toString() : "there is no such file";
-      problem(0, "", "cannot be read: " + reason);
+      problem(0, "", "cannot be read: " + reason(unreadable));
     }
     return Optional.empty();
+  }
+
+  private String reason(IOException unreadable) {
+    if (unreadable instanceof AccessDeniedException) {
+      return "permission denied";
+    }
+    return Files.exists(file) ? unreadable.getMessage() : "there is no such file";
   }
 
   private Optional<Node> root(String text) {
@@ -93,9 +100,9 @@ final class YamlFile {
       return node;
     } catch (MarkedYamlEngineException wrong) {
       int line = wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
-      problem(line, "", "is no YAML: " + wrong.getProblem());
+      problem(line, "", "is not valid YAML: " + wrong.getProblem());
     } catch (YamlEngineException wrong) {
-      problem(0, "", "is no YAML: " + wrong.getMessage());
+      problem(0, "", "is not valid YAML: " + wrong.getMessage());
     }
     return Optional.empty();
   }
@@ -103,13 +110,13 @@ final class YamlFile {
   private void section(Node node, String path) {
     sectionLines.put(path, lineOf(node));
     if (!(node instanceof MappingNode mapping)) {
-      problem(lineOf(node), path, "must hold keys and values, `key: value`");
+      problem(lineOf(node), path, "must contain lines of the form `key: value`");
       return;
     }
     Set<String> seen = new HashSet<>();
     for (NodeTuple entry : mapping.getValue()) {
       if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-        problem(lineOf(entry.getKeyNode()), path, "has a key that is no word");
+        problem(lineOf(entry.getKeyNode()), path, "has a key that is a list or a mapping");
       } else if (!seen.add(key.getValue())) {
         problem(lineOf(key), pathTo(path, key), "is given twice");
       } else if (!Keys.wordsIn(path).contains(key.getValue())) {
@@ -163,8 +170,8 @@ final class YamlFile {
 
   private static String unknown(String word, TreeSet<String> known) {
     return NearestKey.of(word, known)
-        .map("is no key here; did you mean '%s'?"::formatted)
-        .orElse("is no key here; those are " + String.join(", ", known));
+        .map("is an unknown key; did you mean '%s'?"::formatted)
+        .orElse("is an unknown key; the keys here are " + String.join(", ", known));
   }
 
   private void problem(int line, String key, String reason) {

@@ -99,7 +99,7 @@ class ConfigSourcesTest {
         flags("members[1].raft=127.0.0.1:1", "members[1].dns=127.0.0.1:7201"),
         "file: members[1].grpc: is missing",
         "file: members[1].http: is missing",
-        "--set members[1].dns=127.0.0.1:7201: members[1].dns: is used for members[0].grpc already");
+        "--set members[1].dns=127.0.0.1:7201: members[1].dns: has the same address as members[0].grpc");
   }
 
   @Test
@@ -120,13 +120,13 @@ class ConfigSourcesTest {
             "HOLDFAST_LIMITS_OF_ALL_KINDS_AT_ONCE", "2",
             "HOLDFAST_LIMITS_CALLS", "none"),
         flags("dns.threads=0", "dns.start_wait", "limit.calls=5", "colour=red", "members[].id=x"),
-        "HOLDFAST_DNS_THREDS: gives no key; did you mean HOLDFAST_DNS_THREADS?",
-        "HOLDFAST_LIMITS_CALLS: limits.calls: 'none' is no whole number in 1 to 100000",
-        "HOLDFAST_LIMITS_OF_ALL_KINDS_AT_ONCE: gives no key of limits",
-        "--set colour=red: colour: is no key; 'holdfast config keys' lists them",
+        "HOLDFAST_DNS_THREDS: does not match a configuration key; did you mean HOLDFAST_DNS_THREADS?",
+        "HOLDFAST_LIMITS_CALLS: limits.calls: 'none' is not a whole number from 1 to 100000",
+        "HOLDFAST_LIMITS_OF_ALL_KINDS_AT_ONCE: does not match a key in the section limits; 'holdfast config keys' lists them",
+        "--set colour=red: colour: is an unknown key; 'holdfast config keys' lists them",
         "--set dns.start_wait: must be key=value, such as dns.threads=2",
-        "--set dns.threads=0: dns.threads: '0' is no whole number in 1 to 64",
-        "--set limit.calls=5: limit.calls: is no key; did you mean 'limits.calls'?",
+        "--set dns.threads=0: dns.threads: '0' is not a whole number from 1 to 64",
+        "--set limit.calls=5: limit.calls: is an unknown key; did you mean 'limits.calls'?",
         "--set members[].id=x: members[].id: is a list; name the entry by its index, from 0:"
             + " members[0].id");
   }
@@ -136,7 +136,7 @@ class ConfigSourcesTest {
     assertProblems(
         Map.of("HOLDFAST_DNS_THREADS", "many"),
         flags("dns.threads=2", "dns.threads=3"),
-        "HOLDFAST_DNS_THREADS: dns.threads: 'many' is no whole number in 1 to 64",
+        "HOLDFAST_DNS_THREADS: dns.threads: 'many' is not a whole number from 1 to 64",
         "--set dns.threads=3: dns.threads: is given twice");
   }
 
@@ -174,9 +174,9 @@ class ConfigSourcesTest {
   @Test
   void refusesNumbersThatOverflow() {
     assertThatThrownBy(() -> load(Map.of(), "replication.free_space_min=999999999999GiB"))
-        .hasMessageEndingWith("'999999999999GiB' is more than can be counted");
+        .hasMessageEndingWith("'999999999999GiB' is too large");
     assertThatThrownBy(() -> load(Map.of(), "dns.max_age=999999999999d"))
-        .hasMessageEndingWith("'999999999999d' is not in 1s to 366d");
+        .hasMessageEndingWith("'999999999999d' is outside the range 1s to 366d");
   }
 
   @Test
@@ -189,7 +189,7 @@ class ConfigSourcesTest {
             assertThat(thrown.getMessage().lines())
                 .containsExactly(
                     "nowhere.yaml: cannot be read: there is no such file",
-                    "HOLDFAST_DNS_THREADS: dns.threads: '0' is no whole number in 1 to 64",
+                    "HOLDFAST_DNS_THREADS: dns.threads: '0' is not a whole number from 1 to 64",
                     "--set x: must be key=value, such as dns.threads=2"));
   }
 
@@ -202,9 +202,9 @@ class ConfigSourcesTest {
     assertProblems(
         Map.of("HOLDFAST_LOG_FORMAT", "yaml"),
         flags("log.levels=a.b=loud", "log.level=d"),
-        "HOLDFAST_LOG_FORMAT: log.format: 'yaml' is none of text, json",
-        "--set log.level=d: log.level: 'd' is none of error, warn, info, debug, trace",
-        "--set log.levels=a.b=loud: log.levels: 'loud' is none of error, warn, info, debug, trace");
+        "HOLDFAST_LOG_FORMAT: log.format: 'yaml' is not one of text, json",
+        "--set log.level=d: log.level: 'd' is not one of error, warn, info, debug, trace",
+        "--set log.levels=a.b=loud: log.levels: 'loud' is not one of error, warn, info, debug, trace");
   }
 
   @Test
@@ -215,7 +215,8 @@ class ConfigSourcesTest {
     assertThat(LogConfig.of(environment))
         .isEqualTo(new LogConfig(LogConfig.Format.JSON, LogConfig.Level.INFO, List.of()));
     assertThatThrownBy(() -> LogConfig.of(Map.of("HOLDFAST_LOG_FORMT", "json")))
-        .hasMessage("HOLDFAST_LOG_FORMT: gives no key; did you mean HOLDFAST_LOG_FORMAT?");
+        .hasMessage(
+            "HOLDFAST_LOG_FORMT: does not match a configuration key; did you mean HOLDFAST_LOG_FORMAT?");
   }
 
   @Test

@@ -29,6 +29,6 @@ class KeyedAddressTest {
     assertThatThrownBy(() -> KeyedAddress.parse("192.0.2.53:53 key"))
         .hasMessageStartingWith("'' is no token's id");
     assertThatThrownBy(() -> KeyedAddress.parse("192.0.2.53:53 ns2"))
-        .hasMessageStartingWith("'192.0.2.53:53 ns2' is no address and port");
+        .hasMessageStartingWith("'192.0.2.53:53 ns2' is not a host and port");
   }
 }

@@ -149,7 +149,7 @@ class NodeConfigTest {
         .isEqualTo(20L << 20);
     assertProblems(
         SHORT + "replication: {free_space_min: 2MiB, free_space_alarm: 1MiB}\n",
-        "file:%d: replication.free_space_alarm: 1048576 octets is below free_space_min, 2097152 octets: a node would stop before the alarm"
+        "file:%d: replication.free_space_alarm: 1048576 bytes is less than free_space_min (2097152 bytes), so a node would stop before the alarm is raised"
             .formatted(SHORT.lines().count() + 1));
   }
 
@@ -160,7 +160,7 @@ class NodeConfigTest {
     assertProblems(
         SHORT + "trace: {max_octets: 1KiB}\n",
         "file:%d: trace.file: is missing".formatted(line),
-        "file:%d: trace.max_octets: '1KiB' is not in 64KiB to 1024GiB".formatted(line));
+        "file:%d: trace.max_octets: '1KiB' is outside the range 64KiB to 1024GiB".formatted(line));
   }
 
   @Test
@@ -173,7 +173,7 @@ class NodeConfigTest {
         SHORT
             + "tls: {certificate: n1.crt, key: n1.key, ca: ca.crt}\n"
             + "dns: {tls: '127.0.0.1:5301'}\n",
-        "file:%d: dns.tls: is used for members[1].dns already".formatted(line + 1));
+        "file:%d: dns.tls: has the same address as members[1].dns".formatted(line + 1));
   }
 
   @Test
@@ -215,19 +215,19 @@ class NodeConfigTest {
           calls: many
         initialise: yes
         """,
-        "file:1: cluster: 'a b' is no name of 1 to 63 letters, digits, - and _",
+        "file:1: cluster: 'a b' is not a valid name; use 1 to 63 letters, digits, - and _",
         "file:1: data: is missing",
         "file:2: node: 'n9' is not among the members, n1",
-        "file:3: nodes: is no key here; did you mean 'node'?",
+        "file:3: nodes: is an unknown key; did you mean 'node'?",
         "file:5: members[0].http: is missing",
-        "file:6: members[0].raft: '127.0.0.1' is no address and port; write one such as"
+        "file:6: members[0].raft: '127.0.0.1' is not a host and port; write one such as"
             + " 127.0.0.1:7201",
-        "file:7: members[0].grpc: '127.0.0.1:99999' is no address and port; write one such as"
+        "file:7: members[0].grpc: '127.0.0.1:99999' is not a host and port; write one such as"
             + " 127.0.0.1:7201",
-        "file:9: members[0].htttp: is no key here; did you mean 'http'?",
-        "file:11: dns.max_age: 'soon' is no duration; write one such as 500ms, 2s, 10m, 24h or 7d",
-        "file:12: dns.thread: is no key here; did you mean 'threads'?",
-        "file:14: limits.calls: 'many' is no whole number in 1 to 100000",
+        "file:9: members[0].htttp: is an unknown key; did you mean 'http'?",
+        "file:11: dns.max_age: 'soon' is not a duration; write one such as 500ms, 2s, 10m, 24h or 7d",
+        "file:12: dns.thread: is an unknown key; did you mean 'threads'?",
+        "file:14: limits.calls: 'many' is not a whole number from 1 to 100000",
         "file:15: initialise: 'yes' is neither true nor false");
   }
 
@@ -252,8 +252,8 @@ class NodeConfigTest {
   void refusesDuplicateMembersAndAddresses() {
     assertProblems(
         SHORT.replace("id: n2", "id: n1").replace("127.0.0.1:7202", "127.0.0.1:7102"),
-        "file:7: members[0].grpc: is used for members[0].raft already",
-        "file:10: members[1].id: 'n1' is a member already");
+        "file:7: members[0].grpc: has the same address as members[0].raft",
+        "file:10: members[1].id: 'n1' is listed as a member twice");
   }
 
   @Test
@@ -302,12 +302,12 @@ class NodeConfigTest {
     assertProblems("", "file: is empty");
     assertProblems(
         "- a\n- b\n",
-        "file:1: must hold keys and values, `key: value`",
+        "file:1: must contain lines of the form `key: value`",
         "file:1: cluster: is missing",
         "file:1: data: is missing",
         "file:1: members: must list every node of the cluster, this one included",
         "file:1: node: is missing");
-    assertThatThrownBy(() -> load("cluster: [")).hasMessageContaining(": is no YAML: ");
+    assertThatThrownBy(() -> load("cluster: [")).hasMessageContaining(": is not valid YAML: ");
     assertThatThrownBy(() -> NodeConfig.load(folder.resolve("none.yaml")))
         .hasMessageEndingWith("none.yaml: cannot be read: there is no such file");
   }
