@@ -17,10 +17,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Signs for the nodes and the callers of one cluster.
+/// Issues the certificates for the nodes and the callers of one cluster.
 public final class CertificateAuthority {
 
-  /// The name of its files.
+  /// The base name of the authority's files.
   public static final String NAME = "ca";
 
   private static final String COMMON_NAME = "Holdfast authority";
@@ -37,12 +37,13 @@ public final class CertificateAuthority {
   private static final byte[] SIGNS_DATA = {(byte) 0x80};
   private static final byte[] SIGNS_CERTIFICATES_AND_LISTS = {0x06};
 
-  /// How many other authorities may stand below this one.
+  /// The limit on the length of a chain: no other authority may stand below this one.
   private static final BigInteger NO_OTHERS = BigInteger.ZERO;
 
   private static final int KEY_IDENTIFIER_OCTETS = 20;
 
-  /// The difference between clocks that certificates allow for.
+  /// A certificate is valid from this long before it is issued, in case the clock of another
+  /// machine is behind.
   private static final Duration SKEW = Duration.ofMinutes(10);
 
   private final IssuedCertificate own;
@@ -62,13 +63,14 @@ public final class CertificateAuthority {
     this(own, NewKeyPair::create);
   }
 
-  /// The same authority, which signs for the key of `old` instead of new ones.
+  /// The same authority, but it issues certificates for the key of `old` instead of creating new
+  /// keys.
   public CertificateAuthority renewing(IssuedCertificate old) {
     KeyPair pair = new KeyPair(old.certificate().getPublicKey(), old.key());
     return new CertificateAuthority(own, () -> pair);
   }
 
-  /// A new authority.
+  /// Creates an authority with a new key and a self-signed certificate.
   public static CertificateAuthority create(String cluster, Duration validity) {
     byte[] name = CertificateContent.name(cluster, COMMON_NAME);
     try {
@@ -93,7 +95,7 @@ public final class CertificateAuthority {
     return new CertificateAuthority(IssuedCertificate.read(folder, NAME));
   }
 
-  /// Whether it signed `certificate`.
+  /// Whether this authority has signed `certificate`.
   public boolean hasSigned(X509Certificate certificate) {
     try {
       certificate.verify(certificate().getPublicKey());
@@ -112,14 +114,14 @@ public final class CertificateAuthority {
     return own.certificate();
   }
 
-  /// The cluster it signs for; empty where the certificate names none.
+  /// The cluster that the authority's certificate names, or an empty string if it names none.
   public String cluster() {
     return PeerNames.organisationOf(certificate()).orElse("");
   }
 
-  /// Signs for a node.
+  /// Issues a certificate for a node.
   ///
-  /// @param hosts names and addresses by which others reach it
+  /// @param hosts the names and addresses by which others reach the node
   public IssuedCertificate node(
       String cluster, String id, Collection<String> hosts, Duration validity) {
     List<byte[]> names = new ArrayList<>();
@@ -129,12 +131,12 @@ public final class CertificateAuthority {
     return issue(id, names, List.of(SERVER, CLIENT), Instant.now().minus(SKEW), validity);
   }
 
-  /// Signs for a caller.
+  /// Issues a certificate for a caller.
   public IssuedCertificate caller(String name, Duration validity) {
     return caller(name, Instant.now().minus(SKEW), validity);
   }
 
-  /// Signs for a caller, from some moment on.
+  /// Issues a certificate for a caller that is valid from `from`.
   public IssuedCertificate caller(String name, Instant from, Duration validity) {
     return issue(name, List.of(), List.of(CLIENT), from, validity);
   }
@@ -173,7 +175,8 @@ public final class CertificateAuthority {
     return Arrays.copyOf(hash, KEY_IDENTIFIER_OCTETS);
   }
 
-  /// As the authority's certificate gives it, behind the heads of two octet strings.
+  /// The key identifier in the authority's certificate, or a computed one if the certificate has
+  /// none. The extension wraps it in two octet strings, whose headers take four octets.
   private byte[] ownKeyIdentifier() throws GeneralSecurityException {
     byte[] extension = certificate().getExtensionValue(SUBJECT_KEY);
     return extension == null

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a certificate says (RFC 5280), before an authority signs it.
+/// The fields of a certificate (RFC 5280), before an authority signs them.
 final class CertificateContent {
 
   private static final String COMMON_NAME = "2.5.4.3";

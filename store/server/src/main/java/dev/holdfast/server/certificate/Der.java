@@ -11,6 +11,10 @@ import java.util.Arrays;
 
 /// Writes the values that certificates consist of, in the Distinguished Encoding Rules of ASN.1
 /// (X.690).
+///
+/// Bouncy Castle's `bcpkix` could replace this class and [CertificateContent], but loading it
+/// doubles the processor time of a program that issues a certificate. Its jars are signed, so the
+/// JVM verifies them at each start and leaves their classes out of its class cache.
 final class Der {
 
   private static final int CONTEXT = 0x80;
@@ -35,7 +39,7 @@ final class Der {
     return value(0x02, content.toByteArray());
   }
 
-  /// @param unused how many bits at the end do not count
+  /// @param unused how many bits at the end of `content` are padding
   static byte[] bits(int unused, byte[] content) {
     return value(0x03, new byte[] {(byte) unused}, content);
   }
@@ -66,7 +70,8 @@ final class Der {
     return value(0x06, content.toByteArray());
   }
 
-  /// To the second, in the form that RFC 5280 asks for in that year.
+  /// A time in whole seconds. RFC 5280 requires a year of two digits until 2049, and of four digits
+  /// after that.
   static byte[] time(Instant content) {
     ZonedDateTime utc = content.atZone(ZoneOffset.UTC);
     boolean isShort = utc.getYear() <= LAST_YEAR_WITH_TWO_DIGITS;

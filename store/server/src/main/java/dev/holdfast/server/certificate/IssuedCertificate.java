@@ -24,7 +24,8 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key) {
         Pem.privateKey(folder.resolve(name + KEY)));
   }
 
-  /// Replaces `NAME.crt` in `folder`, whole at once. For a certificate of the key that is there.
+  /// Replaces `NAME.crt` in `folder` atomically. The key file stays, so this certificate must be
+  /// for the same key.
   public void replace(Path folder, String name) throws IOException {
     Path file = folder.resolve(name + CERTIFICATE);
     Path next = folder.resolve(name + CERTIFICATE + ".new");

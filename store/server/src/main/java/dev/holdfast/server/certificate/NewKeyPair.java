@@ -46,7 +46,7 @@ final class NewKeyPair {
     return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(all));
   }
 
-  /// Always of the same length.
+  /// The private number in exactly 32 octets, as RFC 5915 requires.
   private static byte[] scalar(BigInteger value) {
     byte[] octets = value.toByteArray();
     byte[] scalar = new byte[SCALAR_OCTETS];
