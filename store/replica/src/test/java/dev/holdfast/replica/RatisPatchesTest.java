@@ -192,7 +192,7 @@ class RatisPatchesTest {
   }
 
   /// Regular heartbeats are 5 s apart. If the follower had to wait for one after each change, the
-  /// 30 changes would take five times as long as the test waits.
+  /// 30 changes would take much longer than the test waits.
   @Test
   void aFollowerLearnsOfACommitWithoutARegularHeartbeat() throws IOException {
     var timing =
