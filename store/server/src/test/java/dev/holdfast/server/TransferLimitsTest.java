@@ -147,7 +147,7 @@ class TransferLimitsTest {
     try (Transfer _ = Transfer.of(LARGE)) {
       assertAnswersQueries();
 
-      awaitLine("ended a transfer to 127.0.0.1 before its end: the client stopped reading");
+      awaitLine("stopped an incomplete transfer to 127.0.0.1: the client stopped reading");
     }
   }
 
@@ -158,7 +158,7 @@ class TransferLimitsTest {
         assertThat(broken.next().getSection(Section.ANSWER)).isNotEmpty();
       }
 
-      awaitLine("ended a transfer to 127.0.0.1 before its end: the connection was closed");
+      awaitLine("stopped an incomplete transfer to 127.0.0.1: the connection was closed");
       assertAnswersQueries();
       int records = 0;
       while (records < LARGE_NAMES + 4) {

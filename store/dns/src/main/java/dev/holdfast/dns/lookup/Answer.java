@@ -5,12 +5,12 @@ import java.util.Optional;
 
 /// The answer to a query, before it is written as a message.
 ///
-/// @param authoritative whether this server is the authority for the name asked, the AA bit
-/// @param answer the sets asked for, behind the aliases that led to them
-/// @param authority of a negative answer the SOA, of a referral the NS set
-/// @param glue addresses that a referral needs; they count as part of it (RFC 9471)
-/// @param additional further addresses the client will need; they may be left out
-/// @param reason of an error, for clients with EDNS
+/// @param authoritative whether this server is the authority for the queried name (the AA flag)
+/// @param answer the aliases that were followed, and then the requested sets
+/// @param authority the SOA in a negative answer, or the NS set in a referral
+/// @param glue the addresses that a referral needs; they must not be left out (RFC 9471)
+/// @param additional further addresses that the client will need; they may be left out
+/// @param reason an explanation for clients with EDNS, usually of an error
 public record Answer(
     Rcode rcode,
     boolean authoritative,

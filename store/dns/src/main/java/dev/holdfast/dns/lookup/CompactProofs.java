@@ -7,6 +7,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -46,15 +47,15 @@ final class CompactProofs implements Proofs {
     return signed(owned.owner(), signer.capped(set), source.equals(owned.owner()));
   }
 
-  private List<OwnedSet> signed(DomainName owner, RecordSet set, boolean ofZone) {
+  private List<OwnedSet> signed(DomainName owner, RecordSet set, boolean nameExists) {
     // A negative answer has the SOA with a shorter TTL than was signed.
     RecordSet original =
         set.type().equals(RecordType.SOA) ? signer.capped(SoaSet.of(zone).set()) : set;
-    Optional<RecordSet> signatures = signer.sign(owner, original, ofZone);
+    Optional<RecordSet> signatures = signer.sign(owner, original, nameExists);
     isComplete &= signatures.isPresent();
     return signatures
-        .map(all -> new RecordSet(RecordType.RRSIG, set.ttlSeconds(), all.rdata()))
-        .map(all -> List.of(new OwnedSet(owner, set), new OwnedSet(owner, all)))
+        .map(rrsigs -> new RecordSet(RecordType.RRSIG, set.ttlSeconds(), rrsigs.rdata()))
+        .map(rrsigs -> List.of(new OwnedSet(owner, set), new OwnedSet(owner, rrsigs)))
         .orElse(List.of(new OwnedSet(owner, set)));
   }
 
@@ -86,9 +87,10 @@ final class CompactProofs implements Proofs {
         .orElseGet(() -> noType(cut));
   }
 
-  /// A zone of this store counts as delegated even if this one lacks its NS records: resolvers
-  /// would reject its answers otherwise.
-  private List<OwnedSet> proof(DomainName name, SortedSet<RecordType> types, boolean ofZone) {
+  /// Returns the signed NSEC record at `name`. If `name` is the apex of another zone in this store,
+  /// the record states a delegation even if this zone lacks the NS records. Otherwise resolvers
+  /// would reject the answers from that other zone.
+  private List<OwnedSet> proof(DomainName name, SortedSet<RecordType> types, boolean nameExists) {
     boolean atApex = name.equals(zone.name());
     SortedSet<RecordType> stated =
         !atApex && zones.find(name).isPresent() ? new TreeSet<>(List.of(RecordType.NS)) : types;
@@ -96,6 +98,56 @@ final class CompactProofs implements Proofs {
         !atApex && stated.contains(RecordType.NS)
             ? NextName.afterSubtree(name, zone.name())
             : NextName.after(name, zone.name());
-    return signed(name, Nsec.of(next, stated, signer.denialTtlSeconds()), ofZone);
+    return signed(name, Nsec.of(next, stated, signer.denialTtlSeconds()), nameExists);
+  }
+
+  /// Computes the name that directly follows another in canonical order (RFC 4471, section 3.1.2).
+  /// An NSEC record with that successor denies no other name.
+  private static final class NextName {
+
+    private NextName() {}
+
+    /// The first name after `name`. It is a child of `name`, unless that would be too long.
+    static DomainName after(DomainName name, DomainName apex) {
+      byte[] wire = name.toWire();
+      if (wire.length + 2 > DomainName.MAX_WIRE_OCTETS) {
+        return afterSubtree(name, apex);
+      }
+      byte[] child = new byte[wire.length + 2];
+      child[0] = 1;
+      System.arraycopy(wire, 0, child, 2, wire.length);
+      return DomainName.fromWire(child);
+    }
+
+    /// The first name after `name` and all names below it, or the apex if no later name is possible
+    /// in the zone.
+    static DomainName afterSubtree(DomainName name, DomainName apex) {
+      if (name.equals(apex)) {
+        return apex;
+      }
+      DomainName parent = name.parent().orElseThrow();
+      byte[] wire = name.toWire();
+      byte[] label = Arrays.copyOfRange(wire, 1, 1 + wire[0]);
+      if (label.length < DomainName.MAX_LABEL_OCTETS && wire.length < DomainName.MAX_WIRE_OCTETS) {
+        return below(parent, Arrays.copyOf(label, label.length + 1));
+      }
+      for (int last = label.length - 1; last >= 0; last--) {
+        if (label[last] != (byte) 0xff) {
+          // Skip the capital letters, because they sort like small letters.
+          label[last] = (byte) (label[last] == 'A' - 1 ? 'Z' + 1 : label[last] + 1);
+          return below(parent, Arrays.copyOf(label, last + 1));
+        }
+      }
+      return afterSubtree(parent, apex);
+    }
+
+    private static DomainName below(DomainName parent, byte[] label) {
+      byte[] rest = parent.toWire();
+      byte[] wire = new byte[1 + label.length + rest.length];
+      wire[0] = (byte) label.length;
+      System.arraycopy(label, 0, wire, 1, label.length);
+      System.arraycopy(rest, 0, wire, 1 + label.length, rest.length);
+      return DomainName.fromWire(wire);
+    }
   }
 }

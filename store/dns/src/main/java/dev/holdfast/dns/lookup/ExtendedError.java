@@ -2,7 +2,7 @@ package dev.holdfast.dns.lookup;
 
 import dev.holdfast.dns.signer.SigningProblem;
 
-/// The reason for a response code, for the people who read it (RFC 8914).
+/// An Extended DNS Error, which explains a response code to people (RFC 8914).
 ///
 /// @param code the INFO-CODE, one of the constants here or of IANA's registry
 /// @param text up to 100 characters; may be empty

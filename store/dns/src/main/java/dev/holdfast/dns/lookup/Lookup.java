@@ -15,7 +15,8 @@ import java.util.function.Function;
 /// Answers queries from one version of all zones.
 public final class Lookup {
 
-  /// In an NSEC record, says that its owner does not exist (RFC 9824). No query may have it.
+  /// The pseudo-type with which an NSEC record states that its owner does not exist (RFC 9824). A
+  /// query for this type is an error.
   public static final RecordType NXNAME = new RecordType(128);
 
   private static final Answer NO_ZONE =
@@ -30,7 +31,7 @@ public final class Lookup {
         .orElse(NO_ZONE);
   }
 
-  /// The same with the signatures and proofs of a zone that was signed elsewhere.
+  /// Like [#answer], but adds the signatures and proofs if the zone was signed elsewhere.
   public static Answer signedAnswer(
       Zones zones, DomainName name, RecordType type, SignedZones signed) {
     return authority(zones, name, type)
@@ -40,10 +41,11 @@ public final class Lookup {
         .orElse(NO_ZONE);
   }
 
-  /// The same from a zone that the nodes sign; empty if `signer` lacks a signature and may not
-  /// compute it. The proof beside NXDOMAIN is that of a name without data: see [#compact].
+  /// Returns the signed answer from a zone that the nodes sign, or empty if `signer` lacks a
+  /// signature and may not compute it. An NXDOMAIN answer has a compact proof, which not every
+  /// client accepts; see [#withoutNxdomain].
   ///
-  /// @param signer of the [#authority]
+  /// @param signer the signer of the zone that [#authority] selects
   /// @param draw selects the address of a weighted set
   public static Optional<Answer> signedAnswer(
       Zones zones,
@@ -59,7 +61,7 @@ public final class Lookup {
                 () -> new ZoneLookup(zones, signer.zone(), type, Optional.of(proofs)).answer(name));
     List<OwnedSet> additional = new ArrayList<>();
     for (OwnedSet set : answer.additional()) {
-      // Addresses below a cut are not this zone's to sign.
+      // The zone must not sign addresses below a cut, because it has no authority there.
       boolean isOwn =
           NameSearch.find(signer.zone(), set.owner(), RecordType.A) instanceof NameMatch.Data
               && zones.enclosing(set.owner()).orElseThrow() == signer.zone();
@@ -68,7 +70,8 @@ public final class Lookup {
     return proofs.isComplete() ? Optional.of(answer.withAdditional(additional)) : Optional.empty();
   }
 
-  /// Every proof states that its name has NSEC and RRSIG records, so queries for them get these.
+  /// Answers a query for NSEC or RRSIG records. Every compact proof states that its name has both
+  /// types, so such a query must get the proof itself, or its signatures.
   private static Optional<Answer> proofAt(
       DomainName name, RecordType type, Zone zone, CompactProofs proofs) {
     List<OwnedSet> proof =
@@ -85,14 +88,14 @@ public final class Lookup {
         .map(sets -> new Answer(Rcode.NOERROR, true, sets, List.of(), List.of(), List.of()));
   }
 
-  /// `signed` for a client that does not know compact denial: it would reject NXDOMAIN beside the
-  /// proof that the name exists.
-  public static Answer compact(Answer signed) {
+  /// Adapts `signed` for a client that has not set the CO flag. A compact proof states that the
+  /// name exists, so such a client would reject it in an NXDOMAIN answer (RFC 9824).
+  public static Answer withoutNxdomain(Answer signed) {
     return signed.rcode() == Rcode.NXDOMAIN ? signed.with(Rcode.NOERROR) : signed;
   }
 
-  /// The zone to ask: the nearest, but for a DS at its apex the one above, if that is held too (RFC
-  /// 4035, section 3.1.4.1).
+  /// Returns the zone that answers for `name`, which is the nearest enclosing zone. A DS record at
+  /// an apex belongs to the parent zone, if the store has that too (RFC 4035, section 3.1.4.1).
   public static Optional<Zone> authority(Zones zones, DomainName name, RecordType type) {
     if (type.equals(RecordType.DS)) {
       Optional<Zone> above = name.parent().flatMap(zones::enclosing);

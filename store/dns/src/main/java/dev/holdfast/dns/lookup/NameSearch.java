@@ -21,8 +21,8 @@ final class NameSearch {
 
   /// Searches for `name`, which must be in `zone`.
   ///
-  /// @param type what is asked for; a DS at a cut belongs to this side of it (RFC 4035, section
-  ///   3.1.4.1)
+  /// @param type the requested type. It matters only for DS, which the parent zone answers at a cut
+  ///   (RFC 4035, section 3.1.4.1)
   static NameMatch find(Zone zone, DomainName name, RecordType type) {
     int apexLabels = zone.name().labelCount();
     int nameLabels = name.labelCount();
@@ -35,20 +35,20 @@ final class NameSearch {
       return new NameMatch.Redirection(zone.name(), dnameAtApex.get());
     }
     for (int labels = apexLabels + 1; labels < nameLabels; labels++) {
-      DomainName place = name.ancestor(labels);
-      Optional<Map.Entry<DomainName, Endpoint>> first = firstLive(zone, place);
+      DomainName ancestor = name.ancestor(labels);
+      Optional<Map.Entry<DomainName, Endpoint>> first = firstLive(zone, ancestor);
       if (first.isEmpty()) {
         return wildcard(zone, name.ancestor(labels - 1));
       }
-      if (first.get().getKey().equals(place)) {
+      if (first.get().getKey().equals(ancestor)) {
         RecordSets contents = first.get().getValue().live().contents();
         Optional<RecordSet> nameServers = contents.find(RecordType.NS);
         if (nameServers.isPresent()) {
-          return new NameMatch.Delegation(place, nameServers.get());
+          return new NameMatch.Delegation(ancestor, nameServers.get());
         }
         Optional<RecordSet> dname = contents.find(RecordType.DNAME);
         if (dname.isPresent()) {
-          return new NameMatch.Redirection(place, dname.get());
+          return new NameMatch.Redirection(ancestor, dname.get());
         }
       }
     }
@@ -91,10 +91,12 @@ final class NameSearch {
         && contents.size() <= (contents.has(RecordType.RRSIG) ? 2 : 1);
   }
 
-  /// The first endpoint at or below `place` that exists for queries.
-  private static Optional<Map.Entry<DomainName, Endpoint>> firstLive(Zone zone, DomainName place) {
-    for (Map.Entry<DomainName, Endpoint> entry : zone.endpoints().tailMap(place, true).entrySet()) {
-      if (!entry.getKey().isWithin(place)) {
+  /// The first endpoint at or below `subtree` that exists for queries.
+  private static Optional<Map.Entry<DomainName, Endpoint>> firstLive(
+      Zone zone, DomainName subtree) {
+    for (Map.Entry<DomainName, Endpoint> entry :
+        zone.endpoints().tailMap(subtree, true).entrySet()) {
+      if (!entry.getKey().isWithin(subtree)) {
         break;
       }
       if (!entry.getValue().isRetired() && !isHash(entry.getValue().live().contents())) {

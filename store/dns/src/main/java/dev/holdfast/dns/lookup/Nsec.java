@@ -22,8 +22,8 @@ public final class Nsec {
 
   private Nsec() {}
 
-  /// The types that `owner` has in a zone which the nodes sign, without those of the proof itself.
-  /// Of a delegation, only NS and DS are the zone's.
+  /// The types that `owner` has in a zone that the nodes sign, without NSEC and RRSIG. At a
+  /// delegation, only NS and DS belong to the zone.
   public static SortedSet<RecordType> types(Zone zone, DomainName owner) {
     SortedSet<RecordType> types = new TreeSet<>();
     RecordSets contents = zone.contents(owner);
@@ -41,7 +41,7 @@ public final class Nsec {
     return types;
   }
 
-  /// An NSEC record for `types`, itself and its signature.
+  /// An NSEC record that lists `types`, and also NSEC and RRSIG.
   public static RecordSet of(DomainName next, SortedSet<RecordType> types, int ttlSeconds) {
     SortedSet<RecordType> all = new TreeSet<>(types);
     all.add(RecordType.RRSIG);
@@ -49,7 +49,7 @@ public final class Nsec {
     return RecordSet.of(RecordType.NSEC, ttlSeconds, withBitmap(next.toWire(), all));
   }
 
-  /// `head`, then the bit map of `types`.
+  /// Returns `head` followed by the bit map of `types`.
   public static Rdata withBitmap(byte[] head, SortedSet<RecordType> types) {
     ByteArrayOutputStream octets = new ByteArrayOutputStream();
     octets.writeBytes(head);

@@ -12,7 +12,7 @@ sealed interface Proofs permits SignedZone, CompactProofs {
   /// @param source the owner of the data: a wildcard if `set` was made from one
   List<OwnedSet> withSignatures(OwnedSet set, DomainName source);
 
-  /// Proves that `name` does not exist, and no wildcard that would answer for it.
+  /// Proves that `name` does not exist, and that no wildcard answers for it.
   List<OwnedSet> noName(DomainName name);
 
   /// Proves that `name` exists without the type asked for.

@@ -5,7 +5,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.util.Optional;
 
-/// The names within rdata that answering follows.
+/// Reads the names inside records that a lookup has to follow.
 final class RdataNames {
 
   private static final int SVCB = 64;
@@ -24,6 +24,7 @@ final class RdataNames {
   ///   2.5.2)
   static Optional<DomainName> host(DomainName owner, RecordType type, Rdata rdata) {
     return switch (type.code()) {
+      // NS, MX and SRV have their host at a fixed offset.
       case 2 -> nameAt(rdata, 0);
       case 15 -> nameAt(rdata, 2);
       case 33 -> nameAt(rdata, 6);
@@ -49,7 +50,8 @@ final class RdataNames {
     return target.isRoot() ? Optional.of(owner).filter(self -> !alias) : Optional.of(target);
   }
 
-  /// Rdata of these types is not checked when it is stored, so it may be anything (RFC 3597).
+  /// Whether a valid name follows the priority. The store does not check the data of these types,
+  /// so it may be anything (RFC 3597).
   private static boolean isServiceTarget(Rdata rdata) {
     int at = 2;
     while (at < rdata.length()) {

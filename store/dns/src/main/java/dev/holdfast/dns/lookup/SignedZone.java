@@ -7,7 +7,10 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A zone that was signed elsewhere and has not changed since: the signatures and the proofs of
@@ -67,7 +70,7 @@ final class SignedZone implements Proofs {
     if (own.isPresent()) {
       proof.add(own.get());
     } else {
-      // A name between others without an NSEC record, or an unsigned delegation that NSEC3 skips.
+      // The name is an empty non-terminal, or an unsigned delegation that NSEC3 opts out of.
       proof.noExactName(name);
     }
     return proof.sets;
@@ -98,7 +101,8 @@ final class SignedZone implements Proofs {
         .orElseGet(() -> noType(cut));
   }
 
-  /// The nearest ancestor that exists; with NSEC3 the nearest that has a record.
+  /// The nearest ancestor that exists. With NSEC3, it is the nearest ancestor that has an NSEC3
+  /// record.
   private DomainName closestEncloser(DomainName name) {
     DomainName ancestor = name.parent().orElse(name);
     while (!ancestor.equals(zone.name())
@@ -113,7 +117,7 @@ final class SignedZone implements Proofs {
     return name.ancestor(closest.labelCount() + 1);
   }
 
-  /// Records with their signatures, none twice.
+  /// Collects the records of one proof with their signatures, without duplicates.
   private final class Proof {
 
     private final List<OwnedSet> sets = new ArrayList<>();
@@ -134,6 +138,76 @@ final class SignedZone implements Proofs {
         add(chain.covering(name));
       }
       return closest;
+    }
+  }
+
+  /// The chain of a zone's NSEC or NSEC3 records, sorted by their owners. The owner of an NSEC3
+  /// record is the hash of a name (RFC 5155).
+  ///
+  /// In canonical order, each record covers the names between its owner and the next owner. The
+  /// same holds for hashes, because base 32 keeps their order.
+  private static final class DenialChain {
+
+    /// The length of an NSEC3PARAM record's fields before the salt.
+    private static final int PARAMETER_OCTETS = 5;
+
+    private final Zone zone;
+    private final RecordType type;
+    private final Optional<Rdata> parameters;
+    private final List<DomainName> owners;
+
+    private DenialChain(Zone zone, RecordType type, Optional<Rdata> parameters) {
+      this.zone = zone;
+      this.type = type;
+      this.parameters = parameters;
+      this.owners =
+          zone.endpoints().entrySet().stream()
+              .filter(endpoint -> endpoint.getValue().live().contents().has(type))
+              .map(Map.Entry::getKey)
+              .toList();
+    }
+
+    /// Empty if the zone has neither NSEC nor NSEC3 records.
+    static Optional<DenialChain> of(Zone zone) {
+      Optional<Rdata> parameters =
+          zone.contents(zone.name())
+              .find(RecordType.NSEC3PARAM)
+              .map(set -> set.rdata().getFirst())
+              .filter(param -> param.length() >= PARAMETER_OCTETS);
+      DenialChain chain =
+          new DenialChain(
+              zone, parameters.isPresent() ? RecordType.NSEC3 : RecordType.NSEC, parameters);
+      return chain.owners.isEmpty() ? Optional.empty() : Optional.of(chain);
+    }
+
+    boolean isHashed() {
+      return parameters.isPresent();
+    }
+
+    /// The record that belongs to `name`.
+    Optional<OwnedSet> matching(DomainName name) {
+      DomainName ownerFor = ownerFor(name);
+      return zone.contents(ownerFor).find(type).map(set -> new OwnedSet(ownerFor, set));
+    }
+
+    /// The record whose owner is the last one before `name`.
+    OwnedSet covering(DomainName name) {
+      int found = Collections.binarySearch(owners, ownerFor(name));
+      int before = found >= 0 ? found : -found - 2;
+      DomainName owner = before >= 0 ? owners.get(before) : owners.getLast();
+      RecordSet set = zone.contents(owner).find(type).orElseThrow();
+      return new OwnedSet(owner, set);
+    }
+
+    private DomainName ownerFor(DomainName name) {
+      return parameters.map(param -> hashed(name, param.toBytes())).orElse(name);
+    }
+
+    /// @param param the content of the NSEC3PARAM record: the hash algorithm, the flags, two octets
+    ///   of iterations, the salt's length, and the salt
+    private DomainName hashed(DomainName name, byte[] param) {
+      byte[] salt = Arrays.copyOfRange(param, PARAMETER_OCTETS, param.length);
+      return Nsec.hashed(name, zone.name(), salt, (param[2] & 0xff) << 8 | param[3] & 0xff);
     }
   }
 }

@@ -25,8 +25,8 @@ public final class SoaSet {
     return new OwnedSet(apex, set(soa, serial, soa.ttlSeconds()));
   }
 
-  /// The SOA beside a negative answer, whose TTL says how long that may be kept (RFC 2308, section
-  /// 3).
+  /// The SOA for a negative answer. Its TTL determines how long resolvers cache that answer (RFC
+  /// 2308, section 3).
   static OwnedSet negative(Zone zone) {
     int ttlSeconds = Math.min(zone.soa().ttlSeconds(), zone.soa().minimumSeconds());
     return new OwnedSet(zone.name(), set(zone.soa(), zone.serial(), ttlSeconds));

@@ -26,7 +26,8 @@ final class SoaSignature {
 
   private SoaSignature() {}
 
-  /// Whether a signature fits the SOA, expired or not: resolvers shall see an expired one.
+  /// Whether a signature matches the SOA. Expiry is ignored on purpose: the zone is then still
+  /// served with its signatures, so that resolvers can see that they have expired.
   static boolean isValid(Zone zone) {
     RecordSets apex = zone.contents(zone.name());
     List<Record> signatures = records(zone.name(), apex.find(RecordType.RRSIG));
@@ -51,7 +52,8 @@ final class SoaSignature {
     }
   }
 
-  /// Without values that are malformed, which the store may hold (RFC 3597).
+  /// Converts `set` to dnsjava's records. It skips malformed values, which the store may hold (RFC
+  /// 3597).
   private static List<Record> records(DomainName owner, Optional<RecordSet> set) {
     try {
       Name name = new Name(owner.toWire());

@@ -1,6 +1,7 @@
 package dev.holdfast.dns.lookup;
 
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -20,13 +21,14 @@ final class ZoneLookup {
   /// Query type ANY.
   static final RecordType ANY = new RecordType(255);
 
-  /// Aliases followed for one query. Longer chains are mistakes or malice; resolvers give up too.
+  /// How many aliases are followed for one query. A longer chain is a mistake or an attack, and
+  /// resolvers give up on it too.
   static final int MAX_ALIASES = 16;
 
   private final Zones zones;
   private final Zone zone;
   private final RecordType type;
-  private final Optional<Proofs> signed;
+  private final Optional<Proofs> proofs;
 
   private final List<OwnedSet> answer = new ArrayList<>(2);
   private final AdditionalAddresses additional;
@@ -34,12 +36,12 @@ final class ZoneLookup {
   private Rcode rcode = Rcode.NOERROR;
   private boolean authoritative = true;
 
-  /// @param signed set if the answer is to have signatures
-  ZoneLookup(Zones zones, Zone zone, RecordType type, Optional<Proofs> signed) {
+  /// @param proofs present if the answer must have signatures
+  ZoneLookup(Zones zones, Zone zone, RecordType type, Optional<Proofs> proofs) {
     this.zones = zones;
     this.zone = zone;
     this.type = type;
-    this.signed = signed;
+    this.proofs = proofs;
     this.additional = new AdditionalAddresses(zone);
   }
 
@@ -56,8 +58,8 @@ final class ZoneLookup {
   private Optional<DomainName> resolve(DomainName name) {
     return switch (NameSearch.find(zone, name, type)) {
       case NameMatch.Data data -> data(name, data);
-      case NameMatch.EmptyNonTerminal _ -> negative(Rcode.NOERROR, absence -> absence.noType(name));
-      case NameMatch.Nothing _ -> negative(Rcode.NXDOMAIN, absence -> absence.noName(name));
+      case NameMatch.EmptyNonTerminal _ -> negative(Rcode.NOERROR, signed -> signed.noType(name));
+      case NameMatch.Nothing _ -> negative(Rcode.NXDOMAIN, signed -> signed.noName(name));
       case NameMatch.Delegation delegation -> refer(delegation);
       case NameMatch.Redirection redirection -> redirect(name, redirection);
     };
@@ -83,13 +85,14 @@ final class ZoneLookup {
     }
     return negative(
         Rcode.NOERROR,
-        absence ->
+        signed ->
             data.source().equals(name)
-                ? absence.noType(name)
-                : absence.noTypeAtWildcard(name, data.source()));
+                ? signed.noType(name)
+                : signed.noTypeAtWildcard(name, data.source()));
   }
 
-  /// The DNSKEY, CDS or CDNSKEY records asked for, of a zone that the nodes sign.
+  /// Returns the requested DNSKEY, CDS or CDNSKEY records, if `name` is the apex of a zone that the
+  /// nodes sign.
   private Optional<RecordSet> keys(DomainName name) {
     return zone.signing()
         .filter(_ -> Signing.isOfKeys(type) && name.equals(zone.name()))
@@ -100,13 +103,13 @@ final class ZoneLookup {
   ///
   /// @param source the owner of the data: a wildcard, if that answers for the set's owner
   private void add(List<OwnedSet> section, OwnedSet set, DomainName source) {
-    if (signed.isEmpty()) {
+    if (proofs.isEmpty()) {
       section.add(set);
       return;
     }
-    section.addAll(signed.get().withSignatures(set, source));
+    section.addAll(proofs.get().withSignatures(set, source));
     if (!source.equals(set.owner())) {
-      authority.addAll(signed.get().wildcardAnswers(set.owner()));
+      authority.addAll(proofs.get().wildcardAnswers(set.owner()));
     }
   }
 
@@ -123,20 +126,20 @@ final class ZoneLookup {
         : set.rdata().stream().mapToInt(rdata -> rdata.length() + 12).sum();
   }
 
-  /// @param proof what proves the absence in a signed zone
+  /// @param proof makes the proof of absence, if the zone is signed
   private Optional<DomainName> negative(Rcode outcome, Function<Proofs, List<OwnedSet>> proof) {
     rcode = outcome;
     add(authority, SoaSet.negative(zone), zone.name());
-    signed.map(proof).ifPresent(authority::addAll);
+    proofs.map(proof).ifPresent(authority::addAll);
     return Optional.empty();
   }
 
-  /// AA applies to the first name of the answer (RFC 1035, section 4.1.1): behind an alias it stays
-  /// set.
+  /// Adds a referral. The AA flag applies to the first name of the answer (RFC 1035, section
+  /// 4.1.1), so it stays set if an alias led to the referral.
   private Optional<DomainName> refer(NameMatch.Delegation delegation) {
     authoritative = !answer.isEmpty();
     authority.add(new OwnedSet(delegation.cut(), delegation.nameServers()));
-    signed.map(zone -> zone.delegation(delegation.cut())).ifPresent(authority::addAll);
+    proofs.map(signed -> signed.delegation(delegation.cut())).ifPresent(authority::addAll);
     additional.addGlue(delegation.cut(), delegation.nameServers());
     return Optional.empty();
   }
@@ -146,8 +149,7 @@ final class ZoneLookup {
     if (answer.stream().noneMatch(step -> isAt(step, RecordType.DNAME, dname.owner()))) {
       add(answer, dname, redirection.owner());
     }
-    Optional<RecordSet> alias =
-        SynthesizedCname.synthesise(name, redirection.owner(), redirection.dname());
+    Optional<RecordSet> alias = synthesizeCname(name, redirection.owner(), redirection.dname());
     if (alias.isEmpty()) {
       rcode = Rcode.YXDOMAIN;
       return Optional.empty();
@@ -159,6 +161,22 @@ final class ZoneLookup {
     return Optional.of(RdataNames.target(alias.get().rdata().getFirst()));
   }
 
+  /// The CNAME that a DNAME at `owner` produces for `name` (RFC 6672, section 2.2): the ending
+  /// `owner` is replaced by the DNAME's target. Returns empty if the result is too long for a name.
+  private static Optional<RecordSet> synthesizeCname(
+      DomainName name, DomainName owner, RecordSet dname) {
+    byte[] ending = RdataNames.target(dname.rdata().getFirst()).toWire();
+    byte[] wire = name.toWire();
+    int kept = wire.length - owner.wireLength();
+    if (kept + ending.length > DomainName.MAX_WIRE_OCTETS) {
+      return Optional.empty();
+    }
+    byte[] replaced = new byte[kept + ending.length];
+    System.arraycopy(wire, 0, replaced, 0, kept);
+    System.arraycopy(ending, 0, replaced, kept, ending.length);
+    return Optional.of(RecordSet.of(RecordType.CNAME, dname.ttlSeconds(), Rdata.of(replaced)));
+  }
+
   /// Whether to follow an alias to `target`: it must be in this zone and not visited before. Using
   /// a DNAME is not a visit to its owner, which may have the data asked for.
   private boolean isToBeFollowed(DomainName target) {
@@ -168,5 +186,84 @@ final class ZoneLookup {
 
   private static boolean isAt(OwnedSet step, RecordType type, DomainName name) {
     return step.set().type().equals(type) && step.owner().equals(name);
+  }
+
+  /// Collects the addresses of hosts that an answer names, if the zone has them.
+  private static final class AdditionalAddresses {
+
+    /// How many hosts are looked up for one answer. The client can query for the others.
+    static final int MAX_HOSTS = 16;
+
+    private final Zone zone;
+    private List<OwnedSet> glue = List.of();
+    private List<OwnedSet> addresses = List.of();
+
+    AdditionalAddresses(Zone zone) {
+      this.zone = zone;
+    }
+
+    List<OwnedSet> glue() {
+      return glue;
+    }
+
+    List<OwnedSet> addresses() {
+      return addresses;
+    }
+
+    /// Adds the addresses of the hosts that `set` names. Addresses below a zone cut are added only
+    /// for name servers, because the zone has no authority there. The target of an SVCB or HTTPS
+    /// record may have such records too, which the client needs next (RFC 9460, section 4.1).
+    void addHosts(DomainName owner, RecordSet set) {
+      if (RdataNames.host(owner, set.type(), set.rdata().getFirst()).isEmpty()) {
+        return;
+      }
+      addresses = new ArrayList<>();
+      boolean nameServers = set.type().equals(RecordType.NS);
+      set.rdata().stream()
+          .limit(MAX_HOSTS)
+          .map(rdata -> RdataNames.host(owner, set.type(), rdata))
+          .flatMap(Optional::stream)
+          .distinct()
+          .filter(host -> host.isWithin(zone.name()))
+          .forEach(host -> {
+            RecordSets contents = nameServers ? zone.contents(host) : authoritativeData(host);
+            if (RdataNames.isService(set.type()) && !host.equals(owner)) {
+              contents
+                  .find(set.type())
+                  .ifPresent(service -> addresses.add(new OwnedSet(host, service)));
+            }
+            add(addresses, host, contents);
+          });
+    }
+
+    /// Adds the addresses of a cut's name servers: as glue if they are below the cut, as additional
+    /// addresses otherwise.
+    void addGlue(DomainName cut, RecordSet nameServers) {
+      glue = new ArrayList<>();
+      addresses = new ArrayList<>();
+      for (Rdata rdata : nameServers.rdata()) {
+        DomainName host = RdataNames.target(rdata);
+        if (host.isWithin(zone.name())) {
+          add(host.isWithin(cut) ? glue : addresses, host, zone.contents(host));
+        }
+      }
+    }
+
+    private RecordSets authoritativeData(DomainName host) {
+      return switch (NameSearch.find(zone, host, RecordType.A)) {
+        case NameMatch.Data data when data.source().equals(host) -> data.contents();
+        case NameMatch.Data _,
+            NameMatch.EmptyNonTerminal _,
+            NameMatch.Delegation _,
+            NameMatch.Redirection _,
+            NameMatch.Nothing _ ->
+            RecordSets.NONE;
+      };
+    }
+
+    private static void add(List<OwnedSet> section, DomainName host, RecordSets contents) {
+      contents.find(RecordType.A).ifPresent(set -> section.add(new OwnedSet(host, set)));
+      contents.find(RecordType.AAAA).ifPresent(set -> section.add(new OwnedSet(host, set)));
+    }
   }
 }

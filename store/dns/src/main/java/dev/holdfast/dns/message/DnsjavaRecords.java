@@ -19,7 +19,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/// Record sets as dnsjava's records, and back.
+/// Converts record sets to dnsjava's records, and back.
 public final class DnsjavaRecords {
 
   /// Type, class, TTL and length in front of a record's data.
@@ -91,7 +91,7 @@ public final class DnsjavaRecords {
     }
   }
 
-  /// The same.
+  /// Like [#rdata], but rejects invalid data.
   ///
   /// @throws InvalidRecordException if the data is invalid for its type
   public static Rdata validRdata(RecordType type, Record record) {
@@ -99,7 +99,8 @@ public final class DnsjavaRecords {
     return type.isAddress() ? Rdata.of(octets) : RdataText.ofWire(type, octets);
   }
 
-  /// The data without compression. Dnsjava's canonical form has all names in lower case.
+  /// The record's data without name compression. Dnsjava's canonical form cannot be used, because
+  /// it converts all names to lower case.
   private static byte[] octets(Record record) {
     byte[] wire = record.toWire(Section.ANSWER);
     return Arrays.copyOfRange(wire, record.getName().length() + HEADER_OCTETS, wire.length);

@@ -22,19 +22,19 @@ public record EdnsOption(int code, byte[] data) {
     return new EdnsOption(EXTENDED_ERROR, data);
   }
 
-  /// Fills the response up to the next of a few lengths, which then reveal less about its content
-  /// (RFC 8467). Must be the last option.
+  /// An option that pads the response to one of a few lengths, so that the length reveals less
+  /// about the content (RFC 8467). It must be the last option.
   public static EdnsOption padding() {
     return new EdnsOption(PADDING, new byte[0]);
   }
 
-  /// Whether an option of a query may have this length. Cookies have 8 octets of the client, and 8
-  /// to 32 of the server (RFC 7873, section 4).
+  /// Whether an option of a query may have this length. A COOKIE option has a client cookie of 8
+  /// octets, and optionally a server cookie of 8 to 32 (RFC 7873, section 4).
   public static boolean isWellFormed(int code, int octets) {
     return code != COOKIE || octets == 8 || (octets >= 16 && octets <= 40);
   }
 
-  /// Octets in the message.
+  /// The length of this option in a message.
   int octets() {
     return Wire.OPTION_HEADER_OCTETS + data.length;
   }

@@ -10,8 +10,8 @@ public record Header(int id, int flags) {
     return Wire.opcode(flags);
   }
 
-  /// The response's flags before anything is known of the answer: opcode and RD as received, all
-  /// else clear, Z, AD and CD among them (RFC 4035, section 3.1.6).
+  /// The flags with which every response begins: QR is set, the opcode and RD are copied from the
+  /// query, and all others are clear, including Z, AD and CD (RFC 4035, section 3.1.6).
   int responseFlags() {
     return Wire.FLAG_RESPONSE | flags & (0xf << 11 | Wire.FLAG_RECURSION_DESIRED);
   }

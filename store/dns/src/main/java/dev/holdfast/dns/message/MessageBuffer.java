@@ -40,7 +40,7 @@ final class MessageBuffer {
     return limit;
   }
 
-  /// Sets another limit, for what room was kept for.
+  /// Changes the limit. A writer raises it to add a record for which it has reserved space.
   void limit(int limit) {
     this.limit = limit;
   }

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads a request. Of the records after the question only OPT and TSIG are used; the others must
-/// be complete.
+/// Parses a request. Of the records after the question, only OPT and TSIG are used. All others are
+/// skipped, but they must be complete.
 public final class RequestReader {
 
   private static final int QUERY = 0;
@@ -24,7 +24,7 @@ public final class RequestReader {
     this.octets = octets;
   }
 
-  /// What `octets`, a whole message, ask for.
+  /// Parses `octets`, which are one whole message.
   public static Request read(byte[] octets) {
     if (octets.length < Wire.HEADER_OCTETS) {
       return new Request.Noise();
@@ -133,7 +133,7 @@ public final class RequestReader {
     return true;
   }
 
-  /// There is at most one, of the root.
+  /// Reads an OPT record. A message may have only one, and its owner must be the root.
   private boolean readOpt(int owner, int record) {
     if (octets[owner] != 0 || edns != Edns.ABSENT) {
       return false;

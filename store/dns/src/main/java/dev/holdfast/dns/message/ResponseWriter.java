@@ -15,7 +15,9 @@ import java.util.List;
 /// addresses are left out without TC.
 public final class ResponseWriter {
 
+  /// The offsets of the sections' record counts in the header.
   private static final int ANSWERS = 6;
+
   private static final int AUTHORITIES = 8;
   private static final int ADDITIONALS = 10;
 
@@ -63,8 +65,8 @@ public final class ResponseWriter {
 
   /// The response to `query` with `answer`, in at most `limit` octets.
   ///
-  /// @param limit exceeded only if the question and the options alone are longer: a signature may
-  ///   leave them no room
+  /// @param limit exceeded only if the question and the options alone are longer, which can happen
+  ///   when a TSIG signature takes most of the space
   /// @param payloadOctets the longest datagram this server accepts, sent to clients with EDNS
   /// @param options for clients with EDNS
   public static Response write(
@@ -127,7 +129,7 @@ public final class ResponseWriter {
     whole = !truncated && section(ADDITIONALS, answer.additional());
   }
 
-  /// Writes sets until one does not fit; says whether all did.
+  /// Writes sets until one does not fit, and returns whether all of them did.
   private boolean section(int countAt, List<OwnedSet> sets) {
     for (OwnedSet owned : sets) {
       int mark = message.length();
@@ -159,7 +161,8 @@ public final class ResponseWriter {
     }
   }
 
-  /// Most records have the owner of the one before, or of the question.
+  /// Writes an owner name. Most records have the same owner as the previous record or the question,
+  /// and get a pointer without a search.
   private void owner(DomainName owner) {
     if (lastOwnerAt >= 0 && owner.equals(lastOwner)) {
       message.u16(Wire.POINTER << 8 | lastOwnerAt);
@@ -176,6 +179,7 @@ public final class ResponseWriter {
   private void rdata(int type, Rdata rdata) {
     int lengthAt = message.length();
     message.u16(0);
+    // Names are compressed only in NS, CNAME and PTR (2, 5, 12), in SOA (6) and in MX (15).
     switch (type) {
       case 2, 5, 12 -> names.compressed(rdata.toBytes(), 0);
       case 6 -> soa(rdata.toBytes());
@@ -201,15 +205,15 @@ public final class ResponseWriter {
     message.bytes(octets, octets.length - 20, 20);
   }
 
-  static void opt(MessageBuffer message, Edns.Offered asker, Rcode rcode, int payloadOctets) {
+  static void opt(MessageBuffer message, Edns.Offered edns, Rcode rcode, int payloadOctets) {
     message.u8(0);
     message.u16(Wire.OPT);
     message.u16(payloadOctets);
     message.u8(rcode.code() >> 4);
     message.u8(0);
     message.u16(
-        (asker.dnssecOk() ? Wire.EDNS_DNSSEC_OK : 0)
-            | (asker.compactOk() ? Wire.EDNS_COMPACT_OK : 0));
+        (edns.dnssecOk() ? Wire.EDNS_DNSSEC_OK : 0)
+            | (edns.compactOk() ? Wire.EDNS_COMPACT_OK : 0));
     message.u16(0);
   }
 
@@ -233,5 +237,88 @@ public final class ResponseWriter {
       message.u16At(2, message.u16At(2) | Wire.FLAG_TRUNCATED);
     }
     return message.toBytes();
+  }
+
+  /// Writes names with compression: the longest suffix that is already in the message is replaced
+  /// by a pointer (RFC 1035, section 4.1.4).
+  ///
+  /// The writer remembers the offsets of a limited number of suffixes, and compares names with the
+  /// message itself. The comparison ignores case, because the question is repeated as the client
+  /// wrote it.
+  private static final class NameWriter {
+
+    private static final int MAX_SUFFIXES = 64;
+
+    private final MessageBuffer message;
+    private final int[] suffixes = new int[MAX_SUFFIXES];
+    private int count;
+
+    NameWriter(MessageBuffer message) {
+      this.message = message;
+    }
+
+    /// Writes the name that starts at `start` of `wire`.
+    void compressed(byte[] wire, int start) {
+      int complete = count;
+      int at = start;
+      while (wire[at] != 0 && !message.overflowed()) {
+        int known = find(wire, at, complete);
+        if (known >= 0) {
+          message.u16(Wire.POINTER << 8 | known);
+          return;
+        }
+        remember();
+        int label = 1 + wire[at];
+        message.bytes(wire, at, label);
+        at += label;
+      }
+      message.u8(0);
+    }
+
+    private void remember() {
+      if (count < MAX_SUFFIXES && message.length() <= Wire.MAX_POINTER) {
+        suffixes[count++] = message.length();
+      }
+    }
+
+    /// Returns the offset at which the message has the rest of the name, or -1. It searches only
+    /// the first `complete` suffixes, because the later ones belong to the name that is being
+    /// written.
+    private int find(byte[] wire, int start, int complete) {
+      for (int i = 0; i < complete; i++) {
+        if (isAt(suffixes[i], wire, start)) {
+          return suffixes[i];
+        }
+      }
+      return -1;
+    }
+
+    private boolean isAt(int offset, byte[] wire, int start) {
+      int there = offset;
+      int at = start;
+      while (true) {
+        while (message.octetAt(there) >= Wire.POINTER) {
+          there = (message.octetAt(there) & ~Wire.POINTER) << 8 | message.octetAt(there + 1);
+        }
+        int length = wire[at];
+        if (message.octetAt(there) != length) {
+          return false;
+        }
+        if (length == 0) {
+          return true;
+        }
+        for (int i = 1; i <= length; i++) {
+          if (lowerCase(message.octetAt(there + i)) != (wire[at + i] & 0xff)) {
+            return false;
+          }
+        }
+        there += 1 + length;
+        at += 1 + length;
+      }
+    }
+
+    private static int lowerCase(int octet) {
+      return octet >= 'A' && octet <= 'Z' ? octet + ('a' - 'A') : octet;
+    }
   }
 }

@@ -7,11 +7,12 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import java.util.Arrays;
 
-/// One message of a zone transfer. Names are compressed only by the zone's name, which is that of
-/// the question, and by the owner before: this is quick, and most names end there.
+/// Writes one message of a zone transfer. Its name compression points only to the zone's name in
+/// the question and to the previous owner. That needs no search, and covers most names.
 public final class TransferMessage {
 
-  /// Octets after which a message is complete. Pointers reach no further.
+  /// A message is complete once it has this many octets, because compression pointers reach no
+  /// further.
   private static final int USUAL_OCTETS = 1 << 14;
 
   private static final int ANSWERS = 6;
@@ -44,8 +45,8 @@ public final class TransferMessage {
     message.u16(Wire.CLASS_IN);
   }
 
-  /// Adds records of `set` from the one at `start` on, until the message is complete. Returns the
-  /// place of the next record, which belongs to the next message.
+  /// Adds the records of `set` from the index `start` on, until the message is complete. Returns
+  /// the index of the first record that it has not added.
   ///
   /// @throws IllegalStateException if a record is too long for any message
   public int add(OwnedSet set, int start) {
@@ -106,6 +107,7 @@ public final class TransferMessage {
   }
 
   private void record(int type, int ttlSeconds, Rdata rdata) {
+    // Names are compressed only in NS, CNAME and PTR (2, 5, 12), and in MX (15).
     switch (type) {
       case 2, 5, 12 -> recordWithName(type, ttlSeconds, rdata.toBytes(), 0);
       case 15 -> recordWithName(type, ttlSeconds, rdata.toBytes(), 2);

@@ -1,6 +1,6 @@
 package dev.holdfast.dns.message;
 
-/// Numbers of the wire format.
+/// The constants of the wire format.
 final class Wire {
 
   static final int HEADER_OCTETS = 12;
@@ -15,7 +15,7 @@ final class Wire {
   /// The two bits that make a label's length a pointer.
   static final int POINTER = 0xc0;
 
-  /// The farthest place that the 14 bits of a pointer reach.
+  /// The greatest offset that the 14 bits of a pointer can hold.
   static final int MAX_POINTER = 0x3fff;
 
   static final int FLAG_RESPONSE = 0x8000;

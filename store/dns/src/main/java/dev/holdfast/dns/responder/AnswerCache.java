@@ -1,25 +1,42 @@
 package dev.holdfast.dns.responder;
 
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The compiled answers of the current zones, shared by all threads.
+/// The cache of compiled answers, which all answering threads share.
 ///
-/// The first thread that sees a new version of the zones removes the answers that it changes. A
-/// full table is replaced by an empty one.
+/// A thread reads the cache without a lock. The first thread that sees a new version of the zones
+/// compares it with the previous version, and invalidates the answers that the change affects. How
+/// an answer is invalidated follows from what it depends on:
+///
+/// - An answer that depends only on the records of the queried name is removed from the
+///   [AnswerTable] when that name changes. [ChangedNames] finds these names.
+/// - Any other answer, such as an alias or a negative answer, refers to a [ZoneVersion]. Any change
+///   of the zone marks that object as replaced, which invalidates all these answers at once.
+///
+/// There is no eviction by age. A full table is replaced by an empty one, which fills again with
+/// the answers that clients ask for.
 public final class AnswerCache {
 
   private static final int FIRST_SLOTS = 1 << 10;
   private static final int MOST_SLOTS = 1 << 28;
 
-  /// Half the slots stay free, and an answer takes at least twice as much.
+  /// Limits the size of the table by the memory for answers. Half of the slots stay free, and an
+  /// answer takes about 128 bytes together with its two slots.
   private static final int OCTETS_PER_SLOT = 64;
 
   private final Supplier<Zones> zones;
@@ -30,7 +47,7 @@ public final class AnswerCache {
       new Version(new WeakReference<>(Zones.NONE), new AnswerTable(FIRST_SLOTS));
 
   /// @param zones returns the current zones, never older ones than before
-  /// @param maxOctets of heap that the answers may take
+  /// @param maxOctets how many bytes of heap the answers may take
   public AnswerCache(Supplier<Zones> zones, long maxOctets) {
     this.zones = zones;
     this.maxOctets = maxOctets;
@@ -43,8 +60,8 @@ public final class AnswerCache {
   record Version(WeakReference<Zones> zones, AnswerTable answers) {}
 
   Version current() {
-    Version known = current;
-    return known.zones.refersTo(zones.get()) ? known : advance();
+    Version version = current;
+    return version.zones.refersTo(zones.get()) ? version : advance();
   }
 
   private synchronized Version advance() {
@@ -66,7 +83,7 @@ public final class AnswerCache {
       return false;
     }
     changed.zones().forEach(apex -> replace(zoneVersions.remove(apex)));
-    changed.signedAnew().forEach(apex -> replace(signingVersions.remove(apex)));
+    changed.resigned().forEach(apex -> replace(signingVersions.remove(apex)));
     for (ChangedNames.Changed name : changed.names()) {
       for (RecordSet set : name.before()) {
         byte[] question = UsualQuery.question(name.name(), set.type());
@@ -91,7 +108,8 @@ public final class AnswerCache {
     zoneVersions.clear();
   }
 
-  /// Keeps `answer`, unless the zones have changed since it was made from `version`.
+  /// Adds `answer` to the cache, unless the zones have changed since it was compiled from
+  /// `version`.
   synchronized void add(Version version, CompiledAnswer answer) {
     if (version != current) {
       return;
@@ -105,8 +123,8 @@ public final class AnswerCache {
     answers.put(answer);
   }
 
-  /// At least twice as many slots, and two for each name: a table that grows again has to compile
-  /// all its answers anew.
+  /// The number of slots for the next table: at least twice as many, and if the memory permits, two
+  /// for each name of the zones. Growing in few steps matters, because each new table starts empty.
   private int larger(int slots) {
     Zones known = current.zones.get();
     long names = known == null ? 0 : known.all().stream().mapToLong(Zone::answering).sum();
@@ -114,18 +132,214 @@ public final class AnswerCache {
     return Math.max(2 * slots, (int) Math.min(MOST_SLOTS, Long.highestOneBit(2 * wanted)));
   }
 
-  /// Octets of heap that the answers take.
+  /// How many bytes of heap the answers take.
   synchronized long octets() {
     return current.answers.octets();
   }
 
-  /// The mark for answers that depend on more of the zone `apex` than one name.
+  /// The version for answers that any change of the zone `apex` invalidates.
   synchronized ZoneVersion zoneVersion(DomainName apex) {
     return zoneVersions.computeIfAbsent(apex, _ -> new ZoneVersion());
   }
 
-  /// The mark for answers that depend on one name, and on how the zone `apex` is signed.
+  /// The version for answers that depend only on one name and on how the zone `apex` is signed.
   synchronized ZoneVersion signingVersion(DomainName apex) {
     return signingVersions.computeIfAbsent(apex, _ -> new ZoneVersion());
+  }
+
+  /// A hash table of compiled answers with a fixed number of slots.
+  ///
+  /// Threads read the table without a lock while one thread writes. That is safe because a compiled
+  /// answer is immutable, so a reader finds either a whole answer or none.
+  static final class AnswerTable {
+
+    /// How many consecutive slots may hold an answer, beginning at the slot that its hash selects.
+    private static final int PROBES = 8;
+
+    private final CompiledAnswer[] slots;
+    private int count;
+    private long octets;
+
+    /// @param slots a power of two
+    AnswerTable(int slots) {
+      this.slots = new CompiledAnswer[slots];
+    }
+
+    int slots() {
+      return slots.length;
+    }
+
+    /// How many bytes of heap the answers take.
+    long octets() {
+      return octets;
+    }
+
+    /// Whether further answers would often displace others.
+    boolean isCrowded() {
+      return count > slots.length / 2;
+    }
+
+    /// The answer to the question in the first `length` octets of `question`; null if there is
+    /// none.
+    CompiledAnswer find(byte[] question, int length, int hash) {
+      for (int i = 0; i < PROBES; i++) {
+        CompiledAnswer answer = slots[slot(hash, i)];
+        if (answer != null && answer.answers(question, length, hash)) {
+          return answer;
+        }
+      }
+      return null;
+    }
+
+    /// Puts `answer` into the first of its slots that is free or holds an outdated answer. If there
+    /// is no such slot, it evicts the answer in its first slot.
+    void put(CompiledAnswer answer) {
+      int free = slot(answer.hash(), 0);
+      for (int i = PROBES - 1; i >= 0; i--) {
+        int slot = slot(answer.hash(), i);
+        if (slots[slot] == null || !slots[slot].zone().isCurrent()) {
+          free = slot;
+        }
+      }
+      set(free, answer);
+    }
+
+    void remove(byte[] question, int hash) {
+      for (int i = 0; i < PROBES; i++) {
+        int slot = slot(hash, i);
+        if (slots[slot] != null && slots[slot].answers(question, question.length, hash)) {
+          set(slot, null);
+        }
+      }
+    }
+
+    private int slot(int hash, int probe) {
+      return hash + probe & slots.length - 1;
+    }
+
+    private void set(int slot, CompiledAnswer answer) {
+      CompiledAnswer before = slots[slot];
+      if (before != null) {
+        count--;
+        octets -= before.octets();
+      }
+      if (answer != null) {
+        count++;
+        octets += answer.octets();
+      }
+      slots[slot] = answer;
+    }
+  }
+
+  /// The difference between two versions of all zones, from which the cache learns which answers to
+  /// invalidate.
+  private static final class ChangedNames {
+
+    /// If more names than this have changed, the whole cache is dropped instead of searched.
+    private static final int MAX_NAMES = 1000;
+
+    private final List<DomainName> zones = new ArrayList<>();
+    private final List<DomainName> resigned = new ArrayList<>();
+    private final List<Changed> names = new ArrayList<>();
+    private boolean everything;
+
+    /// @param before what the name held in the earlier version
+    record Changed(DomainName name, RecordSets before) {}
+
+    static ChangedNames between(Zones before, Zones after) {
+      ChangedNames changed = new ChangedNames();
+      changed.everything = before.apexes() != after.apexes();
+      if (!changed.everything) {
+        before.byName().differences(after.byName(), changed::zone);
+      }
+      return changed;
+    }
+
+    /// Whether the whole cache must be dropped: a zone was added or removed, a delegation or a
+    /// DNAME came or went, or too many names have changed.
+    boolean everything() {
+      return everything;
+    }
+
+    /// The zones that have changed at all.
+    List<DomainName> zones() {
+      return zones;
+    }
+
+    /// The zones whose unchanged records may have other signatures.
+    List<DomainName> resigned() {
+      return resigned;
+    }
+
+    List<Changed> names() {
+      return names;
+    }
+
+    private void zone(DomainName apex, Optional<Zone> before, Optional<Zone> after) {
+      zones.add(apex);
+      if (!areSignedAlike(before.orElseThrow(), after.orElseThrow())) {
+        resigned.add(apex);
+      }
+      if (!everything) {
+        before
+            .orElseThrow()
+            .endpoints()
+            .differences(
+                after.orElseThrow().endpoints(),
+                (name, oldEndpoint, newEndpoint) ->
+                    name(apex, name, contents(oldEndpoint), contents(newEndpoint)));
+      }
+    }
+
+    /// Any change of a zone that was signed elsewhere replaces or voids all its signatures.
+    private static boolean areSignedAlike(Zone before, Zone after) {
+      if (before.signing().isPresent() && after.signing().isPresent()) {
+        return before.signing().get().signsLike(after.signing().get());
+      }
+      return before.signing().equals(after.signing())
+          && !Signatures.areIn(before)
+          && !Signatures.areIn(after);
+    }
+
+    private static RecordSets contents(Optional<Endpoint> endpoint) {
+      return endpoint.map(known -> known.live().contents()).orElse(RecordSets.NONE);
+    }
+
+    private void name(DomainName apex, DomainName name, RecordSets before, RecordSets after) {
+      if (everything || before == after) {
+        return;
+      }
+      if (names.size() == MAX_NAMES
+          || hidesNames(apex, name, before) != hidesNames(apex, name, after)) {
+        everything = true;
+        return;
+      }
+      names.add(new Changed(name, before));
+    }
+
+    /// Whether the names below `name` are answered with a referral or a redirection.
+    private static boolean hidesNames(DomainName apex, DomainName name, RecordSets contents) {
+      return contents.has(RecordType.DNAME) || (contents.has(RecordType.NS) && !name.equals(apex));
+    }
+  }
+
+  /// Marks the answers that were made from one version of a zone. When the zone changes, all of
+  /// them become invalid at once.
+  static final class ZoneVersion {
+
+    /// The version of answers that depend only on their own name. It is never replaced.
+    static final ZoneVersion ANY = new ZoneVersion();
+
+    /// This field need not be volatile: it is written before the cache publishes its next version,
+    /// and read after that version was read.
+    private boolean replaced;
+
+    void replace() {
+      replaced = true;
+    }
+
+    boolean isCurrent() {
+      return !replaced;
+    }
   }
 }

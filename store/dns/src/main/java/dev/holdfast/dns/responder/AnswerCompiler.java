@@ -10,6 +10,7 @@ import dev.holdfast.dns.message.Question;
 import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.Response;
 import dev.holdfast.dns.message.ResponseWriter;
+import dev.holdfast.dns.responder.AnswerCache.ZoneVersion;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -24,19 +25,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Compiles the answers to usual queries, and keeps those that will be needed again.
+/// Compiles the response to a [UsualQuery], and adds it to the cache if it is likely to be needed
+/// again.
 record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) {
 
   private static final Header HEADER = new Header(0, 0);
 
-  /// Puts the first possible address into a compiled answer; each response gets its own.
+  /// A compiled answer contains the first selectable address of a weighted set. That address is
+  /// overwritten in each response.
   private static final WeightedDraw FIRST = new WeightedDraw(_ -> 0);
 
   /// Types that clients query for at any name.
-  private static final Set<RecordType> ASKED_EVERYWHERE =
+  private static final Set<RecordType> COMMON_TYPES =
       Set.of(RecordType.A, RecordType.AAAA, RecordType.HTTPS);
 
-  /// A signed weighted set needs a message for each address, and all are signed at once.
+  /// A signed weighted set needs one message for each address, and all of them are signed at once.
+  /// Larger sets are therefore not compiled.
   private static final int MOST_SIGNED_ADDRESSES = 16;
 
   /// The answer to `query`, or null if it cannot be compiled.
@@ -49,16 +53,17 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
     DomainName name = DomainName.fromWire(wire);
     RecordType type = new RecordType(query.type());
     Answer answer = Lookup.answer(zones, name, type);
-    Optional<RecordSet> weighted = weightedEnd(answer);
+    Optional<RecordSet> weighted = trailingWeightedSet(answer);
     if (answer.reason().isPresent() || (weighted.isEmpty() && WeightedDraw.applies(answer))) {
       return null;
     }
     Zone zone = Lookup.authority(zones, name, type).orElseThrow();
-    boolean kept = isKept(zone, name, type);
-    boolean signsHere = query.dnssecOk() && zone.signing().isPresent();
+    boolean cacheable = isCacheable(zone, name, type);
+    boolean signedByNodes = query.dnssecOk() && zone.signing().isPresent();
     List<Answer> variants =
-        signsHere || (query.dnssecOk() && Signatures.areIn(zone))
-            ? signedVariants(new SignedAnswers.Query(zones, name, type, true), kept, weighted, zone)
+        signedByNodes || (query.dnssecOk() && Signatures.areIn(zone))
+            ? signedVariants(
+                new SignedAnswers.Query(zones, name, type, true), cacheable, weighted, zone)
             : List.of(FIRST.from(answer));
     List<byte[]> messages = messages(new Question(name, wire, type.code(), 1), variants);
     if (messages.isEmpty()) {
@@ -71,20 +76,20 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
             messages.getFirst(),
             variants.getFirst().rcode(),
             weighted,
-            signsHere && weighted.isPresent() ? messages : List.of(),
-            kept ? dependency(answer, zone, query) : ZoneVersion.ANY,
-            signsHere);
-    if (kept) {
+            signedByNodes && weighted.isPresent() ? messages : List.of(),
+            cacheable ? dependency(answer, zone, query) : ZoneVersion.ANY,
+            signedByNodes);
+    if (cacheable) {
       cache.add(version, compiled);
     }
     return compiled;
   }
 
-  /// One answer, or one for each address of a weighted set; none if it is not worth compiling, or
-  /// its signatures are not ready.
+  /// Returns the signed answer, or for a weighted set one answer for each address. Returns an empty
+  /// list if the answer is not worth compiling, or if its signatures are not ready.
   private List<Answer> signedVariants(
-      SignedAnswers.Query query, boolean kept, Optional<RecordSet> weighted, Zone zone) {
-    if (!kept
+      SignedAnswers.Query query, boolean cacheable, Optional<RecordSet> weighted, Zone zone) {
+    if (!cacheable
         || weighted
             .filter(set -> zone.signing().isEmpty() || set.rdata().size() > MOST_SIGNED_ADDRESSES)
             .isPresent()) {
@@ -92,19 +97,20 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
     }
     List<Answer> variants = new ArrayList<>();
     if (weighted.isEmpty()) {
-      signed.keptAnswer(query, FIRST).ifPresent(variants::add);
+      signed.cachedAnswer(query, FIRST).ifPresent(variants::add);
     } else {
       for (int i = 0; i < weighted.get().rdata().size(); i++) {
         variants.add(signed.answer(query, WeightedDraw.of(weighted.get(), i)));
       }
     }
-    // The code beside a compact proof depends on the client.
+    // A denial is not compiled, because its response code depends on the client's CO flag.
     return variants.stream().allMatch(it -> it.rcode() == Rcode.NOERROR && it.reason().isEmpty())
         ? variants
         : List.of();
   }
 
-  /// None if one does not fit a datagram.
+  /// Writes the answers in wire format. Returns an empty list if one of them does not fit into a
+  /// datagram.
   private static List<byte[]> messages(Question question, List<Answer> answers) {
     List<byte[]> messages = new ArrayList<>(answers.size());
     for (Answer answer : answers) {
@@ -123,19 +129,20 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
     return messages;
   }
 
-  /// Whether to keep an answer. The records in the zones and a few types bound the number of
-  /// answers, so queries for random names and types cannot fill the cache.
-  private static boolean isKept(Zone zone, DomainName name, RecordType type) {
+  /// Whether an answer belongs in the cache. Only existing names qualify, and only with their own
+  /// types and a few common ones. So queries for random names and types cannot fill the cache.
+  private static boolean isCacheable(Zone zone, DomainName name, RecordType type) {
     RecordSets contents = zone.contents(name);
     return !contents.isEmpty()
         && !type.equals(RecordType.DS)
-        && (ASKED_EVERYWHERE.contains(type)
+        && (COMMON_TYPES.contains(type)
             || contents.has(type)
             || (Signing.isOfKeys(type) && name.equals(zone.name())));
   }
 
-  /// The weighted set that ends the answer, if it is the only one and nothing follows it.
-  private static Optional<RecordSet> weightedEnd(Answer answer) {
+  /// Returns the last set of the answer section, if it is weighted and the other sections are
+  /// empty. Its address is then at the very end of the message, where it is easy to overwrite.
+  private static Optional<RecordSet> trailingWeightedSet(Answer answer) {
     List<OwnedSet> sets = answer.answer();
     return sets.isEmpty()
             || !answer.authority().isEmpty()

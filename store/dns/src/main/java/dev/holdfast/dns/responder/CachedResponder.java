@@ -2,8 +2,10 @@ package dev.holdfast.dns.responder;
 
 import dev.holdfast.dns.lookup.Rcode;
 
-/// Answers usual queries over UDP from compiled answers, octet for octet like a [Responder], to
-/// which it leaves all others. Used by one thread; several share an [AnswerCache].
+/// The fast path for UDP. It answers a [UsualQuery] by copying a [CompiledAnswer], and sends
+/// exactly the octets that a [Responder] would send. It leaves all other queries to the responder.
+///
+/// Each thread has its own instance, and all instances share one [AnswerCache].
 public final class CachedResponder {
 
   /// Returned for a response that a [RateLimit] does not allow.
@@ -25,20 +27,20 @@ public final class CachedResponder {
       AnswerCache cache,
       SignedAnswers signed,
       AnswerPolicy policy,
-      RandomSource chance,
+      RandomSource random,
       ResponseOptions options,
       RateLimit limit) {
     this.cache = cache;
     this.signed = signed;
     this.compiler = new AnswerCompiler(cache, signed, limit);
     this.policy = policy;
-    this.draw = new WeightedDraw(chance);
+    this.draw = new WeightedDraw(random);
     this.cookies = options.cookies();
     this.limit = limit;
   }
 
-  /// Writes the response to the first `length` octets of `request` and returns its length; 0 if a
-  /// [Responder] must answer, [#LIMITED] if there is to be no response.
+  /// Writes the response to the first `length` octets of `request`, and returns its length. Returns
+  /// 0 if a [Responder] must answer, and [#LIMITED] if the rate limit drops the response.
   ///
   /// @param sender the client's address in 4 or 16 octets
   /// @param response has room for [Transport#UDP_PAYLOAD_OCTETS]
@@ -52,7 +54,7 @@ public final class CachedResponder {
     if (answer == null || !answer.zone().isCurrent()) {
       answer = compiler.compile(version, query);
     }
-    if (answer == null || !answer.suits(query) || (answer.signed() && !signed.isUntroubled())) {
+    if (answer == null || !answer.fits(query) || (answer.signed() && !signed.mayUseCompiled())) {
       return 0;
     }
     rcode = answer.rcode();
@@ -64,26 +66,28 @@ public final class CachedResponder {
 
   private int respondWithinLimit(
       CompiledAnswer answer, byte[] request, byte[] sender, byte[] response) {
-    byte[] sent = NO_COOKIES;
+    byte[] responseCookies = NO_COOKIES;
     boolean valid = false;
     if (query.hasCookies()) {
       ServerCookies.Checked checked = cookies.check(query.cookies(request), sender);
-      sent = checked.cookies();
+      responseCookies = checked.cookies();
       valid = checked.valid();
     }
     return switch (valid ? RateLimit.Verdict.SEND : limit.check(sender, answer.group())) {
-      case SEND -> finish(answer.write(request, query, draw, response), sent, response);
+      case SEND -> finish(answer.write(request, query, draw, response), responseCookies, response);
       case TRUNCATE -> {
         rcode = RateLimit.truncatedCode(query.hasCookies());
-        yield finish(query.writeTruncated(request, rcode, response), sent, response);
+        yield finish(query.writeTruncated(request, rcode, response), responseCookies, response);
       }
       case DROP -> LIMITED;
     };
   }
 
   /// Appends an OPT record if the query has one.
-  private int finish(int length, byte[] sent, byte[] response) {
-    return query.edns() ? OptRecord.append(response, length, rcode, query.flags(), sent) : length;
+  private int finish(int length, byte[] responseCookies, byte[] response) {
+    return query.edns()
+        ? OptRecord.append(response, length, rcode, query.flags(), responseCookies)
+        : length;
   }
 
   /// The code of the last response.

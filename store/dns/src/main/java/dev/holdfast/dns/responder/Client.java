@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 
 /// The sender of a request.
 ///
-/// @param caller named by the certificate of a TLS connection, if that is valid now
+/// @param caller returns the name in the client's TLS certificate, if it has one that is still
+///   valid
 public record Client(Transport transport, InetAddress address, Supplier<Optional<String>> caller) {
 
   /// A client without a certificate.

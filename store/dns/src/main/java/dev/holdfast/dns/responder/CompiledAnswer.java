@@ -1,22 +1,24 @@
 package dev.holdfast.dns.responder;
 
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.responder.AnswerCache.ZoneVersion;
 import dev.holdfast.record.RecordSet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// The response to one question in wire format. What differs between queries is set when it is
-/// sent: the id, the RD flag, and the case of the question. An OPT record may follow.
+/// The response to one question in wire format. The parts that differ between queries are filled in
+/// when it is sent: the id, the RD flag, the upper and lower case of the question, and the address
+/// of a weighted set. [CachedResponder] appends the OPT record.
 ///
-/// @param hash that of the question
-/// @param group of similar responses, for a [RateLimit]
-/// @param message without an OPT record, the question in lower case
-/// @param weighted the weighted set whose address ends the message; each response gets another one
-/// @param variants of a signed message, one for each weighted address; none for other messages
-/// @param zone the version of the zone that the answer is made from; [ZoneVersion#ANY] if it
-///   depends on nothing but the records of the name in the question
-/// @param signed whether this node has signed it
+/// @param hash the hash of the question
+/// @param group identifies similar responses for the [RateLimit]
+/// @param message the response without an OPT record, and with the question in lower case
+/// @param weighted the weighted set whose address ends the message; each response selects one anew
+/// @param variants for a signed weighted set, one message for each address; otherwise empty
+/// @param zone the version of the zone that the answer was made from, or [ZoneVersion#ANY] if the
+///   answer depends only on the records of the queried name
+/// @param signed whether the answer has signatures that this node made
 record CompiledAnswer(
     int hash,
     int group,
@@ -27,10 +29,10 @@ record CompiledAnswer(
     ZoneVersion zone,
     boolean signed) {
 
-  /// This object, the array's header, and two slots of a table.
+  /// The heap for this object, the header of its array, and two slots of the table.
   private static final int OVERHEAD_OCTETS = 64;
 
-  /// Octets of heap that this takes.
+  /// How many bytes of heap this answer takes.
   int octets() {
     return (message.length + OVERHEAD_OCTETS) * Math.max(1, variants.size());
   }
@@ -43,23 +45,23 @@ record CompiledAnswer(
         && Arrays.equals(message, UsualQuery.HEADER_OCTETS, end, question, 0, length);
   }
 
-  /// Whether the client accepts that many octets.
-  boolean suits(UsualQuery query) {
+  /// Whether the response fits into the datagram size that the client accepts.
+  boolean fits(UsualQuery query) {
     return message.length + query.optOctets() <= query.limit();
   }
 
   /// Writes the response to `request`, which `query` has read, and returns its length.
   int write(byte[] request, UsualQuery query, WeightedDraw draw, byte[] response) {
     int length = message.length;
-    boolean isDrawn = weighted.isPresent() && signed;
-    byte[] sent = isDrawn ? variants.get(draw.place(weighted.get())) : message;
-    System.arraycopy(sent, 0, response, 0, length);
+    boolean hasVariants = weighted.isPresent() && signed;
+    byte[] template = hasVariants ? variants.get(draw.index(weighted.get())) : message;
+    System.arraycopy(template, 0, response, 0, length);
     response[0] = request[0];
     response[1] = request[1];
     response[2] |= (byte) (request[2] & 1);
     System.arraycopy(
         request, UsualQuery.HEADER_OCTETS, response, UsualQuery.HEADER_OCTETS, query.nameOctets());
-    if (weighted.isPresent() && !isDrawn) {
+    if (weighted.isPresent() && !hasVariants) {
       var address = draw.one(weighted.get());
       address.copyTo(response, length - address.length());
     }

@@ -2,7 +2,7 @@ package dev.holdfast.dns.responder;
 
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Random numbers for the choice among weighted addresses.
+/// Random numbers, for the choice among weighted addresses and for the rate limit.
 @FunctionalInterface
 public interface RandomSource {
 

@@ -9,12 +9,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/// Limits how many similar responses a network receives over UDP, because their addresses may be
-/// forged: the network may be the victim of an attack that uses this server.
+/// Limits how many similar responses one network receives over UDP. The sender's address of a query
+/// may be forged, and without a limit an attacker could use this server to flood that network.
 ///
-/// Each network and group of responses has a bucket with the time at which it is empty again. A
-/// response delays that time; none is sent if it would be more than a second away. Buckets have a
-/// fixed number of places, and a new one takes the place of an older one.
+/// Each pair of a network and a group of responses has a leaky bucket, which is stored as the time
+/// at which it will be empty. Each response moves that time forward. A response that would move it
+/// more than a second into the future is over the limit. The buckets are in a hash table of fixed
+/// size, where a new bucket simply overwrites the one in its slot.
 public final class RateLimit {
 
   /// One MiB of buckets.
@@ -23,27 +24,29 @@ public final class RateLimit {
   private static final int IPV4_NETWORK_OCTETS = 3;
   private static final int IPV6_NETWORK_OCTETS = 7;
 
-  /// A bucket's time has the low bits, in steps of 64 ns; the rest identifies its owner.
+  /// A bucket is one `long`. Its low 42 bits are the time in steps of 64 ns, and the other bits are
+  /// a hash of the network and the group.
   private static final int TIME_BITS = 42;
 
-  private static final long TIME = (1L << TIME_BITS) - 1;
+  private static final long TIME_MASK = (1L << TIME_BITS) - 1;
   private static final int STEP_BITS = 6;
   private static final long SECOND = 1_000_000_000L >> STEP_BITS;
 
   private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
 
-  private final long steps;
+  private final long stepsPerResponse;
   private final int slip;
-  private final RandomSource chance;
+  private final RandomSource random;
   private final LongSupplier nanoTime;
   private final AtomicLongArray buckets;
   private final LongAdder dropped = new LongAdder();
   private final LongAdder truncated = new LongAdder();
 
-  private RateLimit(long steps, int slip, RandomSource chance, LongSupplier nanoTime, int buckets) {
-    this.steps = steps;
+  private RateLimit(
+      long stepsPerResponse, int slip, RandomSource random, LongSupplier nanoTime, int buckets) {
+    this.stepsPerResponse = stepsPerResponse;
     this.slip = slip;
-    this.chance = chance;
+    this.random = random;
     this.nanoTime = nanoTime;
     this.buckets = new AtomicLongArray(buckets);
   }
@@ -53,15 +56,15 @@ public final class RateLimit {
     return new RateLimit(0, 0, RandomSource.RANDOM, System::nanoTime, 0);
   }
 
-  /// @param perSecond similar responses to one network
-  /// @param slip one in this many of the others is sent truncated, so that a client whose address
-  ///   is not forged repeats the query over TCP; 0 for none
+  /// @param perSecond how many similar responses one network gets in a second
+  /// @param slip of the responses over the limit, one in `slip` is sent truncated, so that a real
+  ///   client repeats its query over TCP. With 0, all of them are dropped
   public static RateLimit of(int perSecond, int slip) {
     return of(perSecond, slip, RandomSource.RANDOM, System::nanoTime);
   }
 
-  static RateLimit of(int perSecond, int slip, RandomSource chance, LongSupplier nanoTime) {
-    return new RateLimit(SECOND / perSecond, slip, chance, nanoTime, BUCKETS);
+  static RateLimit of(int perSecond, int slip, RandomSource random, LongSupplier nanoTime) {
+    return new RateLimit(SECOND / perSecond, slip, random, nanoTime, BUCKETS);
   }
 
   /// What to do with a response.
@@ -71,34 +74,34 @@ public final class RateLimit {
     DROP
   }
 
-  /// Responses that were not sent.
+  /// How many responses were dropped.
   public long dropped() {
     return dropped.sum();
   }
 
-  /// Responses that were sent without data.
+  /// How many responses were sent truncated, without their data.
   public long truncated() {
     return truncated.sum();
   }
 
   boolean isOn() {
-    return steps > 0;
+    return stepsPerResponse > 0;
   }
 
-  /// The code of a truncated response. A client that sent a cookie repeats the query with the new
-  /// one in the response, and others do so over TCP.
+  /// The response code for a query over the limit. A client that sent a cookie gets BADCOOKIE, and
+  /// repeats its query with the new cookie. Other clients get the TC flag, and repeat it over TCP.
   static Rcode truncatedCode(boolean hasCookies) {
     return hasCookies ? Rcode.BADCOOKIE : Rcode.NOERROR;
   }
 
-  /// Counts a response to `address`.
+  /// Counts a response to `address`, and decides whether it is sent.
   ///
-  /// @param group as from [#group]
+  /// @param group the result of [#group]
   Verdict check(byte[] address, int group) {
-    if (steps == 0 || take(key(address, group))) {
+    if (stepsPerResponse == 0 || take(key(address, group))) {
       return Verdict.SEND;
     }
-    if (slip > 0 && chance.below(slip) == 0) {
+    if (slip > 0 && random.below(slip) == 0) {
       truncated.increment();
       return Verdict.TRUNCATE;
     }
@@ -106,20 +109,21 @@ public final class RateLimit {
     return Verdict.DROP;
   }
 
-  /// Two threads may take the same place in a bucket; a few more responses do no harm.
+  /// Adds a response to its bucket, and returns false if the bucket is full. Two threads may
+  /// overwrite each other's update, which only lets a few more responses through.
   private boolean take(long key) {
-    int place = (int) key & buckets.length() - 1;
-    long owner = key & ~TIME;
+    int slot = (int) key & buckets.length() - 1;
+    long owner = key & ~TIME_MASK;
     long now = nanoTime.getAsLong() >> STEP_BITS;
-    long bucket = buckets.getOpaque(place);
-    long ahead = (bucket - now) & TIME;
-    if ((bucket & ~TIME) != owner || ahead > SECOND) {
+    long bucket = buckets.getOpaque(slot);
+    long ahead = (bucket - now) & TIME_MASK;
+    if ((bucket & ~TIME_MASK) != owner || ahead > SECOND) {
       ahead = 0;
     }
-    if (ahead + steps > SECOND) {
+    if (ahead + stepsPerResponse > SECOND) {
       return false;
     }
-    buckets.setOpaque(place, owner | (now + ahead + steps) & TIME);
+    buckets.setOpaque(slot, owner | (now + ahead + stepsPerResponse) & TIME_MASK);
     return true;
   }
 
@@ -133,9 +137,9 @@ public final class RateLimit {
     return (mixed ^ mixed >>> 32) * MULTIPLIER;
   }
 
-  /// Identifies the responses that are similar to `answer`: those for one name that exists, those
-  /// of one delegation, and all others of a zone with the same code. Queries for random names
-  /// therefore share one limit.
+  /// Returns a number that is equal for similar responses. Responses are similar if they have the
+  /// same code, and concern the same existing name, the same delegation, or any other names of the
+  /// same zone. Queries for random names therefore share one limit.
   static int group(Zones zones, DomainName name, Answer answer) {
     boolean referral = answer.answer().isEmpty() && !answer.authoritative();
     DomainName owner;

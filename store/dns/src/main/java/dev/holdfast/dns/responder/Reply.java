@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// The reaction to a request.
+/// What the server does in reply to a request.
 public sealed interface Reply {
 
   /// Send these octets.
@@ -24,7 +24,8 @@ public sealed interface Reply {
 
   /// Send all these messages, each as soon as the client has read the ones before.
   ///
-  /// @param threads on which messages are made, if that takes long
+  /// @param threads the threads that build the messages, if that is too slow for the connection's
+  ///   own thread
   record Stream(Iterator<byte[]> messages, Optional<Executor> threads) implements Reply {}
 
   /// Send nothing.

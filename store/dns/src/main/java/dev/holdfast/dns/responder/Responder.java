@@ -24,7 +24,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests. Requests it does not support get the responses of RFC 8906.
+/// Answers any request except updates and zone transfers: it parses the request, checks its TSIG
+/// signature, cookies and rate limit, looks up the answer, and writes the response. Unsupported
+/// requests get the responses that RFC 8906 specifies.
 public final class Responder {
 
   private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
@@ -43,38 +45,38 @@ public final class Responder {
 
   private final AnswerPolicy policy;
   private final WeightedDraw draw;
-  private final TsigVerifier signatures;
+  private final TsigVerifier tsig;
   private final ResponseOptions options;
   private final RateLimit limit;
   private final SignedAnswers signed;
 
-  /// A responder that knows no keys and sends no options of its own.
+  /// Creates a responder without TSIG keys, signing keys, server id and rate limit.
   public Responder(AnswerPolicy policy) {
     this(policy, RandomSource.RANDOM, ResponseOptions.standard(), RateLimit.none());
   }
 
-  Responder(AnswerPolicy policy, RandomSource chance, ResponseOptions options, RateLimit limit) {
+  Responder(AnswerPolicy policy, RandomSource random, ResponseOptions options, RateLimit limit) {
     this(
         policy,
         new TsigVerifier(TsigKeys.NONE),
         new SignedAnswers(Signer.withoutSecret()),
-        chance,
+        random,
         options,
         limit);
   }
 
-  /// @param chance selects the address of a weighted set
+  /// @param random selects the address of a weighted set
   public Responder(
       AnswerPolicy policy,
-      TsigVerifier signatures,
+      TsigVerifier tsig,
       SignedAnswers signed,
-      RandomSource chance,
+      RandomSource random,
       ResponseOptions options,
       RateLimit limit) {
     this.policy = policy;
-    this.signatures = signatures;
+    this.tsig = tsig;
     this.signed = signed;
-    this.draw = new WeightedDraw(chance);
+    this.draw = new WeightedDraw(random);
     this.options = options;
     this.limit = limit;
   }
@@ -87,11 +89,12 @@ public final class Responder {
           reply(ResponseWriter.write(rejected, Transport.UDP_PAYLOAD_OCTETS));
       case Request.CookieQuery query -> cookies(query, client);
       case Request.Query query -> respond(zones, query, client);
-      case Request.Signed(Request.Query query) -> signed(zones, request, query, client);
+      case Request.Signed(Request.Query query) -> respondWithTsig(zones, request, query, client);
     };
   }
 
-  /// The response is hardly longer than the query, and has no rate limit.
+  /// Answers a query that only asks for a cookie. It needs no rate limit, because the response is
+  /// hardly longer than the query.
   private Reply cookies(Request.CookieQuery query, Client client) {
     ServerCookies.Checked cookies = options.cookies(query.edns(), client).orElseThrow();
     return reply(
@@ -111,28 +114,30 @@ public final class Responder {
     };
   }
 
-  /// Over TCP responses stay in order, so signatures are computed on the connection's thread.
+  /// Answers a query that has passed the rate limit. Over UDP, missing DNSSEC signatures are
+  /// computed on other threads, and the reply follows later. Over TCP the responses must stay in
+  /// order, so the connection's thread computes them.
   private Reply send(
       Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     int limit = client.transport().limit(query.edns());
     Function<Answer, Reply.Message> message =
         answer -> reply(write(query, answer, cookies, client, limit));
-    Optional<SignedAnswers.Query> asked = forSignatures(zones, query);
-    if (asked.isEmpty() || client.transport() != Transport.UDP || error(query).isPresent()) {
+    Optional<SignedAnswers.Query> dnssecQuery = dnssecQuery(zones, query);
+    if (dnssecQuery.isEmpty() || client.transport() != Transport.UDP || error(query).isPresent()) {
       return message.apply(answer(zones, query));
     }
-    Optional<Answer> ready = signed.keptAnswer(asked.get(), draw);
+    Optional<Answer> ready = signed.cachedAnswer(dnssecQuery.get(), draw);
     return ready.isPresent()
         ? message.apply(ready.get())
         : signed
-            .later(() -> message.apply(signed.answer(asked.get(), draw)))
+            .later(() -> message.apply(signed.answer(dnssecQuery.get(), draw)))
             .<Reply>map(Reply.Later::new)
             .orElseGet(() -> message.apply(SignedAnswers.BUSY));
   }
 
-  /// Verified callers have no rate limit.
-  private Reply signed(Zones zones, byte[] request, Request.Query query, Client client) {
-    return switch (signatures.verify(request)) {
+  /// Answers a query that has a TSIG signature. The rate limit does not apply to such queries.
+  private Reply respondWithTsig(Zones zones, byte[] request, Request.Query query, Client client) {
+    return switch (tsig.verify(request)) {
       case Verification.Verified(String _, ResponseSigner signer) -> {
         int limit = client.transport().limit(query.edns()) - signer.octets();
         Optional<ServerCookies.Checked> cookies = options.cookies(query.edns(), client);
@@ -153,7 +158,8 @@ public final class Responder {
         Transport.UDP_PAYLOAD_OCTETS);
   }
 
-  /// Judges the answer without signatures, so that a limited query costs none.
+  /// Applies the rate limit. It uses the unsigned answer, so that a dropped response costs no
+  /// signature.
   private RateLimit.Verdict verdict(
       Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     return !limit.isOn()
@@ -174,6 +180,7 @@ public final class Responder {
     int limit = client.transport().limit(query.edns());
     byte[] octets = write(query, Answer.bare(rcode), cookies, client, limit).octets();
     if (rcode == Rcode.NOERROR) {
+      // Set the TC flag.
       octets[2] |= 2;
     }
     return new Reply.Message(octets, rcode, false);
@@ -195,11 +202,12 @@ public final class Responder {
 
   private Answer answer(Zones zones, Request.Query query) {
     return error(query)
-        .or(() -> forSignatures(zones, query).map(asked -> signed.answer(asked, draw)))
+        .or(() -> dnssecQuery(zones, query).map(dnssecQuery -> signed.answer(dnssecQuery, draw)))
         .orElseGet(() -> draw.from(unsigned(zones, query)));
   }
 
-  /// The answer to a query that is not looked up.
+  /// Returns the error for a query that is rejected before the lookup, or empty for any other
+  /// query.
   private Optional<Answer> error(Request.Query query) {
     if (query.edns() instanceof Edns.Offered offered && offered.version() != EDNS_VERSION) {
       return Optional.of(Answer.bare(Rcode.BADVERS));
@@ -224,8 +232,9 @@ public final class Responder {
     return Lookup.answer(zones, query.question().name(), new RecordType(query.question().type()));
   }
 
-  /// Empty unless the client wants signatures, and asks for some type.
-  private static Optional<SignedAnswers.Query> forSignatures(Zones zones, Request.Query query) {
+  /// Returns the query for [SignedAnswers], or empty if it lacks the DO bit or has the invalid type
+  /// 0.
+  private static Optional<SignedAnswers.Query> dnssecQuery(Zones zones, Request.Query query) {
     Question question = query.question();
     return query.edns() instanceof Edns.Offered offered && offered.dnssecOk() && question.type() > 0
         ? Optional.of(

@@ -31,23 +31,26 @@ public final class ResponseOptions {
     return cookies;
   }
 
-  /// The cookies for a client; empty if it sent none.
-  Optional<ServerCookies.Checked> cookies(Edns asker, Client client) {
-    return asker instanceof Edns.Offered offered
+  /// Checks the cookies of a query, and returns those for its response, or empty if the client sent
+  /// none.
+  Optional<ServerCookies.Checked> cookies(Edns edns, Client client) {
+    return edns instanceof Edns.Offered offered
         ? offered
             .option(EdnsOption.COOKIE)
             .map(option -> cookies.check(option.data(), client.address().getAddress()))
         : Optional.empty();
   }
 
-  /// @param checked as from [#cookies]
+  /// Returns the options for the response to a query with `edns`.
+  ///
+  /// @param checked the result of [#cookies]
   List<EdnsOption> of(
-      Edns asker, Answer answer, Optional<ServerCookies.Checked> checked, Transport transport) {
-    if (!(asker instanceof Edns.Offered offered)) {
+      Edns edns, Answer answer, Optional<ServerCookies.Checked> checked, Transport transport) {
+    if (!(edns instanceof Edns.Offered offered)) {
       return List.of();
     }
     List<EdnsOption> options = new ArrayList<>(2);
-    checked.ifPresent(both -> options.add(new EdnsOption(EdnsOption.COOKIE, both.cookies())));
+    checked.ifPresent(result -> options.add(new EdnsOption(EdnsOption.COOKIE, result.cookies())));
     if (offered.option(EdnsOption.SERVER_ID).isPresent()) {
       serverId.ifPresent(options::add);
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// Answers queries that ask for signatures, from zones of every kind. Safe for use by several
-/// threads.
+/// Answers queries with the DO bit. A zone may be unsigned, signed elsewhere and imported with its
+/// signatures, or signed by the nodes. Safe for use by several threads.
 public final class SignedAnswers {
 
-  /// Queries that may wait for signatures: about a tenth of a second of work.
+  /// How many queries may wait for signatures. That many take about a tenth of a second to sign.
   private static final int MOST_WAITING = 1024;
 
   static final Answer BUSY =
@@ -31,7 +31,7 @@ public final class SignedAnswers {
 
   private final Signer signer;
   private final SignedZones signedElsewhere = new SignedZones();
-  private final Semaphore places = new Semaphore(MOST_WAITING);
+  private final Semaphore waitingQueries = new Semaphore(MOST_WAITING);
 
   public SignedAnswers(Signer signer) {
     this.signer = signer;
@@ -42,18 +42,19 @@ public final class SignedAnswers {
   /// @param compactOk whether the client accepts NXDOMAIN beside a compact proof
   record Query(Zones zones, DomainName name, RecordType type, boolean compactOk) {}
 
-  /// Whether compiled answers of zones that the nodes sign may be sent without a check.
-  boolean isUntroubled() {
+  /// Whether compiled answers with this node's signatures may be sent, because the signer's last
+  /// check is recent and found no problem.
+  boolean mayUseCompiled() {
     return !signer.isTroubled();
   }
 
-  /// The answer, for which signatures are computed if necessary.
+  /// Returns the answer, and computes the signatures that are not cached.
   Answer answer(Query query, WeightedDraw draw) {
     return answer(query, draw, true).orElseThrow();
   }
 
-  /// The answer; empty if a signature would have to be computed.
-  Optional<Answer> keptAnswer(Query query, WeightedDraw draw) {
+  /// Returns the answer if all its signatures are cached, and otherwise empty.
+  Optional<Answer> cachedAnswer(Query query, WeightedDraw draw) {
     return answer(query, draw, false);
   }
 
@@ -72,7 +73,7 @@ public final class SignedAnswers {
     ZoneSigner zoneSigner = new ZoneSigner(signer, zone.get(), mayCompute);
     return Lookup.signedAnswer(zones, query.name(), query.type(), zoneSigner, draw::one)
         .map(draw::from)
-        .map(answer -> query.compactOk() ? answer : Lookup.compact(answer))
+        .map(answer -> query.compactOk() ? answer : Lookup.withoutNxdomain(answer))
         .map(answer ->
             signer
                 .warning()
@@ -80,13 +81,13 @@ public final class SignedAnswers {
                 .orElse(answer));
   }
 
-  /// Runs `work` on the signer's threads, so that answers which are ready do not wait behind it;
-  /// empty if too much waits there.
+  /// Runs `work` on the signer's threads, so that it does not delay answers that are ready. Returns
+  /// empty if too many queries are waiting there already.
   <T> Optional<CompletableFuture<T>> later(Supplier<T> work) {
-    return places.tryAcquire()
+    return waitingQueries.tryAcquire()
         ? Optional.of(
             CompletableFuture.supplyAsync(work, signer.threads())
-                .whenComplete((_, _) -> places.release()))
+                .whenComplete((_, _) -> waitingQueries.release()))
         : Optional.empty();
   }
 }

@@ -6,8 +6,8 @@ import dev.holdfast.dns.message.Edns;
 public enum Transport {
   UDP {
     @Override
-    public int limit(Edns asker) {
-      return switch (asker) {
+    public int limit(Edns edns) {
+      return switch (edns) {
         case Edns.Absent _ -> Edns.LEAST_PAYLOAD_OCTETS;
         case Edns.Offered offered ->
             Math.clamp(offered.payloadOctets(), Edns.LEAST_PAYLOAD_OCTETS, UDP_PAYLOAD_OCTETS);
@@ -16,13 +16,13 @@ public enum Transport {
   },
   TCP {
     @Override
-    public int limit(Edns asker) {
+    public int limit(Edns edns) {
       return TCP_MESSAGE_OCTETS;
     }
   },
   TLS {
     @Override
-    public int limit(Edns asker) {
+    public int limit(Edns edns) {
       return TCP_MESSAGE_OCTETS;
     }
   };
@@ -33,6 +33,6 @@ public enum Transport {
   /// The longest message that TCP's length prefix can announce.
   public static final int TCP_MESSAGE_OCTETS = 0xffff;
 
-  /// The most octets in a response to this client.
-  public abstract int limit(Edns asker);
+  /// The greatest length of a response to a query with `edns`.
+  public abstract int limit(Edns edns);
 }

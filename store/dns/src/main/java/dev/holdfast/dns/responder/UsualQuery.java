@@ -10,8 +10,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// Reads a query of the usual form in place: one question of class IN, and nothing else except an
-/// OPT record of EDNS version 0.
+/// Parses a query of the usual form without copying it into objects. Such a query has one question
+/// of class IN, and no records except an OPT record of EDNS version 0.
 ///
 /// One object reads many queries, one after the other, so that reading allocates nothing.
 final class UsualQuery {
@@ -23,7 +23,8 @@ final class UsualQuery {
   private static final int TYPE_NXNAME = 128;
   private static final int DO_AND_CO = 0xc0;
 
-  /// Query types from here to [#LAST_QUERY_TYPE] are no record types, such as AXFR and ANY.
+  /// The types from here to [#LAST_QUERY_TYPE], such as AXFR and ANY, are not types of stored
+  /// records.
   private static final int FIRST_QUERY_TYPE = 249;
 
   private static final int LAST_QUERY_TYPE = 255;
@@ -34,7 +35,7 @@ final class UsualQuery {
   private static final long ONES = 0x0101_0101_0101_0101L;
   private static final long HIGH_BITS = 0x80 * ONES;
 
-  /// An odd number with evenly spread bits: the golden ratio's.
+  /// The multiplier of Fibonacci hashing: 2^64 divided by the golden ratio.
   private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
 
   /// The question in lower case, as compiled answers have it.
@@ -51,6 +52,7 @@ final class UsualQuery {
   /// Reads the first `length` octets of `request`. Returns false if the query has another form; the
   /// other methods then return nothing meaningful.
   boolean read(byte[] request, int length) {
+    // The header must have QR and opcode 0, one question, and at most one additional record.
     if (length < HEADER_OCTETS + 5
         || (request[2] & 0xf8) != 0
         || u16(request, 4) != 1
@@ -60,7 +62,10 @@ final class UsualQuery {
       return false;
     }
     int end = endOfName(request, length);
-    if (end < 0 || end + 4 > length || u16(request, end + 2) != 1 || isOther(u16(request, end))) {
+    if (end < 0
+        || end + 4 > length
+        || u16(request, end + 2) != 1
+        || needsResponder(u16(request, end))) {
       return false;
     }
     readQuestion(request, end);
@@ -77,7 +82,7 @@ final class UsualQuery {
     return at < length && request[at] == 0 && at < HEADER_OCTETS + MAX_NAME_OCTETS ? at + 1 : -1;
   }
 
-  private static boolean isOther(int type) {
+  private static boolean needsResponder(int type) {
     return type == 0
         || type == TYPE_NXNAME
         || (type >= FIRST_QUERY_TYPE && type <= LAST_QUERY_TYPE);
@@ -96,7 +101,7 @@ final class UsualQuery {
     hash = hash(question, nameOctets + 4);
   }
 
-  /// Eight octets in lower case at once. Those that hold a label's length are all below `A`, so
+  /// Converts eight octets to lower case at once. The length octets of labels are less than `A`, so
   /// they stay as they are.
   private static long lowerCase(long octets) {
     long low = octets & ~HIGH_BITS;
@@ -121,7 +126,7 @@ final class UsualQuery {
     return readOptions(request, at + OptRecord.OCTETS, length);
   }
 
-  /// Looks for cookies. Returns false if another option changes the response.
+  /// Finds the COOKIE option. Returns false if an option is malformed, or asks for the server's id.
   private boolean readOptions(byte[] request, int start, int length) {
     int at = start;
     while (at + 4 <= length) {
@@ -195,9 +200,10 @@ final class UsualQuery {
     return nameOctets;
   }
 
-  /// Writes a response without data to `request`, from which this was read, and returns its length.
+  /// Writes a response without records to `request`, which [#read] has parsed, and returns its
+  /// length.
   ///
-  /// @param rcode NOERROR if the client is to repeat the query over TCP
+  /// @param rcode with NOERROR, the response has the TC flag
   int writeTruncated(byte[] request, Rcode rcode, byte[] response) {
     int length = HEADER_OCTETS + questionOctets();
     System.arraycopy(request, 0, response, 0, length);
@@ -228,7 +234,7 @@ final class UsualQuery {
     return cookieOctets > 0;
   }
 
-  /// The cookies in `request`, from which this was read.
+  /// The content of the COOKIE option in `request`, which [#read] has parsed.
   byte[] cookies(byte[] request) {
     return Arrays.copyOfRange(request, cookieAt, cookieAt + cookieOctets);
   }

@@ -10,12 +10,12 @@ import java.util.function.Function;
 
 /// Selects one address from each weighted set of an answer.
 ///
-/// This applies to the answer and to additional addresses, which save the client a query. Glue must
-/// be complete (RFC 9471), and resolvers choose among name servers themselves, so it keeps every
-/// address that may be answered at all.
+/// The selection applies to the answer section and to additional addresses. It does not apply to
+/// glue, which must be complete (RFC 9471): resolvers choose among name servers themselves, so glue
+/// has every address that could be selected.
 ///
 /// A selection reads the weights twice and allocates nothing that grows with the set.
-record WeightedDraw(RandomSource chance) {
+record WeightedDraw(RandomSource random) {
 
   Answer from(Answer answer) {
     if (!applies(answer)) {
@@ -72,28 +72,28 @@ record WeightedDraw(RandomSource chance) {
   /// One address, with a probability proportional to its weight; all are equally likely if all
   /// weights are 0.
   Rdata one(RecordSet set) {
-    return set.rdata().get(place(set));
+    return set.rdata().get(index(set));
   }
 
-  /// A selection that always gives the address at `place` of `set`, or another one if that is never
-  /// selected.
-  static WeightedDraw of(RecordSet set, int place) {
-    long before = set.weights().stream().limit(place).mapToLong(weight -> weight).sum();
-    boolean isEven = set.weights().stream().allMatch(weight -> weight == 0);
-    return new WeightedDraw(bound -> isEven ? place : Math.min(before, bound - 1));
+  /// Returns a draw that always selects the address at `index` of `set`. If that address has weight
+  /// 0 and others do not, the draw selects one of the others.
+  static WeightedDraw of(RecordSet set, int index) {
+    long before = set.weights().stream().limit(index).mapToLong(weight -> weight).sum();
+    boolean allZero = set.weights().stream().allMatch(weight -> weight == 0);
+    return new WeightedDraw(bound -> allZero ? index : Math.min(before, bound - 1));
   }
 
-  /// The place of [#one] address in the set.
-  int place(RecordSet set) {
+  /// Selects an address like [#one], and returns its index in the set.
+  int index(RecordSet set) {
     List<Integer> weights = set.weights();
     long sum = 0;
     for (int i = 0; i < weights.size(); i++) {
       sum += weights.get(i);
     }
     if (sum == 0) {
-      return (int) chance.below(weights.size());
+      return (int) random.below(weights.size());
     }
-    long rest = chance.below(sum);
+    long rest = random.below(sum);
     int at = 0;
     while (rest >= weights.get(at)) {
       rest -= weights.get(at++);

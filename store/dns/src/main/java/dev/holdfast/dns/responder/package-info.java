@@ -4,8 +4,9 @@
 /// responses. The lookup is deterministic; [dev.holdfast.dns.responder.WeightedDraw] then selects
 /// among weighted addresses.
 ///
-/// Over UDP, a [dev.holdfast.dns.responder.CachedResponder] answers usual queries from octets that
-/// were compiled once, and must answer them exactly like the responder.
+/// Over UDP, a [dev.holdfast.dns.responder.CachedResponder] answers most queries from *compiled
+/// answers*: responses that were written in wire format once, and are then only copied. It must
+/// send exactly what the [dev.holdfast.dns.responder.Responder] would send.
 ///
 /// Invariants: for any octets, the responder returns a reply or silence and throws nothing; it
 /// never responds to a response; a reply over UDP fits the client's limit; an address of weight 0

@@ -23,47 +23,48 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The requests of one connection over TCP or TLS, answered in order; a client may send many
-/// without waiting (RFC 7766).
+/// Answers the requests of one TCP or TLS connection in their order. A client may send many
+/// requests without waiting for the responses (RFC 7766).
 ///
-/// While the client does not read its responses, no more requests are read. Memory per connection
-/// is therefore bounded: responses up to the water mark, and the requests of one read.
+/// While the client does not read its responses, no more requests are read. A connection therefore
+/// holds at most the responses up to Netty's high water mark, and the requests of one read.
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
-  /// One write of 64 KiB costs the kernel less than four of 16 KiB.
-  private static final int MESSAGES_A_TURN = 4;
+  /// How many messages of a zone transfer are written at once. One write of 64 KiB costs the kernel
+  /// less than four writes of 16 KiB.
+  private static final int MESSAGES_PER_WRITE = 4;
 
   private final RequestHandler handler;
   private final Client client;
-  private final OpenConnections.Connection place;
-  private final Queue<ByteBuf> held = new ArrayDeque<>();
+  private final OpenConnections.Connection connection;
+  private final Queue<ByteBuf> queued = new ArrayDeque<>();
   private boolean answering;
-  private boolean hasAsked;
+  private boolean hasSentRequest;
 
-  /// The rest of a response of several messages. Later requests wait behind it.
-  private Iterator<byte[]> rest = Collections.emptyIterator();
+  /// The unsent messages of a zone transfer. Later requests wait until all of them are sent.
+  private Iterator<byte[]> transfer = Collections.emptyIterator();
 
-  private Optional<Executor> restThreads = Optional.empty();
+  private Optional<Executor> transferThreads = Optional.empty();
 
-  /// Whether the next messages of that response are being made.
-  private boolean continues;
+  /// Whether the next messages of the transfer are being built.
+  private boolean buildingTransfer;
 
-  ConnectionHandler(RequestHandler handler, Client client, OpenConnections.Connection place) {
+  ConnectionHandler(RequestHandler handler, Client client, OpenConnections.Connection connection) {
     this.handler = handler;
     this.client = client;
-    this.place = place;
+    this.connection = connection;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object request) {
-    if (!hasAsked) {
-      hasAsked = true;
-      place.busy();
+    if (!hasSentRequest) {
+      hasSentRequest = true;
+      connection.busy();
     }
-    held.add((ByteBuf) request);
-    answerHeld(context);
+    queued.add((ByteBuf) request);
+    answerQueued(context);
   }
 
   @Override
@@ -73,26 +74,29 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    continueSoon(context);
-    answerHeld(context);
+    continueTransfer(context);
+    answerQueued(context);
     context.flush();
   }
 
   /// Answers queued requests while the client reads. A flush may make the channel writable and call
   /// this method again; then the running loop continues.
-  private void answerHeld(ChannelHandlerContext context) {
+  private void answerQueued(ChannelHandlerContext context) {
     if (answering) {
       return;
     }
     answering = true;
-    while (!continues && !rest.hasNext() && !held.isEmpty() && context.channel().isWritable()) {
-      answer(context, held.remove());
+    while (!buildingTransfer
+        && !transfer.hasNext()
+        && !queued.isEmpty()
+        && context.channel().isWritable()) {
+      answer(context, queued.remove());
       if (!context.channel().isWritable()) {
         context.flush();
       }
     }
     answering = false;
-    context.channel().config().setAutoRead(held.isEmpty());
+    context.channel().config().setAutoRead(queued.isEmpty());
   }
 
   private void answer(ChannelHandlerContext context, ByteBuf request) {
@@ -100,15 +104,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     request.release();
     switch (handler.answer(octets, client)) {
       case Reply.Silence _, Reply.Limited _ -> {
-        // Requests that came before it in the same read have their responses still unflushed.
+        // Send the responses to earlier requests of the same read before closing.
         context.flush();
         context.close();
       }
       case Reply.Message message -> send(context, message.octets());
       case Reply.Stream stream -> {
-        rest = stream.messages();
-        restThreads = stream.threads();
-        continueSoon(context);
+        transfer = stream.messages();
+        transferThreads = stream.threads();
+        continueTransfer(context);
       }
       case Reply.Later later ->
           later
@@ -122,23 +126,26 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// Sends the next messages in a turn of their own, so that other connections have theirs.
-  private void continueSoon(ChannelHandlerContext context) {
-    if (!continues && rest.hasNext() && context.channel().isWritable()) {
-      continues = true;
-      Iterator<byte[]> messages = rest;
+  /// Builds and sends the next messages of a transfer in a separate task, so that a long transfer
+  /// does not keep other connections waiting.
+  private void continueTransfer(ChannelHandlerContext context) {
+    if (!buildingTransfer && transfer.hasNext() && context.channel().isWritable()) {
+      buildingTransfer = true;
+      Iterator<byte[]> messages = transfer;
       CompletableFuture.supplyAsync(
-              () -> next(context, messages), restThreads.orElse(context.executor()))
-          .whenCompleteAsync((made, bug) -> sendNext(context, made, bug), context.executor());
+              () -> next(context, messages), transferThreads.orElse(context.executor()))
+          .whenCompleteAsync((built, bug) -> sendNext(context, built, bug), context.executor());
     }
   }
 
   private static List<byte[]> next(ChannelHandlerContext context, Iterator<byte[]> messages) {
-    List<byte[]> made = new ArrayList<>(MESSAGES_A_TURN);
-    while (made.size() < MESSAGES_A_TURN && context.channel().isActive() && messages.hasNext()) {
-      made.add(messages.next());
+    List<byte[]> built = new ArrayList<>(MESSAGES_PER_WRITE);
+    while (built.size() < MESSAGES_PER_WRITE
+        && context.channel().isActive()
+        && messages.hasNext()) {
+      built.add(messages.next());
     }
-    return made;
+    return built;
   }
 
   private void sendNext(ChannelHandlerContext context, List<byte[]> messages, Throwable bug) {
@@ -146,15 +153,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     if (bug != null) {
-      rest = Collections.emptyIterator();
+      transfer = Collections.emptyIterator();
       exceptionCaught(context, bug);
       return;
     }
     messages.forEach(message -> send(context, message));
     context.flush();
-    continues = false;
-    continueSoon(context);
-    answerHeld(context);
+    buildingTransfer = false;
+    continueTransfer(context);
+    answerQueued(context);
     context.flush();
   }
 
@@ -167,21 +174,21 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent) {
-      abandonRest("the client stopped reading");
+      abandonTransfer("the client stopped reading");
       context.close();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    abandonRest("the connection was closed");
+    abandonTransfer("the connection was closed");
   }
 
-  private void abandonRest(String reason) {
-    if (rest.hasNext()) {
+  private void abandonTransfer(String reason) {
+    if (transfer.hasNext()) {
       LOG.info(
-          "ended a transfer to {} before its end: {}", HostAndPort.text(client.address()), reason);
-      rest = Collections.emptyIterator();
+          "stopped an incomplete transfer to {}: {}", HostAndPort.text(client.address()), reason);
+      transfer = Collections.emptyIterator();
     }
   }
 
@@ -197,7 +204,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    held.forEach(ByteBuf::release);
-    held.clear();
+    queued.forEach(ByteBuf::release);
+    queued.clear();
   }
 }

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /// Sets up each accepted connection, within the limits of [OpenConnections].
 ///
-/// The idle timer is behind the decoder, so that only whole requests count: a client that sends
-/// single octets does not keep its connection.
+/// The idle timer comes after the decoder in the pipeline, so only a whole request resets it. A
+/// client cannot keep its connection open by sending single octets.
 final class ConnectionInitializer extends ChannelInitializer<Channel> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionInitializer.class);
@@ -34,7 +34,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   private final OpenConnections open;
   private final LogInterval refusals = new LogInterval();
 
-  /// @param encryption absent for connections over TCP alone
+  /// @param encryption empty for plain TCP
   ConnectionInitializer(
       RequestHandler handler, DnsServerOptions options, Optional<Encryption> encryption) {
     this.handler = handler;
@@ -57,13 +57,13 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
   @Override
   protected void initChannel(Channel channel) {
     InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-    Optional<OpenConnections.Connection> place =
+    Optional<OpenConnections.Connection> connection =
         open.add(address, () -> refuse(address, "an idle", channel));
-    if (place.isEmpty()) {
+    if (connection.isEmpty()) {
       refuse(address, "a new", channel);
       return;
     }
-    channel.closeFuture().addListener(_ -> place.get().closed());
+    channel.closeFuture().addListener(_ -> connection.get().closed());
     Client client =
         encryption
             .map(it -> it.addTo(channel, address))
@@ -74,7 +74,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
             new LengthFieldBasedFrameDecoder(MAX_FRAME_OCTETS, 0, LENGTH_OCTETS, 0, LENGTH_OCTETS))
         .addLast(
             new IdleStateHandler(true, 0, 0, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS))
-        .addLast(new ConnectionHandler(handler, client, place.get()));
+        .addLast(new ConnectionHandler(handler, client, connection.get()));
   }
 
   private void refuse(InetAddress address, String which, Channel channel) {

@@ -2,11 +2,11 @@ package dev.holdfast.dns.server;
 
 import java.time.Duration;
 
-/// Limits of connections, which apply separately to TCP and to TLS.
+/// The limits on connections. TCP and TLS connections are counted separately.
 ///
-/// @param total connections open at a time
-/// @param perClient how many of them one client may have, as `OpenConnections` counts
-/// @param idleTimeout how long a connection may stay without a whole query or response
+/// @param total how many connections may be open at a time
+/// @param perClient how many of them one client may have; `OpenConnections` defines a client
+/// @param idleTimeout how long a connection may stay open without a whole query or response
 public record ConnectionLimits(int total, int perClient, Duration idleTimeout) {
 
   public static final ConnectionLimits STANDARD =

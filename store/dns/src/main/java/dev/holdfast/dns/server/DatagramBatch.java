@@ -19,8 +19,9 @@ import java.net.UnknownHostException;
 /// Receives and sends up to [#SIZE] datagrams in one system call each, with Linux's `recvmmsg` and
 /// `sendmmsg`.
 ///
-/// Both take an array of `struct mmsghdr`, which points to the datagrams' addresses and octets. All
-/// of it is native memory that is set up once. The offsets are those of 64-bit Linux.
+/// Both calls take an array of `struct mmsghdr`, whose elements point to the address and the
+/// content of each datagram. These structures are in native memory that is set up once. The offsets
+/// are those of 64-bit Linux.
 @SuppressWarnings("restricted")
 public final class DatagramBatch {
 
@@ -35,15 +36,16 @@ public final class DatagramBatch {
   private static final int VECTOR_COUNT = 24;
   private static final int LENGTH = 56;
 
-  /// `struct iovec`: the place and the length of a datagram's octets.
+  /// `struct iovec`: the memory address and the length of a datagram's content.
   private static final int IOVEC = 16;
 
   private static final int IOVEC_LENGTH = 8;
 
-  /// `struct sockaddr_in6`; the kernel ignores what `struct sockaddr_in` does not have.
+  /// The size of `struct sockaddr_in6`. For IPv4, the kernel ignores the bytes beyond `struct
+  /// sockaddr_in`.
   private static final int SOCKET_ADDRESS = 28;
 
-  /// Octets from one address to the next, so that the words of each are aligned.
+  /// The distance between two socket addresses in memory, rounded up so that each is aligned.
   private static final int ADDRESS_SPACE = 32;
 
   private static final short AF_INET = 2;
@@ -52,11 +54,12 @@ public final class DatagramBatch {
   private static final int IPV6_ADDRESS = 8;
   private static final int IPV6_SCOPE = 24;
 
-  /// The third word of an IPv4 address within IPv6, `::ffff:0:0`, in the processor's order.
+  /// The third 32-bit word of an IPv4-mapped IPv6 address (`::ffff:0:0/96`), as a little-endian
+  /// processor reads it.
   private static final int MAPPED = 0xffff_0000;
 
-  /// Octets from one datagram to the next: an odd number of cache lines, since the first lines of
-  /// all datagrams would otherwise compete for few places in the cache.
+  /// The distance between two datagrams in memory is an odd number of cache lines. Otherwise the
+  /// first lines of all datagrams would compete for the same few sets of the processor's cache.
   private static final int REQUEST = DatagramResponder.MAX_REQUEST_OCTETS + 64;
 
   private static final int RESPONSE = 21 * 64;
@@ -124,7 +127,7 @@ public final class DatagramBatch {
     return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), descriptor, options);
   }
 
-  /// Makes the calls of `socket` wait until there is a datagram.
+  /// Puts `socket` into blocking mode, so that [#receive] waits for a datagram.
   public static void block(int socket) {
     try {
       int result = (int) FCNTL.invokeExact(socket, F_SETFL, 0);
@@ -136,7 +139,8 @@ public final class DatagramBatch {
     }
   }
 
-  /// Waits for a datagram, and returns how many there are; -1 if the call fails.
+  /// Waits for at least one datagram, and returns how many it has received, or -1 if the call
+  /// fails.
   public int receive() {
     try {
       return (int) RECVMMSG.invokeExact(socket, received, SIZE, MSG_WAITFORONE, MemorySegment.NULL);
@@ -172,7 +176,8 @@ public final class DatagramBatch {
     return address;
   }
 
-  /// The sender of the datagram received at `i`. A link-local address has the number of its link.
+  /// The address and port of the sender of the datagram received at `i`. An IPv6 address includes
+  /// its scope, without which a link-local client could not be reached.
   InetSocketAddress client(int i) {
     long start = (long) i * ADDRESS_SPACE;
     int port = Short.toUnsignedInt(Short.reverseBytes(addresses.get(JAVA_SHORT, start + PORT)));

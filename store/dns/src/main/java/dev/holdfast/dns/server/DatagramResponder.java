@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/// Answers the datagrams of one socket, one after the other, in two buffers: usual queries from
-/// compiled answers, all others as over TCP.
+/// Answers the datagrams of one socket, one after the other, and reuses one request buffer and one
+/// response buffer. It tries the [CachedResponder] first, and passes all other requests to the
+/// [RequestHandler], which also answers TCP.
 final class DatagramResponder {
 
   /// Longer than any valid request; a datagram that is cut off here is malformed.
@@ -24,7 +25,7 @@ final class DatagramResponder {
   private final RequestHandler handler;
   private final CachedResponder cached;
   private ReplyCounts counts;
-  private Optional<CompletableFuture<Reply.Message>> late = Optional.empty();
+  private Optional<CompletableFuture<Reply.Message>> pendingResponse = Optional.empty();
   private long lastNanos;
 
   DatagramResponder(RequestHandler handler, CachedResponder cached) {
@@ -32,24 +33,26 @@ final class DatagramResponder {
     this.cached = cached;
   }
 
-  /// Where the next request goes.
+  /// The buffer into which the socket copies the next request.
   byte[] request() {
     return request;
   }
 
-  /// Where the last response is.
+  /// The buffer that holds the last response.
   byte[] response() {
     return response;
   }
 
-  /// Notes the thread and the time, for the requests that follow.
-  void begin() {
+  /// Must be called before each batch of requests, on the thread that answers them. It starts the
+  /// clock for the metrics.
+  void beginBatch() {
     counts = handler.counts();
     lastNanos = System.nanoTime();
   }
 
   /// Answers the first `length` octets of the request buffer, and returns the length of the
-  /// response; 0 if there is none, or none yet: see [#sendLater].
+  /// response. Returns 0 if there is no response, or if it is not ready; the socket then calls
+  /// [#sendLater].
   ///
   /// @param sender the client's address in 4 or 16 octets
   int respond(int length, byte[] sender) {
@@ -78,10 +81,10 @@ final class DatagramResponder {
     return octets;
   }
 
-  private int respondUncompiled(byte[] whole, Client client) {
-    return switch (handler.answer(whole, client)) {
+  private int respondUncompiled(byte[] wholeRequest, Client client) {
+    return switch (handler.answer(wholeRequest, client)) {
       case Reply.Later later -> {
-        late = Optional.of(later.message());
+        pendingResponse = Optional.of(later.message());
         yield 0;
       }
       case Reply.Silence _, Reply.Limited _, Reply.Stream _ -> 0;
@@ -100,13 +103,13 @@ final class DatagramResponder {
     }
   }
 
-  /// Sends the response to the last request to its client, once it is ready.
+  /// If the response to the last request is still being made, sends it as soon as it is ready.
   ///
-  /// @param socket called on another thread
+  /// @param socket sends a datagram; it is called on another thread
   void sendLater(InetSocketAddress client, BiConsumer<byte[], InetSocketAddress> socket) {
-    late.ifPresent(
+    pendingResponse.ifPresent(
         response -> response.thenAccept(message -> socket.accept(message.octets(), client)));
-    late = Optional.empty();
+    pendingResponse = Optional.empty();
   }
 
   /// Counts `count` responses that could not be sent.

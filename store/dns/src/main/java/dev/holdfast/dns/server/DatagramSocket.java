@@ -8,7 +8,7 @@ interface DatagramSocket extends Closeable {
 
   InetSocketAddress address();
 
-  /// Ends the thread and frees the port.
+  /// Stops the thread and frees the port.
   @Override
   void close();
 }

@@ -6,17 +6,25 @@ import dev.holdfast.dns.responder.CachedResponder;
 import dev.holdfast.dns.responder.RandomSource;
 import dev.holdfast.dns.responder.Responder;
 import dev.holdfast.dns.responder.SignedAnswers;
+import dev.holdfast.dns.server.ConnectionInitializer.Encryption;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.zone.Zones;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -25,8 +33,8 @@ public final class DnsServer implements AutoCloseable {
 
   private static final long CLOSE_SECONDS = 5;
 
-  /// Compiled answers may take one of so many parts of the heap: in 512 MiB, those of about 300 000
-  /// names.
+  /// Compiled answers may take one sixteenth of the heap. A heap of 512 MiB holds the answers for
+  /// about 300 000 names.
   private static final int HEAP_PARTS_FOR_ANSWERS = 16;
 
   private final EventLoopGroup threads;
@@ -39,11 +47,12 @@ public final class DnsServer implements AutoCloseable {
     this.listening = listening;
   }
 
-  /// Starts to answer.
+  /// Binds all addresses and starts to answer.
   ///
   /// @param zones called for each query; must be quick and must not block
-  /// @param keys of callers that sign their queries
-  /// @throws DnsServerUnavailableException if any address cannot be bound; then none is
+  /// @param keys the TSIG keys of clients that sign their queries
+  /// @throws DnsServerUnavailableException if an address cannot be bound; the others are then
+  ///   closed again
   public static DnsServer start(
       DnsServerOptions options,
       Supplier<Zones> zones,
@@ -54,7 +63,7 @@ public final class DnsServer implements AutoCloseable {
     return start(options, zones, policy, keys, signer, listener, SocketKind.best());
   }
 
-  /// Has no TSIG keys, and cannot sign.
+  /// Starts a server that has no TSIG keys and cannot sign zones.
   public static DnsServer start(
       DnsServerOptions options,
       Supplier<Zones> zones,
@@ -103,23 +112,23 @@ public final class DnsServer implements AutoCloseable {
                         options.rateLimit())),
             sockets,
             threads);
-    DnsServer front = new DnsServer(threads, listening);
+    DnsServer server = new DnsServer(threads, listening);
     try {
-      options.addresses().forEach(address -> front.addresses.add(front.listening.bind(address)));
-      front.tlsAddress = options.tls().map(tls -> front.listening.bindTls(tls.address()));
-      return front;
+      options.addresses().forEach(address -> server.addresses.add(server.listening.bind(address)));
+      server.tlsAddress = options.tls().map(tls -> server.listening.bindTls(tls.address()));
+      return server;
     } catch (RuntimeException unavailable) {
-      front.close();
+      server.close();
       throw unavailable;
     }
   }
 
-  /// The addresses listened on, in the order of the options, with the ports they got.
+  /// The bound addresses with their actual ports, in the order of the options.
   public List<InetSocketAddress> addresses() {
     return List.copyOf(addresses);
   }
 
-  /// Where DNS over TLS is answered, with the port it got.
+  /// The bound address for DNS over TLS, with its actual port.
   public Optional<InetSocketAddress> tlsAddress() {
     return tlsAddress;
   }
@@ -136,5 +145,128 @@ public final class DnsServer implements AutoCloseable {
     threads
         .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /// Opens and closes the server's sockets. Each address gets one socket for TCP, and one or more
+  /// for UDP that share the load. One more socket serves TLS.
+  private static final class ServerSockets implements AutoCloseable {
+
+    /// How many ports are tried for an address with port 0. The free port that UDP gets may be in
+    /// use for TCP.
+    private static final int PORT_ATTEMPTS = 16;
+
+    private static final int BACKLOG = 256;
+
+    /// A connection stops reading requests when more than 64 KiB of responses wait to be sent, and
+    /// continues below 16 KiB.
+    private static final WriteBufferWaterMark CONNECTION_WATER_MARK =
+        new WriteBufferWaterMark(1 << 14, 1 << 16);
+
+    private final SocketKind sockets;
+    private final Supplier<DatagramResponder> responders;
+    private final ServerBootstrap tcpListener;
+    private final ExecutorService handshakes =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("dns-handshakes").factory());
+    private final Optional<ServerBootstrap> tlsListener;
+    private final int datagramSockets;
+    private final List<Runnable> closeActions = new ArrayList<>();
+
+    /// @param responders creates a responder for each UDP socket
+    ServerSockets(
+        DnsServerOptions options,
+        RequestHandler handler,
+        Supplier<DatagramResponder> responders,
+        SocketKind sockets,
+        EventLoopGroup threads) {
+      this.sockets = sockets;
+      this.responders = responders;
+      datagramSockets = sockets.datagramSockets(options.threads());
+      tcpListener =
+          new ServerBootstrap()
+              .group(threads)
+              .channel(sockets.listener())
+              .option(ChannelOption.SO_REUSEADDR, true)
+              .option(ChannelOption.SO_BACKLOG, BACKLOG)
+              .childOption(ChannelOption.TCP_NODELAY, true)
+              .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, CONNECTION_WATER_MARK)
+              .childHandler(new ConnectionInitializer(handler, options, Optional.empty()));
+      tlsListener =
+          options
+              .tls()
+              .map(tls ->
+                  tcpListener
+                      .clone()
+                      .childHandler(
+                          new ConnectionInitializer(
+                              handler, options, Optional.of(new Encryption(tls, handshakes)))));
+    }
+
+    /// Listens on `address` over UDP and TCP, and returns the address with its actual port.
+    InetSocketAddress bind(InetSocketAddress address) {
+      int attempts = address.getPort() == 0 ? PORT_ATTEMPTS : 1;
+      while (true) {
+        int before = closeActions.size();
+        try {
+          InetSocketAddress bound = openDatagrams(address);
+          for (int i = 1; i < datagramSockets; i++) {
+            openDatagrams(bound);
+          }
+          return open("TCP", bound, tcpListener.bind(bound));
+        } catch (DnsServerUnavailableException unavailable) {
+          closeFrom(before);
+          if (--attempts == 0) {
+            throw unavailable;
+          }
+        }
+      }
+    }
+
+    /// Listens on `address` over TLS, and returns the address with its actual port. The options
+    /// must contain the settings for TLS.
+    InetSocketAddress bindTls(InetSocketAddress address) {
+      return open("TLS", address, tlsListener.orElseThrow().bind(address));
+    }
+
+    /// Closes all sockets; their ports are free when it returns.
+    @Override
+    public void close() {
+      closeFrom(0);
+      handshakes.shutdown();
+    }
+
+    private void closeFrom(int first) {
+      List<Runnable> opened = closeActions.subList(first, closeActions.size());
+      opened.forEach(Runnable::run);
+      opened.clear();
+    }
+
+    private InetSocketAddress openDatagrams(InetSocketAddress address) {
+      try {
+        DatagramSocket socket = sockets.datagrams(address, datagramSockets > 1, responders.get());
+        closeActions.add(socket::close);
+        return socket.address();
+      } catch (IOException failed) {
+        throw unavailable("UDP", address, failed);
+      }
+    }
+
+    private InetSocketAddress open(
+        String transport, InetSocketAddress address, ChannelFuture binding) {
+      binding.awaitUninterruptibly();
+      if (!binding.isSuccess()) {
+        throw unavailable(transport, address, binding.cause());
+      }
+      closeActions.add(() -> binding.channel().close().awaitUninterruptibly());
+      return (InetSocketAddress) binding.channel().localAddress();
+    }
+
+    private static DnsServerUnavailableException unavailable(
+        String transport, InetSocketAddress address, Throwable cause) {
+      return new DnsServerUnavailableException(
+          "cannot listen for DNS over %s on %s port %d: %s"
+              .formatted(transport, address.getHostString(), address.getPort(), cause.getMessage()),
+          cause);
+    }
   }
 }

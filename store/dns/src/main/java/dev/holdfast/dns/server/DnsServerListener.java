@@ -8,7 +8,8 @@ public interface DnsServerListener {
 
   DnsServerListener NONE = new DnsServerListener() {};
 
-  /// Called once for each thread that answers, which counts its replies there.
+  /// Called once for each object in which the server counts replies. Each answering thread has its
+  /// own, and replies that are sent later share one.
   default void counts(ReplyCounts counts) {}
 
   /// A reply was cut because it was too long for its client.
@@ -23,6 +24,6 @@ public interface DnsServerListener {
   /// Answering failed, which is a bug; the request got no reply.
   default void failed(Transport transport) {}
 
-  /// A TCP connection was closed at once because too many were open.
+  /// A connection was closed because too many were open.
   default void connectionRefused() {}
 }

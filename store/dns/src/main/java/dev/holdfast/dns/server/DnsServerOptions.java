@@ -13,10 +13,10 @@ import java.util.Optional;
 /// @param addresses each is bound over UDP and TCP; port 0 selects a free port, the same for both.
 ///   List the addresses of a host one by one: a datagram to a wildcard address may be answered from
 ///   another address than the one it was sent to
-/// @param threads threads that answer, shared by all addresses
+/// @param threads how many threads answer; all addresses share them
 /// @param updates absent if the server answers UPDATE with NOTIMP
 /// @param transfers absent if the server refuses zone transfers
-/// @param tls absent where there is no DNS over TLS
+/// @param tls absent if the server offers no DNS over TLS
 public record DnsServerOptions(
     List<InetSocketAddress> addresses,
     int threads,

@@ -21,7 +21,8 @@ public record DnsServerTls(
   /// section 3.1).
   private static final String PROTOCOL = "dot";
 
-  /// The server's side of one connection. Only zone transfers may need a client certificate.
+  /// Creates the server's side of one connection. A client certificate is optional, because only
+  /// zone transfers may need one.
   SSLEngine engine() {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);

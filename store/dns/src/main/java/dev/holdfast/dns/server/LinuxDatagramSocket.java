@@ -16,13 +16,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers datagrams in batches: one system call receives all that wait, and one sends all
-/// responses. The thread blocks in the kernel while there are none.
+/// Answers datagrams in batches: one system call receives the waiting requests, and one sends their
+/// responses. The thread blocks in the kernel while there are no requests.
 final class LinuxDatagramSocket implements DatagramSocket {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinuxDatagramSocket.class);
 
-  /// After a failed call, so that a lasting failure does not occupy a processor.
+  /// The pause after a failed system call, so that a lasting failure does not occupy a processor.
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Socket socket;
@@ -35,8 +35,8 @@ final class LinuxDatagramSocket implements DatagramSocket {
         RepeatedWork.thread("answering DNS over UDP", () -> !closed, () -> answer(responder));
   }
 
-  /// @param shared whether several sockets get the datagrams of one address, each client's always
-  ///   by the same socket
+  /// @param shared whether several sockets are bound to this address. The kernel then distributes
+  ///   the clients among them
   static DatagramSocket open(
       InetSocketAddress address, boolean shared, int bufferOctets, DatagramResponder responder)
       throws IOException {
@@ -70,7 +70,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
           LOG.debug("datagrams could not be received");
           LockSupport.parkNanos(PAUSE_NANOS);
         }
-        responder.begin();
+        responder.beginBatch();
         for (int i = 0; i < received; i++) {
           int octets =
               responder.respond(batch.copyReceived(i, responder.request()), batch.sender(i));
@@ -110,7 +110,7 @@ final class LinuxDatagramSocket implements DatagramSocket {
     try {
       socket.shutdown();
     } catch (IOException | NotYetConnectedException reported) {
-      // UDP sockets report that they are not connected, and the thread is woken nevertheless.
+      // For a UDP socket, shutdown fails with "not connected", but it still wakes the thread.
       LOG.trace("woke the thread of a socket", reported);
     }
     try {

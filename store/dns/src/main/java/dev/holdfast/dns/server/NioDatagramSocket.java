@@ -47,7 +47,7 @@ final class NioDatagramSocket implements DatagramSocket {
       try {
         InetSocketAddress client = (InetSocketAddress) channel.receive(request.clear());
         byte[] sender = client.getAddress().getAddress();
-        responder.begin();
+        responder.beginBatch();
         int octets = responder.respond(request.position(), sender);
         if (octets > 0) {
           channel.send(response.limit(octets).position(0), client);
@@ -56,8 +56,8 @@ final class NioDatagramSocket implements DatagramSocket {
         }
       } catch (ClosedChannelException closed) {
         return;
-      } catch (IOException one) {
-        LOG.debug("a datagram could not be received or sent", one);
+      } catch (IOException failed) {
+        LOG.debug("a datagram could not be received or sent", failed);
       }
     }
   }

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /// a few nanoseconds; any thread may read it.
 public final class ReplyCounts {
 
-  /// Types of queries with a count of their own; the last one stands for all others.
+  /// The query types that are counted separately. `OTHER` stands for all the rest.
   public enum QueryType {
     A(1),
     NS(2),
@@ -56,7 +56,8 @@ public final class ReplyCounts {
 
   private static final long[] BOUNDS = {10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
 
-  /// Upper bounds of the groups into which times are divided; a last group has none.
+  /// The upper bounds of the histogram's buckets for response times. One more bucket follows, which
+  /// has no upper bound.
   public static final List<Long> TIME_BOUNDS_NANOS = LongStream.of(BOUNDS).boxed().toList();
 
   private static final int TYPES = QueryType.values().length;
@@ -74,8 +75,8 @@ public final class ReplyCounts {
 
   /// Counts a reply.
   ///
-  /// @param type the code in the query
-  /// @param time from reading the request to writing the response
+  /// @param type the number of the query's type
+  /// @param time the nanoseconds from reading the request to writing the response
   void add(Transport transport, int type, Rcode rcode, long time) {
     int outcome = outcome(transport, rcode);
     add(byType, outcome * TYPES + QueryType.ordinal(type), 1);
@@ -94,15 +95,15 @@ public final class ReplyCounts {
     return group;
   }
 
-  private static void add(AtomicLongArray counts, int place, long more) {
-    counts.setOpaque(place, counts.getPlain(place) + more);
+  private static void add(AtomicLongArray counts, int index, long amount) {
+    counts.setOpaque(index, counts.getPlain(index) + amount);
   }
 
   public long replies(Transport transport, Rcode rcode, QueryType type) {
     return byType.getOpaque(outcome(transport, rcode) * TYPES + type.ordinal());
   }
 
-  /// Replies whose time is in the group with this number.
+  /// The number of replies in one bucket of the histogram; see [#TIME_BOUNDS_NANOS].
   public long replies(Transport transport, Rcode rcode, int timeGroup) {
     return byTime.getOpaque(outcome(transport, rcode) * TIMES + timeGroup);
   }
@@ -112,7 +113,8 @@ public final class ReplyCounts {
     return nanos.getOpaque(outcome(transport, rcode));
   }
 
-  /// The longest time since the last call. May miss one that ends during the call.
+  /// Returns the longest response time since the last call. It may miss a reply that is counted
+  /// during the call.
   public long takeLongestNanos(Transport transport, Rcode rcode) {
     return longest.getAndSet(outcome(transport, rcode), 0);
   }

@@ -26,10 +26,10 @@ final class RequestHandler {
   private final DnsServerListener listener;
   private final ThreadLocal<ReplyCounts> counts;
 
-  /// Written by several threads, one at a time.
+  /// Counts the replies that are completed on other threads, which synchronize on it.
   private final ReplyCounts lateCounts = new ReplyCounts();
 
-  private final LogInterval reports = new LogInterval();
+  private final LogInterval failureLog = new LogInterval();
 
   RequestHandler(
       Supplier<Zones> zones,
@@ -68,7 +68,7 @@ final class RequestHandler {
       switch (reply) {
         case Reply.Silence _ -> listener.ignored(transport);
         case Reply.Limited _ -> {
-          // The limit counts these itself.
+          // RateLimit has counted this reply already.
         }
         case Reply.Stream _ ->
             counts()
@@ -118,10 +118,10 @@ final class RequestHandler {
         transport, RequestReader.questionType(request), message.rcode(), System.nanoTime() - start);
   }
 
-  /// A bug affects one answer, not the server.
+  /// Counts and logs an unexpected exception. It costs one answer, and the server continues.
   void failed(Transport transport, Throwable bug) {
     listener.failed(transport);
-    if (reports.permitsLine()) {
+    if (failureLog.permitsLine()) {
       LOG.error("failed to answer a DNS request; no reply was sent", bug);
     }
   }

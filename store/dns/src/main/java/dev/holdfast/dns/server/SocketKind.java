@@ -10,8 +10,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/// The socket implementation: Linux's epoll, which moves many datagrams in one system call, or
-/// Java's where that is missing.
+/// The socket implementation. Linux's native sockets move many datagrams in one system call. Java's
+/// own sockets serve where the native ones are not available.
 enum SocketKind {
   EPOLL {
     @Override

@@ -14,7 +14,7 @@ public enum Algorithm {
     this.number = number;
   }
 
-  /// From the registry of IANA.
+  /// The algorithm's number in IANA's registry.
   public int number() {
     return number;
   }

@@ -18,9 +18,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Encrypts stored keys with AES-256-GCM. The secret lies on each node's disk, and is in no log,
-/// snapshot or backup. While it is being replaced there are several: the first one encrypts, and
-/// all decrypt.
+/// Encrypts stored keys with AES-256-GCM. The secret is a file on each node, and never enters the
+/// Raft log, a snapshot or a backup. While the secret is being replaced, a node has several: it
+/// encrypts with the first one, and can decrypt with all of them.
 public final class ClusterSecret {
 
   public static final int OCTETS = 32;
@@ -34,7 +34,7 @@ public final class ClusterSecret {
 
   private final SequencedMap<String, SecretKeySpec> byId = new LinkedHashMap<>();
 
-  /// @param secrets of [#OCTETS] each
+  /// @param secrets each has [#OCTETS] bytes
   public ClusterSecret(List<byte[]> secrets) {
     for (byte[] secret : secrets) {
       String id = Digest.ofContent(secret).toString().substring(0, ID_DIGITS);
@@ -42,43 +42,45 @@ public final class ClusterSecret {
     }
   }
 
-  /// A new secret as a line of its file.
+  /// Generates a secret, and returns it as a line for the secret file.
   public static String randomLine() {
     byte[] secret = new byte[OCTETS];
     RANDOM.nextBytes(secret);
     return HexFormat.of().formatHex(secret) + "\n";
   }
 
-  /// Of all secrets, the one that encrypts first.
+  /// The ids of all secrets. The first one belongs to the secret that encrypts.
   public List<String> ids() {
     return List.copyOf(byId.keySet());
   }
 
-  /// @param purpose names the key; decryption fails with any other
-  /// @throws java.util.NoSuchElementException without a secret
+  /// @param purpose says what the key is for; decryption succeeds only with the same text
+  /// @throws java.util.NoSuchElementException if there is no secret
   public Encrypted encrypt(byte[] key, String purpose) {
     String id = ids().getFirst();
     byte[] nonce = new byte[NONCE_OCTETS];
     RANDOM.nextBytes(nonce);
     try {
       byte[] text = cipher(Cipher.ENCRYPT_MODE, byId.get(id), nonce, purpose).doFinal(key);
-      byte[] both = ByteBuffer.allocate(nonce.length + text.length).put(nonce).put(text).array();
-      return new Encrypted(id, Base64.getEncoder().encodeToString(both));
+      byte[] nonceAndText =
+          ByteBuffer.allocate(nonce.length + text.length).put(nonce).put(text).array();
+      return new Encrypted(id, Base64.getEncoder().encodeToString(nonceAndText));
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("every JDK has AES-GCM", impossible);
     }
   }
 
-  /// Empty if it was encrypted with another secret.
+  /// Returns empty if `key` was encrypted with an unknown secret, or for another purpose.
   public Optional<byte[]> decrypt(Encrypted key, String purpose) {
     SecretKeySpec secret = byId.get(key.secret());
     if (secret == null) {
       return Optional.empty();
     }
-    byte[] both = Base64.getDecoder().decode(key.base64());
+    byte[] nonceAndText = Base64.getDecoder().decode(key.base64());
     try {
-      Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, both, purpose);
-      return Optional.of(cipher.doFinal(both, NONCE_OCTETS, both.length - NONCE_OCTETS));
+      Cipher cipher = cipher(Cipher.DECRYPT_MODE, secret, nonceAndText, purpose);
+      return Optional.of(
+          cipher.doFinal(nonceAndText, NONCE_OCTETS, nonceAndText.length - NONCE_OCTETS));
     } catch (AEADBadTagException _) {
       return Optional.empty();
     } catch (GeneralSecurityException impossible) {
@@ -94,13 +96,13 @@ public final class ClusterSecret {
     return cipher;
   }
 
-  /// `key` as the store keeps it.
+  /// Encrypts `key` for the store. Its public key serves as the purpose.
   public SigningKey encrypt(PrivateKey key, int flags) {
     return new SigningKey(
         key.dnskey(flags), encrypt(key.toBytes(), key.dnskey(flags).rdata().toString()));
   }
 
-  /// Empty if it was encrypted with another secret.
+  /// Returns empty if `key` was encrypted with an unknown secret.
   public Optional<PrivateKey> decrypt(SigningKey key) {
     Algorithm algorithm = Algorithm.of(key.dnskey().algorithm()).orElseThrow();
     return decrypt(key.privateKey(), key.dnskey().rdata().toString())

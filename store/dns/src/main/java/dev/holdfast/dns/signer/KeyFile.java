@@ -21,7 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.util.BigIntegers;
 
-/// The files of private keys: BIND's `.private` and `.key`, and Knot's `.pem` (PKCS #8).
+/// Reads and writes key files: BIND's `.private` and `.key`, and for reading also Knot's `.pem`
+/// (PKCS #8).
 public final class KeyFile {
 
   private static final Pattern PEM =
@@ -33,13 +34,15 @@ public final class KeyFile {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /// The value of a DNSKEY, on one line or in parentheses, after its type or at a line's start.
+  /// Matches the value of a DNSKEY record, which follows the word DNSKEY or begins a line.
+  /// Parentheses may continue the value over several lines.
   private static final Pattern DNSKEY =
       Pattern.compile("(?im)(?:^|\\hDNSKEY)\\h*(\\([^)]*|25[67]\\h+3\\h[^(\\n]*(?:\\([^)]*)?)");
 
   private KeyFile() {}
 
-  /// @throws IllegalArgumentException with the cause, which never has the key in it
+  /// @throws IllegalArgumentException if `text` is not a usable key. The message gives the cause,
+  ///   and never contains the key
   public static PrivateKey parse(String text) {
     Matcher pem = PEM.matcher(text);
     if (pem.find()) {
@@ -120,7 +123,7 @@ public final class KeyFile {
     return values;
   }
 
-  /// The name that BIND gives the files of a key, without their endings.
+  /// The name that BIND gives the files of a key, without the extension.
   public static String name(DomainName zone, Dnskey key) {
     String safe = zone.toString().replace("/", "%2F");
     return String.format(Locale.ROOT, "K%s+%03d+%05d", safe, key.algorithm(), key.tag());
@@ -131,7 +134,7 @@ public final class KeyFile {
     return "%s IN DNSKEY %s\n".formatted(zone, RdataText.print(RecordType.DNSKEY, key.rdata()));
   }
 
-  /// The text of a `.private` file. BIND and Knot use a key from the times that it states on.
+  /// The text of a `.private` file. BIND and Knot publish and use the key from the time `since` on.
   public static String privateText(PrivateKey key, Instant since) {
     return """
     Private-key-format: v1.3

@@ -30,19 +30,19 @@ public record ParentQuery(DomainName zone) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /// More records than any zone needs; they are stored.
+  /// The DS records are kept in the store, so their number is limited. No zone needs this many.
   private static final int MOST_RECORDS = 32;
 
   private static final int LONGEST_DS = 128;
 
-  /// One server, which may have addresses that this machine cannot reach.
+  /// One name server of the parent. This machine may be unable to reach some of its addresses.
   ///
-  /// @param name for people
+  /// @param name used only in messages
   public record Server(String name, List<InetSocketAddress> addresses) {}
 
-  /// The parent's servers, as `resolver` knows them.
+  /// Asks `resolver` for the name servers of the nearest zone above this one.
   ///
-  /// @param port on which name servers listen
+  /// @param port the port on which those servers listen
   public List<Server> servers(InetSocketAddress resolver, int port) throws IOException {
     for (Optional<DomainName> above = zone.parent();
         above.isPresent();
@@ -83,9 +83,10 @@ public record ParentQuery(DomainName zone) {
     return records(response, name, type);
   }
 
-  /// What `servers` publish. Each must answer at one address at least, and all answers count.
+  /// Returns the DS records that `servers` publish. Each server must answer at one of its addresses
+  /// at least. The result combines the answers from all addresses.
   ///
-  /// @throws IOException with the first server that does not
+  /// @throws IOException if a server does not answer, or is not authoritative for the parent
   public ParentView ask(List<Server> servers) throws IOException {
     List<List<Record>> answers = new ArrayList<>();
     for (Server server : servers) {
@@ -121,7 +122,7 @@ public record ParentQuery(DomainName zone) {
     } catch (IOException _) {
       return Optional.empty();
     }
-    // A server of the zone itself has no DS either, and says so with the zone's own SOA.
+    // A server of the child zone also answers that there is no DS, but with the child's SOA.
     boolean isChild =
         response.getSection(Section.AUTHORITY).stream()
             .anyMatch(record -> record.getType() == Type.SOA && record.getName().equals(name));

@@ -15,8 +15,9 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.util.BigIntegers;
 
-/// A key that signs deterministically. The JDK's ECDSA cannot, so Bouncy Castle does it (RFC 6979).
-/// Safe for use by several threads.
+/// A private key that always gives the same signature for the same data, so that all nodes send
+/// equal signatures. The JDK's ECDSA is randomized, so Bouncy Castle signs instead (RFC 6979). Safe
+/// for use by several threads.
 public final class PrivateKey {
 
   static final int OCTETS = 32;
@@ -27,13 +28,13 @@ public final class PrivateKey {
   private final byte[] octets;
   private final byte[] publicKey;
 
-  /// Loads the curve only where it is used.
+  /// A holder class, so that the curve is loaded only when an ECDSA key is used.
   private static final class P256 {
     static final ECDomainParameters CURVE =
         new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
   }
 
-  /// @throws IllegalArgumentException if `octets` are no key of that algorithm
+  /// @throws IllegalArgumentException if `octets` are not a key of that algorithm
   public PrivateKey(Algorithm algorithm, byte[] octets) {
     if (!isKey(algorithm, octets)) {
       throw new IllegalArgumentException("the octets are no private key for " + algorithm);
@@ -58,12 +59,12 @@ public final class PrivateKey {
             || (number.signum() > 0 && number.compareTo(P256.CURVE.getN()) < 0));
   }
 
-  /// The order of the curve P-256, which no other curve has.
+  /// The order of the curve P-256, by which [KeyFile] recognizes that curve.
   static BigInteger order() {
     return P256.CURVE.getN();
   }
 
-  /// As a DNSKEY has it (RFC 6605, RFC 8080).
+  /// The public key in the format of a DNSKEY record (RFC 6605, RFC 8080).
   private byte[] publicKey() {
     if (algorithm == Algorithm.ED25519) {
       byte[] point = new byte[OCTETS];

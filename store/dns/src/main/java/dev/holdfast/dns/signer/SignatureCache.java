@@ -3,14 +3,15 @@ package dev.holdfast.dns.signer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Signatures by the hash of key and signed data, so that none can be outdated. Safe for use by
-/// several threads.
+/// A cache of signatures. Each is stored under the hash of its key and of the signed data, so an
+/// entry never becomes outdated. Safe for use by several threads.
 ///
-/// When the newer half is full, the older one is dropped. A signature that is used moves to the
-/// newer half.
+/// The cache has two halves. When the newer half is full, it replaces the older half, whose
+/// signatures are dropped. A signature that is used moves to the newer half.
 final class SignatureCache {
 
-  /// A signature, its hash, the map's entry and slots, with the JVM's compact object headers.
+  /// The heap that one entry takes with the JVM's compact object headers: the signature, its hash,
+  /// and the map's node and slots.
   static final int OCTETS_PER_SIGNATURE = 150;
 
   /// The first 128 bits of a SHA-256.
@@ -24,7 +25,7 @@ final class SignatureCache {
     this.half = Math.max(1, maxOctets / OCTETS_PER_SIGNATURE / 2);
   }
 
-  /// Null if there is none.
+  /// Returns null if the cache has no such signature.
   byte[] find(Hash hash) {
     byte[] signature = newer.get(hash);
     if (signature == null) {

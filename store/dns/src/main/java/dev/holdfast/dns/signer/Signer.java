@@ -28,16 +28,16 @@ import java.util.function.Supplier;
 /// for use by several threads.
 public final class Signer {
 
-  /// Signatures for names that the zones do not have get one of so many parts of the memory, so
-  /// that queries for random names displace no others.
+  /// Signatures for names that do not exist in a zone have a separate cache, with one eighth of the
+  /// memory. Queries for random names therefore cannot evict the signatures of real names.
   private static final int PARTS = 8;
 
-  private static final long CHECK_LASTS_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long CHECK_VALID_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Supplier<ClusterSecret> secret;
   private final InstantSource clock;
-  private final SignatureCache ofZones;
-  private final SignatureCache ofOtherNames;
+  private final SignatureCache zoneCache;
+  private final SignatureCache otherNamesCache;
   private final Map<SigningKey, PrivateKey> decrypted = new ConcurrentHashMap<>();
   private final LongAdder made = new LongAdder();
 
@@ -48,13 +48,14 @@ public final class Signer {
   private volatile boolean troubled = true;
   private volatile long checkedNanos;
 
-  /// @param clock only decides whether signatures are still valid; it has no part in them
-  /// @param maxOctets of heap that signatures may take
+  /// @param clock decides whether signatures are valid at present. The times inside a signature
+  ///   come from the zone, not from this clock
+  /// @param maxOctets how many bytes of heap the cached signatures may take
   public Signer(Supplier<ClusterSecret> secret, InstantSource clock, long maxOctets) {
     this.secret = secret;
     this.clock = clock;
-    this.ofZones = new SignatureCache(maxOctets - maxOctets / PARTS);
-    this.ofOtherNames = new SignatureCache(maxOctets / PARTS);
+    this.zoneCache = new SignatureCache(maxOctets - maxOctets / PARTS);
+    this.otherNamesCache = new SignatureCache(maxOctets / PARTS);
   }
 
   /// A signer that can decrypt no key.
@@ -62,7 +63,8 @@ public final class Signer {
     return new Signer(() -> ClusterSecret.NONE, InstantSource.system(), 0);
   }
 
-  /// Why resolvers would not accept what this node can sign of `zone`, which has a signing.
+  /// Returns the reason why resolvers would reject this node's signatures of `zone`, if there is
+  /// one. The zone must be one that the nodes sign.
   public Optional<SigningProblem> problem(Zone zone) {
     Signing signing = zone.signing().orElseThrow();
     for (SigningKey key : signing.keys()) {
@@ -92,10 +94,11 @@ public final class Signer {
     return Optional.of(new SigningProblem(kind, text));
   }
 
-  /// Finds the problems of all zones, and drops keys that none has any more. To be called
-  /// regularly: compiled answers are not checked otherwise.
+  /// Returns the problems of all zones, and forgets the decrypted keys that no zone uses any more.
+  /// The node must call it regularly, because compiled answers are sent without a check of their
+  /// own only while the last check is recent and found nothing.
   ///
-  /// @param remark for clients of signed zones, about a fault that leaves answers valid
+  /// @param remark a warning to add to signed answers, about a fault that leaves them valid
   public SortedMap<DomainName, SigningProblem> check(Zones zones, Optional<String> remark) {
     SortedMap<DomainName, SigningProblem> problems = new TreeMap<>();
     Set<SigningKey> used = new HashSet<>();
@@ -115,7 +118,7 @@ public final class Signer {
   /// Whether the last [#check] found a problem, had a remark, or is too old: the process may have
   /// been suspended.
   public boolean isTroubled() {
-    return troubled || System.nanoTime() - checkedNanos > CHECK_LASTS_NANOS;
+    return troubled || System.nanoTime() - checkedNanos > CHECK_VALID_NANOS;
   }
 
   /// The remark of the last [#check].
@@ -123,19 +126,19 @@ public final class Signer {
     return warning;
   }
 
-  /// For work that waits for signatures: one thread for each processor.
+  /// The threads on which signatures are computed, one for each processor.
   public Executor threads() {
     return threads;
   }
 
-  /// Signatures computed since the start.
+  /// How many signatures this node has computed since it started.
   public long made() {
     return made.sum();
   }
 
-  /// Signatures in memory.
+  /// How many signatures are cached.
   public long kept() {
-    return ofZones.size() + ofOtherNames.size();
+    return zoneCache.size() + otherNamesCache.size();
   }
 
   /// Whether this node can decrypt `key`.
@@ -148,15 +151,16 @@ public final class Signer {
         decrypted.computeIfAbsent(key, _ -> secret.get().decrypt(key).orElse(null)));
   }
 
-  /// The signature of `data`; null if it is not kept and `mayCompute` is false.
+  /// Returns the signature of `data`, or null if it is not cached and `mayCompute` is false.
   ///
-  /// @param ofZone whether the zone has the owner, so that the signature will be needed again
-  byte[] signature(SigningKey key, byte[] data, boolean ofZone, boolean mayCompute) {
+  /// @param nameExists whether the signed name exists in the zone, so that the signature will
+  ///   probably be needed again
+  byte[] signature(SigningKey key, byte[] data, boolean nameExists, boolean mayCompute) {
     MessageDigest sha256 = Digest.sha256();
     sha256.update(key.dnskey().rdata().toBytes());
     ByteBuffer sum = ByteBuffer.wrap(sha256.digest(data));
     SignatureCache.Hash hash = new SignatureCache.Hash(sum.getLong(), sum.getLong());
-    SignatureCache cache = ofZone ? ofZones : ofOtherNames;
+    SignatureCache cache = nameExists ? zoneCache : otherNamesCache;
     byte[] signature = cache.find(hash);
     if (signature == null && mayCompute) {
       signature = key(key).orElseThrow().sign(data);

@@ -15,13 +15,13 @@ import java.util.Optional;
 
 /// Signs record sets of one version of a zone that has no [Signer#problem] (RFC 4034, section 3).
 ///
-/// @param mayCompute false to use only signatures that the node keeps
+/// @param mayCompute false to use only cached signatures
 public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
 
-  /// The fields of an RRSIG before the signer's name.
+  /// The length of the fields of an RRSIG before the signer's name.
   private static final int RRSIG_OCTETS = 18;
 
-  /// Type, class, TTL and length.
+  /// The length of a record's type, class, TTL and length fields.
   private static final int RECORD_OCTETS = 10;
 
   private static final short CLASS_IN = 1;
@@ -30,7 +30,8 @@ public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
     return zone.signing().orElseThrow();
   }
 
-  /// `set` as it is signed and sent: with a TTL that ends before its signatures.
+  /// Returns `set` with its TTL lowered to the longest that the signing policy permits, so that no
+  /// resolver caches the set beyond the end of its signatures.
   public RecordSet capped(RecordSet set) {
     int longest = signing().policy().longestTtlSeconds();
     return set.ttlSeconds() <= longest
@@ -38,15 +39,18 @@ public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
         : new RecordSet(set.type(), longest, set.rdata(), set.weights());
   }
 
-  /// The RRSIG records of `set`; empty if one would have to be computed and may not.
+  /// Returns the RRSIG records of `set`, or empty if a signature is not cached and may not be
+  /// computed.
   ///
-  /// @param set [#capped], and without weights. The store has its values in canonical form
-  /// @param ofZone whether the zone has `owner`; a wildcard's answers and denials have any name
-  public Optional<RecordSet> sign(DomainName owner, RecordSet set, boolean ofZone) {
+  /// @param set must be [#capped] and have no weights. Its values are signed as they are, because
+  ///   the store keeps them in canonical form
+  /// @param nameExists whether `owner` exists in the zone. Answers from a wildcard and denials may
+  ///   have any owner
+  public Optional<RecordSet> sign(DomainName owner, RecordSet set, boolean nameExists) {
     List<Rdata> signatures = new ArrayList<>(2);
     for (SigningKey key : signing().signers(set.type(), owner.equals(zone.name()))) {
       byte[] head = head(key, owner, set);
-      byte[] signature = signer.signature(key, data(head, owner, set), ofZone, mayCompute);
+      byte[] signature = signer.signature(key, data(head, owner, set), nameExists, mayCompute);
       if (signature == null) {
         return Optional.empty();
       }

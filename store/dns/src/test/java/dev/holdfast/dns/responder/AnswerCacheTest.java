@@ -64,7 +64,14 @@ class AnswerCacheTest {
   void doesNotCacheAnswersOfEarlierZones() {
     CompiledAnswer answer =
         new CompiledAnswer(
-            1, 0, new byte[40], Rcode.NOERROR, Optional.empty(), List.of(), ZoneVersion.ANY, false);
+            1,
+            0,
+            new byte[40],
+            Rcode.NOERROR,
+            Optional.empty(),
+            List.of(),
+            AnswerCache.ZoneVersion.ANY,
+            false);
     AnswerCache.Version earlier = cache.current();
     publish(1);
     AnswerCache.Version current = cache.current();
@@ -102,7 +109,7 @@ class AnswerCacheTest {
               Rcode.NOERROR,
               Optional.empty(),
               List.of(),
-              ZoneVersion.ANY,
+              AnswerCache.ZoneVersion.ANY,
               false);
       cache.add(cache.current(), answer);
     }
