@@ -19,19 +19,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Combines the contents of zones that are read one by one, with the result that [PlanFolder#read]
-/// has for the same files. A change costs what has changed.
+/// Combines the contents of zones that are read one by one. The result is the same as that of
+/// [PlanFolder#read] for the same files, but the work for a change is proportional to that change.
 ///
 /// Zones affect each other only if one lies within the other. A name that both have belongs to the
 /// inner zone, and the outer zone may have it only as a delegation or as glue. Contents that break
 /// this rule are refused: their zone keeps its previous contents until one of the two changes.
 public final class CombinedZones {
 
-  /// The contents in force, which never conflict. [PlannedContents#NONE] stands for a zone whose
-  /// files have not been read.
+  /// The contents that are in use, by zone. They never conflict with each other.
+  /// [PlannedContents#NONE] stands for a zone whose files have not been read yet.
   private final NavigableMap<DomainName, PlannedContents> accepted = new TreeMap<>();
 
-  /// Changes for the next [#combine]; empty for a zone that has no files any more.
+  /// The changes for the next [#combine]. An empty value means that the zone's files are gone.
   private final Map<DomainName, Optional<PlannedContents>> offered = new HashMap<>();
 
   private final Map<DomainName, Refusal> refused = new HashMap<>();
@@ -40,15 +40,15 @@ public final class CombinedZones {
 
   private record Refusal(PlannedContents contents, String reason) {}
 
-  /// A zone whose files have a name.
+  /// A zone whose files contain a certain name, with the record sets that they give it.
   private record Claim(DomainName zone, PlannedContents contents, RecordSets sets) {}
 
-  /// @param remarks receives a sentence for each thing that combining leaves out
+  /// @param remarks receives one sentence for each thing that is left out of the combined contents
   public CombinedZones(Consumer<String> remarks) {
     this.remarks = remarks;
   }
 
-  /// Has the endpoints, kept types, pools and files of all zones, and no remarks.
+  /// The endpoints, kept types, pools and files of all zones. It contains no remarks.
   public PlannedContents contents() {
     return contents;
   }
@@ -57,19 +57,21 @@ public final class CombinedZones {
     return accepted.getOrDefault(zone, PlannedContents.NONE) != PlannedContents.NONE;
   }
 
-  /// Why the newest contents of the zone are not in force.
+  /// The reason why the zone's newest contents were refused, if they were.
   public Optional<String> conflict(DomainName zone) {
     return Optional.ofNullable(refused.get(zone)).map(Refusal::reason);
   }
 
-  /// Whether the files in force have this endpoint, possibly on another side of a cut.
+  /// Whether the files in use contain this endpoint, even if the combined contents have it on the
+  /// other side of a zone cut.
   public boolean has(DomainName owner) {
     return claims(owner.plain()).stream()
         .anyMatch(claim -> !owner.isOuterSide() || claim.zone().equals(owner.outerZone()));
   }
 
-  /// The zone has files that have not been read. Until they are, outer zones get nothing at its
-  /// names but their delegation and its glue. Names that are in force there already stay.
+  /// Announces that `zone` has files that have not been read yet. Until they are, the names that
+  /// outer zones have within `zone` are left out, except for a delegation and its glue. The call
+  /// has no effect if an outer zone has such names in use already.
   public void expect(DomainName zone) {
     boolean isUnused =
         zonesAround(zone).stream().allMatch(outer -> within(accepted.get(outer), zone).isEmpty());
@@ -78,12 +80,14 @@ public final class CombinedZones {
     }
   }
 
-  /// @param read by a [ZoneReader]; empty if the zone has no files any more
+  /// Sets the contents of `zone` for the next [#combine].
+  ///
+  /// @param read the result of a [ZoneReader], or empty if the zone's files are gone
   public void offer(DomainName zone, Optional<PlannedContents> read) {
     offered.put(zone, read);
   }
 
-  /// Puts the offered contents in force, unless they conflict.
+  /// Accepts the offered contents, except those that conflict with another zone.
   ///
   /// @return the zones for which [#isRead] or [#conflict] may have changed
   public Set<DomainName> combine() {
@@ -112,7 +116,8 @@ public final class CombinedZones {
     return zones;
   }
 
-  /// Null stands for no entry, both as the argument and as the previous contents that it returns.
+  /// Replaces the accepted contents of `zone`, and returns the previous ones. In both places, null
+  /// means that there are none.
   private PlannedContents replace(DomainName zone, PlannedContents next) {
     return next == null ? accepted.remove(zone) : accepted.put(zone, next);
   }
@@ -126,8 +131,8 @@ public final class CombinedZones {
     });
   }
 
-  /// Whether a name of `zone` concerns another zone too. Most names do not, and need no search for
-  /// conflicts, cuts and glue.
+  /// Returns a test of whether a name of `zone` concerns another zone too. Most names do not, and
+  /// need no search for conflicts, cuts and glue.
   private Predicate<DomainName> isShared(
       DomainName zone, NavigableMap<DomainName, PlannedContents> before) {
     List<PlannedContents> outer = zonesAround(zone).stream().map(accepted::get).toList();
@@ -149,8 +154,10 @@ public final class CombinedZones {
     return next != null && next.isBelow(zone);
   }
 
-  /// The names that concern several zones and at which the result may differ from that for the
-  /// contents `before`, in their order.
+  /// Returns, in canonical order, the names that concern several zones and that the change may
+  /// affect.
+  ///
+  /// @param before the previous contents of the changed zones
   private List<DomainName> sharedNames(NavigableMap<DomainName, PlannedContents> before) {
     List<DomainName> names = new ArrayList<>();
     before.forEach((zone, previous) -> {
@@ -172,16 +179,16 @@ public final class CombinedZones {
       old.endpoints()
           .differences(
               now.endpoints(),
-              (owner, was, is) -> {
+              (owner, oldSets, newSets) -> {
                 add.accept(owner);
                 // A cut decides whether the names below it are glue.
-                if (hasNameServers(was) != hasNameServers(is)
+                if (hasNameServers(oldSets) != hasNameServers(newSets)
                     && !owner.equals(zone)
                     && (hasZoneWithin(accepted, owner) || isShared.test(owner))) {
                   within(now, owner).forEach(add);
                 }
                 for (PlannedContents other : outer) {
-                  if (was.isPresent() != is.isPresent() && delegatesAt(other, owner)) {
+                  if (oldSets.isPresent() != newSets.isPresent() && delegatesAt(other, owner)) {
                     names.addAll(within(other, owner));
                   }
                 }
@@ -199,7 +206,7 @@ public final class CombinedZones {
       for (int i = 0; i < claims.size() - 1; i++) {
         Claim outer = claims.get(i);
         Claim inner = claims.getLast();
-        if (Delegation.isOne(outer.sets()) && !cutsAbove(owner, outer).isEmpty()) {
+        if (Delegation.hasOnlyDelegationTypes(outer.sets()) && !cutsAbove(owner, outer).isEmpty()) {
           continue;
         }
         // The zone that has added the name is at fault. If neither has, the outer zone has changed
@@ -277,8 +284,8 @@ public final class CombinedZones {
     }
   }
 
-  /// Finds the claim that gets the name itself, and leaves in `claims` those that get the side of
-  /// an outer zone.
+  /// Returns the claim that gets the endpoint under its plain name, if any does. The claims that
+  /// remain in `claims` get the name as the outer side of a zone cut.
   private Optional<Claim> takePlain(DomainName owner, List<Claim> claims) {
     if (claims.isEmpty()) {
       return Optional.empty();
@@ -286,7 +293,7 @@ public final class CombinedZones {
     Claim inner = claims.getLast();
     for (DomainName cut : cutsAbove(owner, inner)) {
       if (isUnread(cut) || claims(cut).getLast().zone().isBelow(inner.zone())) {
-        boolean isGlue = !isUnread(cut) || Delegation.isOne(inner.sets());
+        boolean isGlue = !isUnread(cut) || Delegation.hasOnlyDelegationTypes(inner.sets());
         if (!isGlue) {
           claims.removeLast();
         }
@@ -302,7 +309,8 @@ public final class CombinedZones {
     return Optional.of(inner);
   }
 
-  /// An outer zone's record sets at the apex of a zone with YAML files leave its name servers too.
+  /// The types whose live record sets stay at `owner`. If an outer zone gives record sets to the
+  /// apex of an inner zone without naming name servers, the live NS set stays too.
   private Optional<SequencedSet<RecordType>> keptTypes(DomainName owner, Claim claim) {
     SequencedSet<RecordType> types = claim.contents().kept().get(owner);
     PlannedContents inner = accepted.get(owner);
@@ -372,10 +380,10 @@ public final class CombinedZones {
     return sets.isPresent() && sets.get().has(RecordType.NS);
   }
 
-  private static List<DomainName> within(PlannedContents zone, DomainName top) {
+  private static List<DomainName> within(PlannedContents zone, DomainName subtree) {
     List<DomainName> names = new ArrayList<>();
-    for (DomainName owner : zone.endpoints().tailMap(top, true).keySet()) {
-      if (!owner.isWithin(top)) {
+    for (DomainName owner : zone.endpoints().tailMap(subtree, true).keySet()) {
+      if (!owner.isWithin(subtree)) {
         break;
       }
       names.add(owner);

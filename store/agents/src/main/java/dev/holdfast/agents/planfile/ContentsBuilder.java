@@ -19,36 +19,37 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Collects contents from several files. An endpoint stands in one of them, except among the files
-/// of one zone in octoDNS's split layout: there each may add record sets to it.
+/// Collects the contents of several files. Each endpoint belongs in one file. The exception is a
+/// zone in octoDNS's split layout, where several files may add record sets to the same endpoint.
 final class ContentsBuilder {
 
   /// Where an endpoint was read.
   ///
-  /// @param file its path, for messages
-  /// @param unit files of the same unit may share an endpoint
-  /// @param zone of the file
+  /// @param file the file's path, for messages
+  /// @param unit only files with the same unit may share an endpoint
+  /// @param zone the zone that the file describes
   record Source(String file, String unit, DomainName zone) {}
 
   private final SortedMap<DomainName, RecordSets> endpoints = new TreeMap<>();
   private final SortedMap<DomainName, SequencedSet<RecordType>> kept = new TreeMap<>();
   private final SortedMap<DomainName, List<PooledRecordSet>> pools = new TreeMap<>();
   private final Map<DomainName, Source> sources = new HashMap<>();
-  private final Set<DomainName> tops = new HashSet<>();
+  private final Set<DomainName> apexes = new HashSet<>();
   private final Set<DomainName> shared = new HashSet<>();
 
   /// Adds the contents of an endpoint.
   ///
-  /// @throws InvalidRecordException if they cannot stand beside what another file says
+  /// @throws InvalidRecordException if they conflict with the contents of another file
   void add(DomainName owner, RecordSets contents, Source source) {
     Source other = sources.putIfAbsent(owner, source);
     if (other == null) {
       endpoints.put(owner, contents);
-    } else if (source.zone().isBelow(other.zone()) && Delegation.isOne(endpoints.get(owner))) {
+    } else if (source.zone().isBelow(other.zone())
+        && Delegation.hasOnlyDelegationTypes(endpoints.get(owner))) {
       sources.put(owner, source);
       RecordSets side = endpoints.put(owner, contents);
       add(owner.in(other.zone()), side, other);
-    } else if (other.zone().isBelow(source.zone()) && Delegation.isOne(contents)) {
+    } else if (other.zone().isBelow(source.zone()) && Delegation.hasOnlyDelegationTypes(contents)) {
       add(owner.in(source.zone()), contents, source);
     } else {
       endpoints.put(owner, together(owner, contents, source, other));
@@ -56,23 +57,24 @@ final class ContentsBuilder {
     }
   }
 
-  /// The endpoints that stand in several files of one zone.
+  /// The endpoints that appear in several files of one zone.
   Set<DomainName> shared() {
     return shared;
   }
 
-  /// Health checks choose the addresses of this record set, which is also in what [#add] gets.
+  /// Notes that health checks choose the addresses of this record set. The set must also be among
+  /// the contents that are passed to [#add].
   void addPooled(PooledRecordSet set) {
     pools.computeIfAbsent(set.owner(), _ -> new ArrayList<>(1)).add(set);
   }
 
-  /// The live record set of this type stays, if a file says anything else of the endpoint. If none
-  /// does, the whole endpoint stays.
+  /// Notes that the live record set of this type must stay. If the files have no other record set
+  /// at `owner`, the endpoint is left out of the plan, and so stays as a whole.
   void keep(DomainName owner, RecordType type) {
     kept.computeIfAbsent(owner, _ -> new LinkedHashSet<>()).add(type);
   }
 
-  /// Glue belongs to the zone that delegates, also if the file of the other zone lacks the name.
+  /// Moves glue to the side of the delegating zone, even if the inner zone's file lacks that name.
   private void separateGlue() {
     for (DomainName cut : endpoints.keySet().stream().filter(DomainName::isOuterSide).toList()) {
       DomainName zone = cut.outerZone();
@@ -87,7 +89,8 @@ final class ContentsBuilder {
     }
   }
 
-  /// An error for each name that lies in the zone of another file and below no delegation there.
+  /// Returns a problem for each name that the files of two zones contain, unless it is at or below
+  /// a delegation of the outer zone.
   List<PlanProblem> strays() {
     return endpoints.keySet().stream()
         .filter(side -> side.isOuterSide() && !isDelegated(side, side.outerZone()))
@@ -127,22 +130,21 @@ final class ContentsBuilder {
       return RecordSets.of(all);
     } catch (InvalidRecordException clash) {
       throw new InvalidRecordException(
-          "%s stands in %s too: %s".formatted(owner, other.file(), clash.getMessage()));
+          "%s is also in %s: %s".formatted(owner, other.file(), clash.getMessage()));
     }
   }
 
-  /// The name servers of this zone stay as they are where no file says what they are, as octoDNS
-  /// leaves them.
+  /// Keeps the live name servers of `zone` if no file states them, as octoDNS does.
   void keepNameServers(DomainName zone) {
-    tops.add(zone);
+    apexes.add(zone);
   }
 
   PlannedContents build(
       List<String> files, List<Path> included, List<String> ignored, List<PlanProblem> remarks) {
-    for (DomainName top : tops) {
-      RecordSets contents = endpoints.getOrDefault(top, RecordSets.NONE);
+    for (DomainName apex : apexes) {
+      RecordSets contents = endpoints.getOrDefault(apex, RecordSets.NONE);
       if (!contents.isEmpty() && !contents.has(RecordType.NS)) {
-        keep(top, RecordType.NS);
+        keep(apex, RecordType.NS);
       }
     }
     separateGlue();

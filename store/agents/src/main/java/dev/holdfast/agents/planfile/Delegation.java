@@ -11,20 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What a zone has at and below a cut: the delegation and its glue. A zone within it may have the
-/// same names.
+/// Recognizes delegations and their glue in plan files. These records belong to the outer zone, and
+/// the inner zone may have records of its own at the same names.
 public final class Delegation {
 
-  /// The last result of [#zones]. A planner asks again after each change, and nearly always has the
-  /// same list, which can have a file for each name.
+  /// The last result of [#zones]. A planner needs it after each change, nearly always for the same
+  /// list, which may be long: a split zone can have one file for each name.
   private static volatile ZonesOfFiles lastZones = new ZonesOfFiles(List.of(), Set.of());
 
   private record ZonesOfFiles(List<String> files, Set<DomainName> zones) {}
 
   private Delegation() {}
 
-  /// Whether these can be a zone's contents at or below a cut.
-  static boolean isOne(RecordSets contents) {
+  /// Whether `contents` have only the types of a delegation and its glue.
+  static boolean hasOnlyDelegationTypes(RecordSets contents) {
     return !contents.isEmpty()
         && contents.asList().stream()
             .allMatch(set ->
@@ -33,7 +33,7 @@ public final class Delegation {
                     || set.type().isAddress());
   }
 
-  /// Whether the files have `owner` as the side of an outer zone too.
+  /// Whether the files also contain `owner` as the outer side of a zone cut.
   static boolean isAtCut(PlannedContents files, DomainName owner) {
     return files.endpoints().tailMap(owner, true).keySet().stream()
         .limit(2)
@@ -47,11 +47,11 @@ public final class Delegation {
 
   /// Whether the files have a delegation at `owner`, unless a zone begins there.
   static boolean isAt(DomainName owner, RecordSets contents) {
-    return !owner.isOuterSide() && contents.has(RecordType.NS) && isOne(contents);
+    return !owner.isOuterSide() && contents.has(RecordType.NS) && hasOnlyDelegationTypes(contents);
   }
 
-  /// `files` where the store has a zone at each of `apexes`: what the files say there belongs to
-  /// the zone around it.
+  /// Adapts `files` to a store that has a zone at each of `apexes`. The delegations and the glue
+  /// that the files have at or below those names move to the side of the outer zone.
   public static PlannedContents besideZones(PlannedContents files, Set<DomainName> apexes) {
     if (apexes.isEmpty()) {
       return files;
@@ -71,7 +71,7 @@ public final class Delegation {
         }
         if (outer.isPresent()
             && !owner.isOuterSide()
-            && isOne(one.getValue())
+            && hasOnlyDelegationTypes(one.getValue())
             && !files.pools().containsKey(owner)) {
           separated = separated.minus(owner).plus(owner.in(outer.get()), one.getValue());
         }

@@ -6,13 +6,14 @@ import dev.holdfast.record.RecordSets;
 import java.util.HashSet;
 import java.util.Set;
 
-/// The delegations in plan files that are read again and again: a change costs what has changed.
+/// Tracks the delegations in plan files that are read repeatedly. Each call examines only the
+/// endpoints that have changed since the previous call.
 public final class Delegations {
 
   private final Set<DomainName> found = new HashSet<>();
   private SortedTable<DomainName, RecordSets> searched = SortedTable.empty();
 
-  /// Those to zones that have no file here. The store may have these zones.
+  /// Returns the delegations to zones that have no plan file. The store may have these zones.
   public Set<DomainName> toOtherZones(PlannedContents files) {
     searched.differences(
         files.endpoints(),

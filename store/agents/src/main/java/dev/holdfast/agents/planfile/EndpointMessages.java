@@ -20,7 +20,6 @@ public final class EndpointMessages {
     return endpoint.build();
   }
 
-  /// What an endpoint of the API holds.
   public static RecordSets contents(List<RecordSet> messages) {
     return RecordSets.of(messages.stream().map(EndpointMessages::recordSet).toList());
   }

@@ -10,16 +10,16 @@ import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A mapping with a fixed set of keys. An error names the key that is missing, unknown, or of the
-/// wrong kind.
+/// A YAML mapping with a fixed set of keys. Its errors name the key that is missing or unknown, or
+/// whose value is of the wrong kind.
 ///
-/// @param key the way to the mapping itself
+/// @param key the path of the mapping in its file, such as `www.values[1]`
 record Fields(String key, YamlTree.Mapping mapping) {
 
   private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(ms|s|m)");
 
-  /// @param key the way to `tree`
-  /// @throws YamlProblem if `tree` is no mapping
+  /// @param key the path of `tree` in its file
+  /// @throws YamlProblem if `tree` is not a mapping
   static Fields of(YamlTree tree, String key) {
     if (tree instanceof YamlTree.Mapping mapping) {
       return new Fields(key, mapping);
@@ -27,7 +27,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
     throw new YamlProblem(tree.line(), key, "it is %s; write a mapping".formatted(tree.kind()));
   }
 
-  /// The mapping below `name`; an empty one where there is nothing.
+  /// The mapping under `name`, or an empty mapping if that key is missing or has no value.
   Fields child(String name) {
     String below = YamlPath.below(key, name);
     return given(name)
@@ -36,7 +36,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
             () -> new Fields(below, new YamlTree.Mapping(mapping.line(), new LinkedHashMap<>())));
   }
 
-  /// The mapping less these keys.
+  /// This mapping without the given keys.
   Fields without(Collection<String> names) {
     if (names.stream().noneMatch(this::has)) {
       return this;
@@ -46,7 +46,9 @@ record Fields(String key, YamlTree.Mapping mapping) {
     return new Fields(key, new YamlTree.Mapping(mapping.line(), others));
   }
 
-  /// Refuses every key but these.
+  /// Throws if the mapping has a key that is not `known`.
+  ///
+  /// @param what names the mapping in the message
   void allowOnly(Collection<String> known, String what) {
     mapping
         .entries()
@@ -60,7 +62,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
         });
   }
 
-  /// Leaves out every key but these, with a remark.
+  /// Adds a remark for each key that is not `known`.
   void remarkOthers(Collection<String> known, String what, PlanRemarks.OnFile remarks) {
     mapping
         .entries()
@@ -87,7 +89,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
         .orElseThrow(() -> new YamlProblem(mapping.line(), key, "it lacks '%s'".formatted(name)));
   }
 
-  /// A problem with the value below `name`, which may be missing.
+  /// Creates a problem that points to the value under `name`, or to the mapping if that is missing.
   YamlProblem problem(String name, String reason) {
     int line = find(name).map(YamlTree::line).orElse(mapping.line());
     return new YamlProblem(line, YamlPath.below(key, name), reason);
@@ -97,7 +99,8 @@ record Fields(String key, YamlTree.Mapping mapping) {
     return mapping.entries().containsKey(name);
   }
 
-  /// The text of the first of these keys that is there; they mean the same.
+  /// The text under the first of `names` that is present. The names are synonyms, and one of them
+  /// is required.
   String text(List<String> names) {
     return names.stream()
         .filter(this::has)
@@ -107,17 +110,17 @@ record Fields(String key, YamlTree.Mapping mapping) {
             () -> new YamlProblem(mapping.line(), key, "it lacks '" + names.getFirst() + "'"));
   }
 
-  /// The text below `name`, or `otherwise` where there is nothing.
+  /// The text under `name`, or `otherwise` if that key is missing or has no value.
   String text(String name, String otherwise) {
-    return given(name).map(tree -> Values.text(tree, YamlPath.below(key, name))).orElse(otherwise);
+    return given(name).map(tree -> tree.asText(YamlPath.below(key, name))).orElse(otherwise);
   }
 
   private String text(String name) {
-    return Values.text(mapping.entries().get(name), YamlPath.below(key, name));
+    return mapping.entries().get(name).asText(YamlPath.below(key, name));
   }
 
-  /// A whole number from 0 to the largest an int can hold. Those that YAML 1.1 or a spreadsheet
-  /// writes as `3_600` or `3600.0` are whole too.
+  /// A whole number from 0 to [Integer#MAX_VALUE]. It may also be written `3_600`, as in YAML 1.1,
+  /// or `3600.0`, as spreadsheets export it.
   OptionalInt number(String name) {
     if (!has(name)) {
       return OptionalInt.empty();
@@ -128,7 +131,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
       throw new YamlProblem(
           mapping.entries().get(name).line(),
           YamlPath.below(key, name),
-          "'%s' is no whole number in 0..%d".formatted(written, Integer.MAX_VALUE));
+          "'%s' is not a whole number in 0..%d".formatted(written, Integer.MAX_VALUE));
     }
     return OptionalInt.of(Integer.parseInt(text));
   }
@@ -150,7 +153,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
     }
     String text = written.replaceFirst("\\s*%$", "");
     if (!text.matches("[0-9]{1,3}") || Integer.parseInt(text) > 100) {
-      throw problem(name, "'%s' is no share; write 0%% to 100%%".formatted(written));
+      throw problem(name, "'%s' is not a percentage; write 0%% to 100%%".formatted(written));
     }
     return OptionalInt.of(Integer.parseInt(text));
   }
@@ -163,7 +166,8 @@ record Fields(String key, YamlTree.Mapping mapping) {
     }
     Matcher parts = TIME.matcher(written);
     if (!parts.matches()) {
-      throw problem(name, "'%s' is no time; write it as 500ms, 10s or 5m".formatted(written));
+      throw problem(
+          name, "'%s' is not a duration; write it as 500ms, 10s or 5m".formatted(written));
     }
     long number = Long.parseLong(parts.group(1));
     Duration time =

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Reads `octodns.healthcheck` of a record with pools, and what `holdfast` adds to it. The defaults
-/// are those of octoDNS.
+/// Reads `octodns.healthcheck` of a record with pools, together with the additional options under
+/// `holdfast`. The defaults are those of octoDNS.
 final class HealthCheckReader {
 
   static final String KEY = "healthcheck";
@@ -21,13 +21,13 @@ final class HealthCheckReader {
   private static final String PATH = "path";
   private static final String PORT = "port";
 
-  /// Those that octoDNS knows for some providers.
+  /// The protocols that octoDNS supports with some providers, and Holdfast does not.
   private static final Set<String> OTHER_PROTOCOLS = Set.of("ICMP", "UDP");
 
   private HealthCheckReader() {}
 
-  /// Whether the record has a check that Holdfast lacks. Then it is left as it is: the other
-  /// records of the file can go on.
+  /// Whether the record's check uses a protocol that Holdfast lacks. Such a record is left out with
+  /// a remark, so that the other records of the file can still be used.
   static boolean isOfOtherKind(Fields record, PlanRemarks.OnFile remarks) {
     Fields options = record.child(OctodnsOptions.KEY).child(KEY);
     String protocol = options.text(PROTOCOL, "").toUpperCase(Locale.ROOT);
@@ -37,7 +37,7 @@ final class HealthCheckReader {
       remarks.add(
           options.mapping().line(),
           YamlPath.below(options.key(), PROTOCOL),
-          "there are no checks by %s here, so the record is left out, and what is live there stays; write HTTPS, HTTP or TCP"
+          "health checks over %s are not supported, so the record is left out and the live record stays; write HTTPS, HTTP or TCP"
               .formatted(protocol));
     }
     return isOther;
@@ -94,7 +94,9 @@ final class HealthCheckReader {
     String path = options.text(PATH, otherwise);
     if (!path.matches("/[!-~]*")) {
       throw options.problem(
-          PATH, "'%s' is no path; write / and ASCII characters without blanks".formatted(path));
+          PATH,
+          "'%s' is not a path; begin it with / and use only ASCII characters without spaces"
+              .formatted(path));
     }
     return path;
   }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Reads the key `holdfast` of a record with pools: what octoDNS has no keys for.
+/// Reads the key `holdfast` of a record with pools. It holds the options that octoDNS does not
+/// have.
 record HoldfastOptions(Fields fields) {
 
   static final String KEY = "holdfast";
@@ -46,7 +47,7 @@ record HoldfastOptions(Fields fields) {
     }
   }
 
-  /// Set if a protocol is given that octoDNS does not have.
+  /// The protocol given here, which must be one that octoDNS does not have.
   Optional<Protocol> protocol() {
     if (!fields.has(PROTOCOL)) {
       if (fields.has(SERVICE)) {
@@ -83,7 +84,8 @@ record HoldfastOptions(Fields fields) {
     return fields.has(CAPACITY);
   }
 
-  /// @param protocol of the health check; with TLS there, capacity is read with TLS too
+  /// @param protocol the protocol of the health check; if it uses TLS, so does the request for the
+  ///   capacity
   Optional<Capacity> capacity(Protocol protocol, String host, int checkPort) {
     if (!hasCapacity()) {
       return Optional.empty();
@@ -93,7 +95,7 @@ record HoldfastOptions(Fields fields) {
     String pointer = capacity.text(List.of(POINTER));
     if (!pointer.startsWith("/")) {
       throw capacity.problem(
-          POINTER, "'%s' is no JSON pointer; write it as /free/requests".formatted(pointer));
+          POINTER, "'%s' is not a JSON pointer; write it as /free/requests".formatted(pointer));
     }
     return Optional.of(
         new Capacity(

@@ -3,8 +3,8 @@ package dev.holdfast.agents.planfile;
 import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.InvalidRecordException;
 
-/// Internationalised names, which octoDNS writes as people read them: `bücher`, not
-/// `xn--bcher-kva`.
+/// Converts internationalised names. Files of octoDNS have them in Unicode (`bücher`), and DNS
+/// needs their A-labels (`xn--bcher-kva`).
 final class Idn {
 
   private Idn() {}

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planfile;
 
 import java.util.List;
 
-/// octoDNS's own configuration file, which its documentation puts beside the zone files.
+/// Recognizes octoDNS's own configuration file, which its documentation puts beside the zone files.
 final class OctodnsConfiguration {
 
   private static final String DEFAULT_TTL = "default_ttl";
@@ -13,7 +13,8 @@ final class OctodnsConfiguration {
     return !providers(root).isEmpty();
   }
 
-  /// Adds remarks: the file is ignored, and which of its settings change the meaning of the zones.
+  /// Adds a remark that the file is ignored, and one for each `default_ttl` that differs from
+  /// Holdfast's default.
   static void remark(YamlTree.Mapping root, PlanRemarks.OnFile remarks) {
     remarks.add(root.line(), "", "this is octoDNS's configuration, not a zone; it is ignored");
     for (YamlTree.Mapping provider : providers(root)) {

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What stands below the key `octodns` of a record set: options for octoDNS itself and for its
-/// providers. Those that decide whether the record is published here are followed; the others are
-/// left out with a remark.
+/// Reads the key `octodns` of a record set, which has options for octoDNS and its providers. The
+/// options that decide whether the record is published are followed. All others are ignored with a
+/// remark.
 final class OctodnsOptions {
 
   static final String KEY = "octodns";
 
-  /// The name by which the lists `included` and `excluded` can mean this store.
+  /// The provider name that stands for Holdfast in the lists `included` and `excluded`.
   private static final String PROVIDER = "holdfast";
 
   private OctodnsOptions() {}
 
-  /// Whether octoDNS leaves the live record as it is, whatever the file says of it.
+  /// Whether the record is left out of the plan, so that the live record set stays as it is.
   static boolean leavesOut(Fields record, PlanRemarks.OnFile remarks) {
     YamlTree tree = record.find(KEY).orElse(new YamlTree.Nothing(0));
     String key = YamlPath.below(record.key(), KEY);
@@ -40,10 +40,10 @@ final class OctodnsOptions {
   }
 
   private static boolean follow(Fields options, PlanRemarks.OnFile remarks) {
-    boolean left = false;
+    boolean isLeftOut = false;
     for (Map.Entry<String, YamlTree> option : options.mapping().entries().entrySet()) {
       String key = YamlPath.below(options.key(), option.getKey());
-      left |=
+      isLeftOut |=
           switch (option.getKey()) {
             case "ignored" -> isTrue(option.getValue(), key);
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
@@ -57,13 +57,13 @@ final class OctodnsOptions {
             }
           };
     }
-    if (left) {
+    if (isLeftOut) {
       remarks.add(
           options.mapping().line(),
           options.key(),
-          "the record is left out, and what is live there stays, as octoDNS does");
+          "the record is left out and the live record stays, as in octoDNS");
     }
-    return left;
+    return isLeftOut;
   }
 
   private static boolean isExcluded(YamlTree value, String key, PlanRemarks.OnFile remarks) {
@@ -91,7 +91,7 @@ final class OctodnsOptions {
   private static List<String> providers(YamlTree value, String key) {
     return value instanceof YamlTree.Nothing
         ? List.of()
-        : Values.list(value, key).stream().map(item -> Values.text(item, key)).toList();
+        : value.asList(key).stream().map(item -> item.asText(key)).toList();
   }
 
   private static void remark(String name, YamlTree value, String key, PlanRemarks.OnFile remarks) {
@@ -108,12 +108,13 @@ final class OctodnsOptions {
         && text.text().toLowerCase(Locale.ROOT).equals("true");
   }
 
-  /// YAML 1.1, which octoDNS reads, has several words for it.
+  /// Reads a boolean of YAML 1.1, the version that octoDNS uses. It has several words for each
+  /// value.
   private static boolean isTrue(YamlTree value, String key) {
     if (value instanceof YamlTree.Nothing) {
       return false;
     }
-    String text = Values.text(value, key);
+    String text = value.asText(key);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on" -> true;
       case "false", "no", "off" -> false;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The name of a plan file, which is that of its zone: `eu.example.yaml` in octoDNS's layout, or
-/// `eu.example.zone` as a zone file. Mail programs may have added `.txt`. octoDNS writes the names
-/// of zones in Unicode.
+/// The name of a plan file, which gives its zone: `eu.example.yaml` for octoDNS's layout, or
+/// `eu.example.zone` for a zone file. The name may be in Unicode, and may end in an additional
+/// `.txt`, which some mail programs append.
 ///
 /// @param stem the part before the extension; it may have the final dot of the zone's name
 record PlanFileName(String stem, boolean isZoneFile) {
@@ -18,7 +18,7 @@ record PlanFileName(String stem, boolean isZoneFile) {
   private static final Pattern FORM =
       Pattern.compile("([^.].*?)\\.(yaml|yml|zone)(?:\\.txt)?", Pattern.CASE_INSENSITIVE);
 
-  /// Empty for a file that is not named so.
+  /// Returns empty if the file's name has another form.
   static Optional<PlanFileName> of(Path file) {
     Matcher name = FORM.matcher(file.getFileName().toString());
     return name.matches()

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
-/// A folder of plan files, or a single one. [PlanFileName] says which zone a file is of. Of a zone
-/// file the SOA is left out, for it belongs to the zone and not to a plan.
+/// Reads a folder of plan files, or a single plan file. The [PlanFileName] determines the zone of
+/// each file. The SOA of a zone file is left out, because it belongs to the zone and not to a plan.
 public final class PlanFolder {
 
   private final ContentsBuilder contents = new ContentsBuilder();
@@ -32,7 +32,7 @@ public final class PlanFolder {
   private final List<Path> included = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
 
-  /// The entries of YAML files when they were read last, and as they are.
+  /// The entries of each YAML file at the previous reading; `entries` collects those of this one.
   private final Map<String, YamlEntries> before;
 
   private final Map<String, YamlEntries> entries = new HashMap<>();
@@ -41,9 +41,9 @@ public final class PlanFolder {
     this.before = before;
   }
 
-  /// What the plan files in `place`, a folder or a file, say together.
+  /// Returns the combined contents of the plan files in `place`, which is a folder or one file.
   ///
-  /// @throws InvalidPlanException if something in them is not understood
+  /// @throws InvalidPlanException if something in them is invalid or not supported
   /// @throws IOException if they cannot be read
   public static PlannedContents read(Path place) throws IOException {
 
@@ -70,14 +70,16 @@ public final class PlanFolder {
         : PlanFileName.of(entry).map(PlanFileName::zone);
   }
 
-  /// @param entries those of each YAML file
-  /// @param shared the endpoints that stand in several files
+  /// The result of [#readZone].
+  ///
+  /// @param entries the entries of each YAML file
+  /// @param shared the endpoints that appear in several files
   record OfZone(
       PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
 
-  /// What these files of one zone say together.
+  /// Reads the files of one zone, and combines their contents.
   ///
-  /// @param entries what YAML files had when they were read last
+  /// @param entries the entries that the YAML files had at the previous reading
   /// @param includes receives each included file before it is read
   static OfZone readZone(
       DomainName zone,
@@ -97,7 +99,8 @@ public final class PlanFolder {
     return new OfZone(folder.build(files.first()), folder.entries, folder.contents.shared());
   }
 
-  /// A zone file that is a symbolic link includes the files beside its target.
+  /// Locates an included file. If the zone file is a symbolic link, the included file may be beside
+  /// the link's target.
   private static Path located(Path zoneFile, Path named) {
     try {
       return Files.exists(named)

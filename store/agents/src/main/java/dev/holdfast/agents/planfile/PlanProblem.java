@@ -2,9 +2,10 @@ package dev.holdfast.agents.planfile;
 
 /// A problem or remark on a plan file, with its place.
 ///
-/// @param line counted from 1; 0 where the file as a whole is meant
-/// @param key the path within a YAML file (`www.values[1]`); empty elsewhere
-/// @param reason cut where it is long, as the key is: a file can hold anything, and both quote it
+/// @param line counted from 1, or 0 for the file as a whole
+/// @param key the path within a YAML file, such as `www.values[1]`; empty for other files
+/// @param reason like the key, it is shortened if it is long, because both may quote arbitrary text
+///   from the file
 public record PlanProblem(String file, int line, String key, String reason) {
 
   private static final int MAX_CHARACTERS = 500;

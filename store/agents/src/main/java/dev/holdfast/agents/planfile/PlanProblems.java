@@ -4,7 +4,8 @@ import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the problems of plan files. Beyond a limit it only counts.
+/// Collects the problems of plan files. It keeps the first [#LIMIT] problems, and only counts the
+/// others.
 final class PlanProblems {
 
   static final int LIMIT = 100;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/// Collects what was left out of plan files or looks wrong in them, while the files are used. Files
-/// of octoDNS repeat the same options at hundreds of names, so equal remarks on one file become
-/// one, which names the first place.
+/// Collects remarks on plan files: things that were left out or look wrong, but do not make a file
+/// unusable. Files of octoDNS repeat the same options at hundreds of names, so equal remarks on one
+/// file are merged into one, which names the first place.
 final class PlanRemarks {
 
   static final int LIMIT = 1000;

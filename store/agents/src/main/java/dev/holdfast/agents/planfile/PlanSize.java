@@ -13,7 +13,7 @@ public final class PlanSize {
 
   private PlanSize() {}
 
-  /// Why the contents are no plan, if they are none.
+  /// Returns the reason why `endpoints` are too large for one plan, if they are.
   public static Optional<String> problem(Map<DomainName, RecordSets> endpoints) {
     if (endpoints.size() > Limit.PLAN_ENDPOINTS.usual()) {
       return Optional.of(

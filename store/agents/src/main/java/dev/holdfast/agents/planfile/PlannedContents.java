@@ -30,15 +30,17 @@ import java.util.stream.Stream;
 
 /// The combined contents of plan files.
 ///
-/// @param endpoints by owner name in canonical order; empty [RecordSets] retire the endpoint
-/// @param kept the record sets of these endpoints that stay as they are live, by owner name:
-///   [#completed] adds them
-/// @param pools record sets that depend on health checks, by owner name; `endpoints` has what is
-///   chosen of them, which is every address of the first pool until [#withoutDown] changes it
-/// @param files those it was read from
-/// @param included files that were read because others name them or because of their folder
-/// @param ignored files beside them that are no plan files
-/// @param remarks what was left out or looks wrong in the files
+/// @param endpoints the record sets by owner name, in canonical order. Empty [RecordSets] retire
+///   the endpoint
+/// @param kept by owner name, the types whose live record sets must stay; [#completed] adds those
+///   sets to `endpoints`
+/// @param pools by owner name, the record sets that depend on health checks. `endpoints` has their
+///   selected addresses, which are all addresses of the first pool until [#withoutDown] is applied
+/// @param files the plan files that were read
+/// @param included the files that were read because a zone file includes them, or because they are
+///   in the folder of a split zone
+/// @param ignored the files in the same folder that are not plan files
+/// @param remarks what was left out of the files, or looks wrong in them
 public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,
     SortedTable<DomainName, SequencedSet<RecordType>> kept,
@@ -48,7 +50,7 @@ public record PlannedContents(
     List<String> ignored,
     List<PlanProblem> remarks) {
 
-  /// Those of no file.
+  /// The contents of no files at all.
   public static final PlannedContents NONE =
       new PlannedContents(
           SortedTable.empty(),
@@ -74,7 +76,7 @@ public record PlannedContents(
     return endpoints.isEmpty();
   }
 
-  /// The part of these contents that concerns some endpoints.
+  /// These contents, restricted to the endpoints `owners`.
   public PlannedContents only(Collection<DomainName> owners) {
     return new PlannedContents(
         part(endpoints, owners),
@@ -97,17 +99,17 @@ public record PlannedContents(
     return SortedTable.ofSorted(sorted, sorted.stream().map(values).toList());
   }
 
-  /// These contents with others at the endpoints that `part` names.
+  /// These contents, with the record sets and kept types of `part` at the endpoints that it names.
   public PlannedContents with(PlannedContents part) {
-    SortedTable<DomainName, SequencedSet<RecordType>> left = kept;
+    SortedTable<DomainName, SequencedSet<RecordType>> newKept = kept;
     for (DomainName owner : part.endpoints.keySet()) {
       SequencedSet<RecordType> types = part.kept.get(owner);
-      left = types == null ? left.minus(owner) : left.plus(owner, types);
+      newKept = types == null ? newKept.minus(owner) : newKept.plus(owner, types);
     }
     return new PlannedContents(
         endpoints.plusAll(
             List.copyOf(part.endpoints.keySet()), List.copyOf(part.endpoints.values())),
-        left,
+        newKept,
         pools,
         files,
         included,
@@ -115,23 +117,24 @@ public record PlannedContents(
         remarks);
   }
 
-  /// These contents without some endpoints, and with plain entries for others.
+  /// These contents without the endpoints `removed`, and with the entries `added`, which must be
+  /// [plain][PlannedEntry#isPlain].
   PlannedContents replaced(Set<DomainName> removed, SortedMap<DomainName, PlannedEntry> added) {
-    SortedTable<DomainName, RecordSets> left = endpoints;
-    SortedTable<DomainName, List<PooledRecordSet>> leftPools = pools;
+    SortedTable<DomainName, RecordSets> newEndpoints = endpoints;
+    SortedTable<DomainName, List<PooledRecordSet>> newPools = pools;
     for (DomainName owner : removed) {
-      left = added.containsKey(owner) ? left : left.minus(owner);
-      leftPools = leftPools.containsKey(owner) ? leftPools.minus(owner) : leftPools;
+      newEndpoints = added.containsKey(owner) ? newEndpoints : newEndpoints.minus(owner);
+      newPools = newPools.containsKey(owner) ? newPools.minus(owner) : newPools;
     }
     for (PlannedEntry entry : added.values()) {
       List<PooledRecordSet> pooled = entry.pooled();
-      leftPools = pooled.isEmpty() ? leftPools : leftPools.plus(entry.owner(), pooled);
+      newPools = pooled.isEmpty() ? newPools : newPools.plus(entry.owner(), pooled);
     }
     return new PlannedContents(
-        left.plusAll(
+        newEndpoints.plusAll(
             List.copyOf(added.keySet()), added.values().stream().map(PlannedEntry::sets).toList()),
         kept,
-        leftPools,
+        newPools,
         files,
         included,
         ignored,
@@ -149,7 +152,7 @@ public record PlannedContents(
     return new PlannedContents(endpoints, kept, pools, others, included, ignored, remarks);
   }
 
-  /// Compares by identity, and so takes no time.
+  /// Compares the tables by identity, and therefore in constant time.
   boolean hasTablesAndFilesOf(PlannedContents other) {
     return endpoints == other.endpoints
         && kept == other.kept
@@ -161,7 +164,7 @@ public record PlannedContents(
     return new PlannedContents(endpoints, kept, pools, files, included, others, remarks);
   }
 
-  /// The endpoints of which these contents say something else than `before`.
+  /// The endpoints of these contents that are new or different compared with `before`.
   public Set<DomainName> changesSince(PlannedContents before) {
     Set<DomainName> changed = new HashSet<>();
     addChanges(before.endpoints, endpoints, changed);
@@ -172,35 +175,37 @@ public record PlannedContents(
   }
 
   private static <V> void addChanges(
-      SortedTable<DomainName, V> before, SortedTable<DomainName, V> after, Set<DomainName> all) {
+      SortedTable<DomainName, V> before,
+      SortedTable<DomainName, V> after,
+      Set<DomainName> changed) {
     before.differences(
         after,
-        (owner, was, is) -> {
-          if (!was.equals(is)) {
-            all.add(owner);
+        (owner, oldValue, newValue) -> {
+          if (!oldValue.equals(newValue)) {
+            changed.add(owner);
           }
         });
   }
 
-  /// These contents with the record sets that stay at the endpoints of `live`, so that they say all
-  /// of each of these endpoints, as a plan does.
+  /// Adds the kept record sets from `live` to these contents. A plan replaces an endpoint as a
+  /// whole, so it must also contain the sets that stay.
   ///
-  /// @throws InvalidPlanException if what stays cannot stand beside what is new
+  /// @throws InvalidPlanException if a set that stays conflicts with a new one
   public PlannedContents completed(Map<DomainName, RecordSets> live) {
     SortedTable<DomainName, RecordSets> complete = endpoints;
-    SortedTable<DomainName, SequencedSet<RecordType>> left = kept;
-    for (Map.Entry<DomainName, RecordSets> now : live.entrySet()) {
-      DomainName owner = now.getKey();
+    SortedTable<DomainName, SequencedSet<RecordType>> newKept = kept;
+    for (Map.Entry<DomainName, RecordSets> endpoint : live.entrySet()) {
+      DomainName owner = endpoint.getKey();
       SequencedSet<RecordType> types = kept.get(owner);
       RecordSets planned = endpoints.get(owner);
       if (types != null) {
-        left = left.minus(owner);
+        newKept = newKept.minus(owner);
       }
       if (types != null && planned != null) {
-        complete = complete.plus(owner, completed(owner, planned, types, now.getValue()));
+        complete = complete.plus(owner, completed(owner, planned, types, endpoint.getValue()));
       }
     }
-    return new PlannedContents(complete, left, pools, files, included, ignored, remarks);
+    return new PlannedContents(complete, newKept, pools, files, included, ignored, remarks);
   }
 
   /// These contents with the weights that backends report. They show in `endpoints` after
@@ -216,12 +221,12 @@ public record PlannedContents(
     return new PlannedContents(endpoints, kept, weighted, files, included, ignored, remarks);
   }
 
-  /// These contents as they are to be published while the backends of these checks are down.
+  /// These contents as they must be published while the backends of the checks in `down` are down.
   public PlannedContents withoutDown(Set<HealthCheck> down) {
     if (pools.isEmpty()) {
       return this;
     }
-    SortedTable<DomainName, SequencedSet<RecordType>> left = kept;
+    SortedTable<DomainName, SequencedSet<RecordType>> newKept = kept;
     List<RecordSets> chosen = new ArrayList<>(pools.size());
     for (Map.Entry<DomainName, List<PooledRecordSet>> pooled : pools.entrySet()) {
       DomainName owner = pooled.getKey();
@@ -242,13 +247,13 @@ public record PlannedContents(
             };
       }
       if (!types.equals(before == null ? NO_TYPES : before)) {
-        left = types.isEmpty() ? left.minus(owner) : left.plus(owner, types);
+        newKept = types.isEmpty() ? newKept.minus(owner) : newKept.plus(owner, types);
       }
       chosen.add(sets);
     }
     return new PlannedContents(
         endpoints.plusAll(List.copyOf(pools.keySet()), chosen),
-        left,
+        newKept,
         pools,
         files,
         included,
@@ -260,7 +265,7 @@ public record PlannedContents(
     return sets.find(by.type()).equals(Optional.of(by)) ? sets : sets.with(by);
   }
 
-  /// These contents with others at some endpoints.
+  /// These contents, with the record sets of `others` at their endpoints.
   public PlannedContents with(Map<DomainName, RecordSets> others) {
     List<DomainName> owners = others.keySet().stream().sorted().toList();
     return new PlannedContents(
@@ -328,7 +333,7 @@ public record PlannedContents(
     return complete;
   }
 
-  /// What a pooled record set begins with where it has no live one to keep.
+  /// The set to publish if a pooled record set must stay as it is, but is not live yet.
   private Optional<RecordSet> whole(DomainName owner, RecordType type) {
     return Optional.ofNullable(pools.get(owner)).stream()
         .flatMap(List::stream)
@@ -337,7 +342,8 @@ public record PlannedContents(
         .findFirst();
   }
 
-  /// The digest of a plan that has been staged with these contents in this order.
+  /// The digest that the store computes for a plan with these contents, if they are staged in
+  /// canonical order.
   public Digest digest() {
     Digest digest = PlanDigest.EMPTY;
     for (Map.Entry<DomainName, RecordSets> endpoint : endpoints.entrySet()) {
@@ -346,8 +352,8 @@ public record PlannedContents(
     return digest;
   }
 
-  /// The contents as they are staged, in canonical order, made one at a time and anew for each
-  /// iterator.
+  /// The contents as API messages in canonical order. Each iterator converts them one at a time, so
+  /// that a large plan is never in memory twice.
   public Iterable<PlannedEndpoint> messages() {
     return () ->
         endpoints.entrySet().stream()

@@ -5,12 +5,13 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
 
-/// What a YAML plan file says of one name.
+/// One entry of a YAML plan file: a name with its record sets.
 ///
-/// @param line where it was when it was read; lines may have been added before it since
+/// @param line the entry's line when it was parsed. An unchanged entry is not parsed again, so the
+///   number may be outdated
 /// @param records empty if the endpoint is retired
-/// @param sets those of `records` that the file states or chooses from pools
-/// @param remarks on the entry
+/// @param sets the record sets of `records`, without those that are only kept
+/// @param remarks the remarks on this entry
 record PlannedEntry(
     DomainName owner,
     int line,
@@ -18,7 +19,8 @@ record PlannedEntry(
     RecordSets sets,
     List<PlanProblem> remarks) {
 
-  /// Whether it concerns nothing but the record sets it has.
+  /// Whether the entry has no remarks and keeps no live record sets. A change of such an entry can
+  /// be applied without combining the zone's files anew.
   boolean isPlain() {
     return remarks.isEmpty()
         && records.stream().noneMatch(record -> record instanceof PlannedRecord.Kept);

@@ -14,8 +14,8 @@ sealed interface PlannedRecord {
   /// The file has pools, and health checks choose from them.
   record Pooled(PooledRecordSet set) implements PlannedRecord {}
 
-  /// The live set stays.
+  /// The file leaves the set out, so the live set stays.
   ///
-  /// @param type empty where it is a type that no live record can have
+  /// @param type empty if the file names a type that Holdfast does not know
   record Kept(Optional<RecordType> type) implements PlannedRecord {}
 }

@@ -59,7 +59,7 @@ final class PoolReader {
     return new PooledRecordSet(source, owner, lastResort, pools.chain(dynamic), own.policy());
   }
 
-  /// The pool of the rule, its fallback, the fallback of that, and so on.
+  /// Returns the pool that the rule names, followed by its chain of fallbacks.
   private List<Pool> chain(Fields dynamic) {
     SequencedMap<String, Pool> all = new LinkedHashMap<>();
     pools.mapping().entries().keySet().forEach(name -> all.put(name, pool(name)));
@@ -94,7 +94,7 @@ final class PoolReader {
   private static Fields rule(Fields dynamic) {
     YamlTree tree = dynamic.required(RULES);
     String key = YamlPath.below(dynamic.key(), RULES);
-    List<YamlTree> rules = Values.list(tree, key);
+    List<YamlTree> rules = tree.asList(key);
     for (int i = 0; i < rules.size(); i++) {
       Fields rule = Fields.of(rules.get(i), YamlPath.item(key, i));
       for (String place : List.of("geos", "subnets")) {
@@ -121,7 +121,7 @@ final class PoolReader {
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
     String key = YamlPath.below(pool.key(), VALUES);
     List<Pool.Member> members = new ArrayList<>();
-    for (YamlTree value : Values.list(pool.required(VALUES), key)) {
+    for (YamlTree value : pool.required(VALUES).asList(key)) {
       members.add(member(Fields.of(value, YamlPath.item(key, members.size()))));
     }
     if (members.isEmpty()) {

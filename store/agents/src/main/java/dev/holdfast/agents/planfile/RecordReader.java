@@ -3,23 +3,27 @@ package dev.holdfast.agents.planfile;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// Reads one record set: `{type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}`, with or without
 /// weights.
 final class RecordReader {
 
-  /// octoDNS's, where a file does not say.
+  /// octoDNS's default, for record sets without a `ttl`.
   static final int DEFAULT_TTL_SECONDS = 3600;
 
   private static final List<String> KEYS = List.of("type", "ttl", "value", "values");
 
-  /// Keys that octoDNS passes over as it does any it does not know, and that cannot be one of
-  /// [#KEYS] with a wrong name.
+  /// Keys for notes, which are accepted and ignored. octoDNS ignores every unknown key. Holdfast
+  /// ignores only these, because they cannot be a misspelling of one of [#KEYS].
   private static final List<String> NOTES =
       List.of("comment", "comments", "description", "note", "notes");
 
@@ -36,7 +40,7 @@ final class RecordReader {
     this.remarks = remarks;
   }
 
-  /// @throws YamlProblem if it is not understood
+  /// @throws YamlProblem if the record set is invalid or not supported
   static PlannedRecord read(
       DomainName zone, DomainName owner, String key, YamlTree tree, PlanRemarks.OnFile remarks) {
     if (!(tree instanceof YamlTree.Mapping mapping)) {
@@ -92,7 +96,7 @@ final class RecordReader {
     }
   }
 
-  /// octoDNS takes a list below `value` too, and one value below `values`.
+  /// As in octoDNS, both `value` and `values` may hold either one value or a list.
   private ValueList values(ValueReader reader) {
     Optional<YamlTree> one = fields.find("value");
     Optional<YamlTree> many = fields.find("values");
@@ -109,7 +113,7 @@ final class RecordReader {
     if (given instanceof YamlTree.Sequence(int line, List<YamlTree> items)) {
       if (items.isEmpty()) {
         throw new YamlProblem(
-            line, key, "the list is empty; to retire the endpoint, write [] behind its name");
+            line, key, "the list is empty; to retire the endpoint, write [] after its name");
       }
       for (int i = 0; i < items.size(); i++) {
         values.add(items.get(i), YamlPath.item(key, i));
@@ -118,5 +122,80 @@ final class RecordReader {
       values.add(given, key);
     }
     return values;
+  }
+
+  /// Collects the values of a record set with their weights, and drops duplicates.
+  private static final class ValueList {
+
+    private final ValueReader reader;
+    private final List<Rdata> rdata = new ArrayList<>();
+    private final List<Integer> weights = new ArrayList<>();
+    private final Map<Rdata, Optional<Integer>> seen = new HashMap<>();
+
+    ValueList(ValueReader reader) {
+      this.reader = reader;
+    }
+
+    /// @param key the path of the value in its file
+    /// @throws YamlProblem if the value is invalid
+    void add(YamlTree tree, String key) {
+      PlannedValue value = PlannedValue.of(reader.type(), key, tree);
+      Rdata octets = reader.read(value.value(), value.key());
+      Optional<Integer> earlier = seen.putIfAbsent(octets, value.weight());
+      if (earlier == null) {
+        rdata.add(octets);
+        value.weight().ifPresent(weights::add);
+      } else if (earlier.equals(value.weight())) {
+        reader.remarks().add(tree.line(), key, "the value is given twice; it counts once");
+      } else {
+        throw new YamlProblem(
+            tree.line(), key, "the value is given twice, with different weights; write one");
+      }
+      if (!weights.isEmpty() && weights.size() < rdata.size()) {
+        throw new YamlProblem(
+            tree.line(),
+            key,
+            "some values have a weight and some have none;"
+                + " write {value: ..., weight: ...} for each, or for none");
+      }
+    }
+
+    List<Rdata> rdata() {
+      return rdata;
+    }
+
+    List<Integer> weights() {
+      return weights;
+    }
+  }
+
+  /// One value of a record set as the file gives it. An address may have a weight, as in the pools
+  /// of octoDNS: `{value: 192.0.2.1, weight: 10}`.
+  ///
+  /// @param key the path of the value in its file
+  private record PlannedValue(String key, YamlTree value, Optional<Integer> weight) {
+
+    private static final String VALUE = "value";
+    private static final String WEIGHT = "weight";
+
+    static PlannedValue of(RecordType type, String key, YamlTree tree) {
+      return type.isAddress() && tree instanceof YamlTree.Mapping mapping
+          ? weighted(new Fields(key, mapping))
+          : new PlannedValue(key, tree, Optional.empty());
+    }
+
+    private static PlannedValue weighted(Fields fields) {
+      fields.allowOnly(List.of(VALUE, WEIGHT), "an address with a weight");
+      YamlTree value = fields.required(VALUE);
+      YamlTree stated = fields.required(WEIGHT);
+      int weight = fields.number(WEIGHT).orElseThrow();
+      if (weight > RecordSet.MAX_WEIGHT) {
+        throw new YamlProblem(
+            stated.line(),
+            YamlPath.below(fields.key(), WEIGHT),
+            "%d is not in 0..%d".formatted(weight, RecordSet.MAX_WEIGHT));
+      }
+      return new PlannedValue(YamlPath.below(fields.key(), VALUE), value, Optional.of(weight));
+    }
   }
 }

@@ -39,7 +39,8 @@ public final class SplitZone {
         .toList();
   }
 
-  /// A remark on a folder that has another name, if it may be meant as a split zone.
+  /// Returns a remark if `folder` contains YAML files, and so may be meant as a split zone although
+  /// it is not named like one.
   public static Optional<PlanProblem> remarkIfMisnamed(Path folder) {
     try {
       if (name(folder).startsWith(".") || files(folder).isEmpty()) {

@@ -10,8 +10,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Changes of a table, given in the order of their names. A value that is equal to the present one
-/// is no change, so the result shares all it can with the table before.
+/// Applies changes to a sorted table. The changes must come in the order of their names. A value
+/// that equals the present one is skipped, so that the result shares as much structure as possible
+/// with the original table.
 final class TableChanges<V> {
 
   private final BiPredicate<V, V> isSame;
@@ -32,7 +33,8 @@ final class TableChanges<V> {
     return new TableChanges<>(before, isSame).follow(before, after, _ -> true);
   }
 
-  /// The table with the changes from `before` to `after` at some of their names.
+  /// Applies the differences between `before` and `after` at the names that `names` accepts, and
+  /// returns the result.
   SortedTable<DomainName, V> follow(
       SortedTable<DomainName, V> before,
       SortedTable<DomainName, V> after,
@@ -61,7 +63,7 @@ final class TableChanges<V> {
     return table.plusAll(owners, values);
   }
 
-  /// Whether the pools differ in nothing but the place at which the files have them.
+  /// Whether the pools are equal, apart from their position in the files.
   static boolean isSamePools(List<PooledRecordSet> before, List<PooledRecordSet> after) {
     return before.size() == after.size()
         && IntStream.range(0, before.size())

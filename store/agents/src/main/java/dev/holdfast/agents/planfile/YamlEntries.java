@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The entries of a YAML plan file, each read from its own lines: so the file never is in memory as
-/// a whole, and entries whose text is as before are not read again.
+/// The entries of a YAML plan file. Each entry is parsed on its own, so the whole file is never in
+/// memory, and an entry whose text has not changed is not parsed again.
 ///
-/// An entry begins with a line that begins with a name. A file that is written in another way has
-/// no such entries, and is read as one document.
+/// An entry begins at each line that starts with a name without indentation. A file in any other
+/// style is called irregular, and must be parsed as one document.
 final class YamlEntries {
 
   static final YamlEntries NONE = new YamlEntries();
@@ -26,8 +26,9 @@ final class YamlEntries {
 
   private static final long HASH_FACTOR = 0x100000001b3L;
 
-  /// How many entries in a row may disappear without those behind them being read again.
-  private static final int FARTHEST = 1000;
+  /// How far ahead the previous entries are searched for an unchanged one. If more entries than
+  /// this are deleted in a row, the entries after them are parsed again.
+  private static final int LOOK_AHEAD = 1000;
 
   private final List<PlannedEntry> entries = new ArrayList<>();
   private final List<PlannedEntry> added = new ArrayList<>();
@@ -37,7 +38,7 @@ final class YamlEntries {
 
   private YamlEntries() {}
 
-  /// Thrown where the file has to be read as a whole.
+  /// Thrown if the file is irregular, and must be parsed as one document.
   static final class IrregularException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -47,13 +48,13 @@ final class YamlEntries {
       this.problem = problem;
     }
 
-    /// What is wrong with an entry, if it is read by itself.
+    /// The syntax error that an entry has when it is parsed on its own, if that is the cause.
     Optional<YamlProblem> problem() {
       return problem;
     }
   }
 
-  /// @param before what the file had when it was read last
+  /// @param before the file's entries at the previous reading
   static YamlEntries read(Reader in, YamlEntryReader reader, YamlEntries before)
       throws IOException, IrregularException {
     YamlEntries entries = new YamlEntries();
@@ -65,12 +66,12 @@ final class YamlEntries {
     return entries;
   }
 
-  /// Those that were not there before.
+  /// The entries that are new or changed since the previous reading.
   List<PlannedEntry> added() {
     return added;
   }
 
-  /// Those of before that are no longer there.
+  /// The entries of the previous reading that are gone or changed.
   List<PlannedEntry> removed() {
     return removed;
   }
@@ -99,10 +100,10 @@ final class YamlEntries {
     private final Set<String> names = new HashSet<>();
     private int line;
 
-    /// The line with which the present entry begins; 0 before the first.
+    /// The first line of the current entry, or 0 before the first entry.
     private int firstLine;
 
-    /// The first entry of before that has not been found again.
+    /// The index of the first previous entry that has not been found again.
     private int next;
 
     Parser(YamlEntryReader reader, YamlEntries before) {
@@ -125,7 +126,8 @@ final class YamlEntries {
       removed.addAll(before.entries.subList(next, before.entries.size()));
     }
 
-    /// Whether the line begins an entry. Lists may stand below their name without a space.
+    /// Whether `line` begins an entry. YAML permits the items of a list under a name without
+    /// indentation, so a line that starts with a dash continues the entry.
     private boolean begins(String line) throws IrregularException {
       if (line.isEmpty() || line.charAt(0) == '#') {
         return false;
@@ -161,7 +163,7 @@ final class YamlEntries {
     }
 
     private int indexOfSame(long hash) {
-      int end = Math.min(before.entries.size(), next + FARTHEST);
+      int end = Math.min(before.entries.size(), next + LOOK_AHEAD);
       for (int i = next; i < end; i++) {
         if (before.hashes[i] == hash) {
           return i;

@@ -21,7 +21,7 @@ final class YamlEntryReader {
     this.zone = zone;
   }
 
-  /// @throws YamlProblem if something is not understood
+  /// @throws YamlProblem if the entry is invalid or not supported
   PlannedEntry read(String name, YamlTree tree) {
     List<PlanProblem> found = new ArrayList<>(0);
     remarks = new PlanRemarks.OnFile(file, found::add);
@@ -59,7 +59,7 @@ final class YamlEntryReader {
     RecordSets sets = RecordSets.of(stated);
     if (owner.equals(zone) && sets.has(RecordType.CNAME)) {
       throw new InvalidRecordException(
-          "a CNAME cannot stand at the top of a zone, beside its SOA and NS; write the addresses");
+          "the apex of a zone has SOA and NS records, so it cannot have a CNAME; write A or AAAA records");
     }
     return sets;
   }
@@ -73,7 +73,7 @@ final class YamlEntryReader {
           "the names of a plan file are relative to its zone %s; leave out the zone and the dot"
               .formatted(zone));
     }
-    // Alone first: an open escape at its end would swallow the dot before the zone.
+    // Check the name on its own first: a backslash at its end would escape the dot before the zone.
     String ascii = Idn.toAscii(name);
     DomainName.of(ascii);
     return DomainName.of(zone.isRoot() ? ascii : ascii + "." + zone);

@@ -1,17 +1,26 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.dns.textfile.FileEncoding;
+import dev.holdfast.dns.zonefile.HeapWatch;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /// A plan file in YAML. Its top level maps names, relative to the zone, to one record set or a list
 /// of several; an empty list retires the endpoint.
 final class YamlPlanFile {
 
-  /// A file with more is not read as a whole only to describe a mistake better.
+  /// After a syntax error in one entry, the file is parsed again as one document, which gives a
+  /// better message. A file larger than this is not, because that takes too much memory.
   private static final int MOST_OCTETS_AT_ONCE = 8 << 20;
 
   private final ContentsBuilder.Source source;
@@ -34,8 +43,10 @@ final class YamlPlanFile {
     this.reader = new YamlEntryReader(source.file(), zone);
   }
 
-  /// @param before the entries that the file had when it was read last
-  /// @return those that it has; none if it is not written entry by entry, or has problems
+  /// Adds the file's contents to `contents`.
+  ///
+  /// @param before the file's entries at the previous reading
+  /// @return the file's entries, or [YamlEntries#NONE] if it is irregular or has problems
   static YamlEntries read(
       ContentsBuilder.Source source,
       DomainName zone,
@@ -55,17 +66,8 @@ final class YamlPlanFile {
     }
   }
 
-  /// The entries of a file that had `before`; nothing if it has to be read as a whole, or if there
-  /// are problems.
-  static Optional<YamlEntries> readAgain(Path path, YamlEntries before) throws IOException {
-    Path folder = path.toAbsolutePath().getParent();
-    DomainName zone =
-        SplitZone.isNamedAsOne(folder)
-            ? SplitZone.zone(folder)
-            : PlanFileName.of(path).orElseThrow().zone();
-    return readAgain(path, zone, before);
-  }
-
+  /// Reads the entries of a file that had the entries `before`. Returns empty if the file is
+  /// irregular or has problems.
   static Optional<YamlEntries> readAgain(Path path, DomainName zone, YamlEntries before)
       throws IOException {
     if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_OCTETS) {
@@ -140,6 +142,84 @@ final class YamlPlanFile {
       problems.add(
           new PlanProblem(
               source.file(), entry.line(), reader.key(entry.owner()), problem.getMessage()));
+    }
+  }
+
+  /// Reads a YAML file in the encoding in which it was saved.
+  ///
+  /// A file without a byte order mark should be UTF-8, but some editors save it in the system's
+  /// code page. Such a file is accepted only if all its non-ASCII characters are in comments.
+  private static final class YamlFile {
+
+    private static final Charset CODE_PAGE = Charset.forName("windows-1252");
+
+    private YamlFile() {}
+
+    /// @throws YamlProblem if it is not YAML, or its encoding is not known
+    static Optional<YamlTree> read(Path file, PlanRemarks.OnFile remarks) throws IOException {
+      try (InputStream in = open(file)) {
+        FileEncoding encoding = FileEncoding.detect(in);
+        try {
+          return YamlReader.read(encoding.reader(in));
+        } catch (CharacterCodingException notInIt) {
+          if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
+            throw new YamlProblem(
+                0,
+                "",
+                "it begins as %s but has bytes later that are invalid in that encoding; save it as UTF-8"
+                    .formatted(encoding.charset()));
+          }
+        }
+      }
+      return readByCodePage(file, remarks);
+    }
+
+    /// @param before the file's entries at the previous reading
+    static YamlEntries readEntries(Path file, YamlEntryReader reader, YamlEntries before)
+        throws IOException, YamlEntries.IrregularException {
+      try (InputStream in = open(file)) {
+        return YamlEntries.read(FileEncoding.detect(in).reader(in), reader, before);
+      } catch (CharacterCodingException _) {
+        throw new YamlEntries.IrregularException(Optional.empty());
+      }
+    }
+
+    private static InputStream open(Path file) throws IOException {
+      return new BufferedInputStream(new HeapWatch(Files.newInputStream(file)));
+    }
+
+    private static Optional<YamlTree> readByCodePage(Path file, PlanRemarks.OnFile remarks)
+        throws IOException {
+      try (InputStream in = open(file)) {
+        Optional<YamlTree> tree = YamlReader.read(new java.io.InputStreamReader(in, CODE_PAGE));
+        tree.ifPresent(YamlFile::requireAscii);
+        remarks.add(0, "", "it is not UTF-8, but only its comments are affected");
+        return tree;
+      }
+    }
+
+    private static void requireAscii(YamlTree tree) {
+      switch (tree) {
+        case YamlTree.Text(int line, String text) -> requireAscii(line, text);
+        case YamlTree.Nothing _ -> {}
+        case YamlTree.Sequence sequence -> sequence.items().forEach(YamlFile::requireAscii);
+        case YamlTree.Mapping mapping -> {
+          for (Map.Entry<String, YamlTree> entry : mapping.entries().entrySet()) {
+            requireAscii(entry.getValue().line(), entry.getKey());
+            requireAscii(entry.getValue());
+          }
+        }
+      }
+    }
+
+    private static void requireAscii(int line, String text) {
+      if (!Idn.isAscii(text)) {
+        throw new YamlProblem(
+            line,
+            "",
+            "'%s' is not UTF-8, but perhaps Windows-1252 or Latin-1; save the file as UTF-8"
+                .formatted(text));
+      }
     }
   }
 }

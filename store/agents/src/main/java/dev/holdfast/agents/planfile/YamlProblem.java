@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planfile;
 
-/// Thrown for a problem at one place of a YAML file; the catcher adds the name of the file.
+/// Thrown for a problem at one place in a YAML file. The code that catches it adds the file's name.
 final class YamlProblem extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

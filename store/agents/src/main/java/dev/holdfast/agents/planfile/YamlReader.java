@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +22,18 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/// Reads strict YAML: one document, no repeated keys, no custom tags, and limits on size and depth.
-/// Anchors and aliases are resolved, and their expansion counts.
+/// Reads strict YAML: one document, without repeated keys or custom tags, and within limits on size
+/// and depth. Aliases are resolved, and the nodes that they repeat count towards the limits.
 final class YamlReader {
 
-  /// Octets, and so characters, of one file.
+  /// The largest file in bytes, which also limits its characters.
   static final int MAX_OCTETS = 64 << 20;
 
-  /// Nodes of one file, with those that aliases repeat.
+  /// The most nodes in one file, including those that aliases repeat.
   static final int MAX_NODES = 4_000_000;
 
-  /// Nesting: name, list of record sets, record set, values, value, parameters, list.
+  /// The deepest nesting. A plan needs these levels: name, list of record sets, record set, values,
+  /// value, parameters, list.
   static final int MAX_DEPTH = 8;
 
   private static final LoadSettings SETTINGS =
@@ -83,7 +85,7 @@ final class YamlReader {
 
   private static String advice(String reason) {
     return reason.contains("unknown escape")
-        ? "; write the value in single quotes, in which a backslash is one"
+        ? "; write the value in single quotes, where a backslash needs no escape"
         : "";
   }
 
@@ -149,5 +151,47 @@ final class YamlReader {
 
   private int line(Node node) {
     return node.getStartMark().map(mark -> mark.getLine() + 1 + linesBefore).orElse(0);
+  }
+
+  /// Finds characters that look like a space or are invisible, but that YAML does not treat as
+  /// spaces. They come with text that is pasted from web pages and word processors.
+  private static final class LookalikeBlanks {
+
+    private LookalikeBlanks() {}
+
+    /// A hint to append to an error message, if the line of `mark` or the line before it has such a
+    /// character.
+    static Optional<String> near(Mark mark) {
+      int[] text = mark.getBuffer();
+      int from = lineStart(text, Math.max(0, lineStart(text, mark.getPointer()) - 1));
+      return Arrays.stream(text, from, Math.min(text.length, lineEnd(text, mark.getPointer())))
+          .filter(LookalikeBlanks::isOdd)
+          .mapToObj(character ->
+              "; this line or the one before has an unusual space or an invisible character (U+%04X); replace it"
+                  .formatted(character))
+          .findFirst();
+    }
+
+    private static int lineStart(int[] text, int at) {
+      int start = Math.min(at, text.length);
+      while (start > 0 && text[start - 1] != '\n') {
+        start--;
+      }
+      return start;
+    }
+
+    private static int lineEnd(int[] text, int at) {
+      int end = at;
+      while (end < text.length && text[end] != '\n') {
+        end++;
+      }
+      return end;
+    }
+
+    private static boolean isOdd(int character) {
+      return character >= 0x80
+          && (Character.getType(character) == Character.SPACE_SEPARATOR
+              || Character.getType(character) == Character.FORMAT);
+    }
   }
 }

@@ -15,9 +15,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// Reads the plan files of one zone again and again. Where plain entries of YAML files have
-/// changed, only these are parsed. Any other change puts the zone together anew. Either way the
-/// result shares structure with the previous one, and is the same object if it is equal.
+/// Reads the plan files of one zone repeatedly. If only [plain][PlannedEntry#isPlain] entries of
+/// YAML files have changed, it parses just those entries and patches its previous result. After any
+/// other change it combines the zone's files anew. In both cases the result shares structure with
+/// the previous one, and is the same object if nothing has changed.
 public final class ZoneReader {
 
   private final DomainName zone;
@@ -52,7 +53,7 @@ public final class ZoneReader {
   /// @param files all plan files of the zone, at least one
   /// @param changed the plan files and included files that may have changed, appeared or
   ///   disappeared since the last call
-  /// @throws InvalidPlanException if something in the files is not understood
+  /// @throws InvalidPlanException if something in the files is invalid or not supported
   public PlannedContents read(SortedSet<Path> files, Set<Path> changed, Inputs inputs)
       throws IOException {
     outdated.addAll(changed);
@@ -86,8 +87,8 @@ public final class ZoneReader {
     return read.contents();
   }
 
-  /// The last contents with the changes of the outdated files; empty if more than plain entries
-  /// have changed.
+  /// Applies the changes of the outdated files to the last contents. Returns empty if anything
+  /// other than plain entries has changed.
   ///
   /// @param fresh receives the entries of the files that were read
   private Optional<PlannedContents> patch(
@@ -131,22 +132,22 @@ public final class ZoneReader {
   }
 
   private Optional<PlannedContents> patch(List<PlannedEntry> removed, List<PlannedEntry> added) {
-    Set<DomainName> left = new HashSet<>();
+    Set<DomainName> removedOwners = new HashSet<>();
     for (PlannedEntry entry : removed) {
       if (!isPlain(entry) || shared.contains(entry.owner())) {
         return Optional.empty();
       }
-      left.add(entry.owner());
+      removedOwners.add(entry.owner());
     }
-    SortedMap<DomainName, PlannedEntry> entered = new TreeMap<>();
+    SortedMap<DomainName, PlannedEntry> addedByOwner = new TreeMap<>();
     for (PlannedEntry entry : added) {
       boolean isElsewhere =
-          last.endpoints().containsKey(entry.owner()) && !left.contains(entry.owner());
-      if (!isPlain(entry) || isElsewhere || entered.put(entry.owner(), entry) != null) {
+          last.endpoints().containsKey(entry.owner()) && !removedOwners.contains(entry.owner());
+      if (!isPlain(entry) || isElsewhere || addedByOwner.put(entry.owner(), entry) != null) {
         return Optional.empty();
       }
     }
-    return Optional.of(last.replaced(left, entered));
+    return Optional.of(last.replaced(removedOwners, addedByOwner));
   }
 
   private boolean isPlain(PlannedEntry entry) {

@@ -1,12 +1,21 @@
 /// Plan files: the desired contents of endpoints, written by people.
 ///
-/// A [dev.holdfast.agents.planfile.PlanFolder] holds one file for each zone, either YAML in the
-/// record layout of octoDNS or a zone file. [dev.holdfast.agents.planfile.YamlTree] reads YAML
-/// strictly and remembers the line of everything; [dev.holdfast.agents.planfile.YamlPlanFile] reads
-/// that tree as endpoints; [dev.holdfast.agents.planfile.ValueReader] turns structured values into
-/// the text forms of rdata, whose grammar belongs to [dev.holdfast.dns.text].
+/// [dev.holdfast.agents.planfile.PlanFolder] reads a folder with one file for each zone: either
+/// YAML in the record layout of octoDNS, or a zone file. A YAML file passes through these classes,
+/// each of which handles one level:
 ///
-/// Invariant: [dev.holdfast.agents.planfile.PlannedContents] exist only if everything in the files
-/// was understood. An error names the file, line and key of each value that is unknown or not
-/// supported; no value is ignored.
+/// - `YamlPlanFile` opens the file, and `YamlEntries` splits it into entries, one for each name.
+/// - `YamlReader` parses an entry into a `YamlTree`, which has the line number of each node.
+/// - `YamlEntryReader` reads the name, `RecordReader` each record set, and `PoolReader` its pools.
+/// - `ValueReader` turns each value into the text form of a record, which [dev.holdfast.dns.text]
+///   parses.
+/// - `ContentsBuilder` collects the endpoints of all files.
+///
+/// A planner that watches the folder uses one [dev.holdfast.agents.planfile.ZoneReader] for each
+/// zone and [dev.holdfast.agents.planfile.CombinedZones] instead, so that it only reads what has
+/// changed.
+///
+/// Invariant: [dev.holdfast.agents.planfile.PlannedContents] exist only if the files have no
+/// errors. An error names the file, line and key of the value that is unknown or not supported.
+/// Anything else that is left out gets a remark, except for notes and a zone file's SOA.
 package dev.holdfast.agents.planfile;

@@ -104,7 +104,7 @@ class HoldfastOptionsTest {
         "{capacity: {path: /load}} | capacity | it lacks 'pointer'",
         "{capacity: {pointer: free}} | capacity.pointer | write it as /free/requests",
         "{capacity: {pointer: /free, port: 0}} | capacity.port | 0 is not in 1..65535",
-        "{capacity: {pointer: /free, path: load}} | capacity.path | 'load' is no path",
+        "{capacity: {pointer: /free, path: load}} | capacity.path | 'load' is not a path",
         "{polcy: fail-open} | polcy | no such key",
       })
   void refusesValueWithPlaceAndCause(String options, String key, String cause) {

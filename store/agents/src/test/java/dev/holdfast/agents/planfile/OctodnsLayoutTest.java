@@ -84,7 +84,7 @@ class OctodnsLayoutTest {
     assertThat(contents.endpoints()).hasSize(1).doesNotContainKey(WWW);
     assertThat(contents.remarks())
         .singleElement()
-        .satisfies(it -> assertThat(it.toString()).contains(":1: www", "no checks by ICMP"));
+        .satisfies(it -> assertThat(it.toString()).contains(":1: www", "health checks over ICMP"));
 
     assertThat(read(file.formatted(pools, "UDP", ", holdfast: {protocol: GRPC}")).endpoints())
         .hasSize(2);
@@ -174,7 +174,7 @@ class OctodnsLayoutTest {
         "{type: ALIAS, value: lb.example.}            | ALIAS is not supported; write the addresses",
         "{type: URLFWD, value: {path: /}}             | URLFWD, a web redirect by a DNS provider, is not supported",
         "{type: Route53Provider/ALIAS, value: x}      | a record type of one DNS provider",
-        "{type: CNAME, value: lb.example.}            | a CNAME cannot stand at the top of a zone",
+        "{type: CNAME, value: lb.example.}            | so it cannot have a CNAME",
         "{type: A, value: 192.0.2.1, octodns: {included: [ns1]}} | at ns1 only; to answer it here, add 'holdfast'",
         "{type: A, value: 192.0.2.1, octodns: {ignored: maybe}} | neither true nor false",
         "{type: TXT, value: 'a\\\\; b'}               | a semicolon with two backslashes",

@@ -22,10 +22,10 @@ class PlanProblemTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "www: {type: A, ttl: 1m, value: 192.0.2.1}    | www.ttl       | '1m' is no whole number",
-        "www: {type: A, ttl: 9999999999, value: 192.0.2.1} | www.ttl  | no whole number in"
+        "www: {type: A, ttl: 1m, value: 192.0.2.1}    | www.ttl       | '1m' is not a whole number",
+        "www: {type: A, ttl: 9999999999, value: 192.0.2.1} | www.ttl  | not a whole number in"
             + " 0..2147483647",
-        "www: {type: A, ttl: -1, value: 192.0.2.1}    | www.ttl       | '-1' is no whole number in"
+        "www: {type: A, ttl: -1, value: 192.0.2.1}    | www.ttl       | '-1' is not a whole number in"
             + " 0..2147483647",
         "www: {type: A, ttl: 2147483648, value: 192.0.2.1} | www.ttl  | '2147483648' is no whole"
             + " number in 0..2147483647",
@@ -89,7 +89,7 @@ class PlanProblemTest {
         "www: {type: A, values: [{weight: 1}]}                    | www.values[0]        | it lacks"
             + " 'value'",
         "www: {type: A, values: [{value: 192.0.2.1, weight: -1}]} | www.values[0].weight | '-1' is"
-            + " no whole number",
+            + " not a whole number",
         "www: {type: A, values: [{value: 192.0.2.1, weight: 65536}]} | www.values[0].weight | 65536"
             + " is not in 0..65535",
         "www: {type: A, values: [{value: 192.0.2.300, weight: 1}]} | www.values[0].value |"
