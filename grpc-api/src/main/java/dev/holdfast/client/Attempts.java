@@ -12,8 +12,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// The attempts of one call: their timeouts, the pauses between them, and the final exception. Once
-/// an attempt may have made the change, the call can no longer end as merely unreachable.
+/// The retry logic of one call: the timeout of each attempt, the pauses between attempts, and the
+/// exception with which the call ends. If any attempt may have made the change, the call never ends
+/// with [UnreachableException], but with [OutcomeUnknownException].
 final class Attempts {
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -25,10 +26,10 @@ final class Attempts {
   private static final Duration SHORTEST_ATTEMPT = Duration.ofMillis(250);
 
   private final ClientOptions options;
-  private final boolean change;
+  private final boolean isChange;
 
   /// The last error of each node, by address.
-  private final Map<String, String> troubles = new LinkedHashMap<>();
+  private final Map<String, String> lastErrors = new LinkedHashMap<>();
 
   /// Addresses of nodes at which TLS cannot succeed.
   private final Set<String> mismatched = new HashSet<>();
@@ -37,20 +38,20 @@ final class Attempts {
   private long deadlineNanos;
   private int failures;
 
-  /// The reason a node gave for answering late. It is kept, because the last attempt may be too
-  /// short to get one.
+  /// The reason that a node gave for being late. It is kept for the final exception, because the
+  /// last attempt may time out before a node can give one.
   private Optional<String> lateness = Optional.empty();
 
   private boolean mayHaveHappened;
   private long sentNanos;
 
-  private Attempts(ClientOptions options, boolean change) {
+  private Attempts(ClientOptions options, boolean isChange) {
     this.options = options;
-    this.change = change;
+    this.isChange = isChange;
     this.deadlineNanos = System.nanoTime() + options.deadline().toNanos();
   }
 
-  /// The tries of a call that changes nothing, or nothing that matters twice.
+  /// For a call that changes nothing, or that is harmless to repeat.
   static Attempts ofRead(ClientOptions options) {
     return new Attempts(options, false);
   }
@@ -59,49 +60,49 @@ final class Attempts {
     return new Attempts(options, true);
   }
 
-  /// The tries from here on are of the change with this id. Of an earlier one the outcome is known.
-  void under(String id) {
+  /// Begins the attempts under a new request id. The outcome under any earlier id must be known.
+  void begin(String id) {
     requestId = id;
     mayHaveHappened = false;
     sentNanos = System.nanoTime();
   }
 
-  /// `request` with the time since its first attempt, if an earlier attempt may have been carried
-  /// out: the store remembers outcomes only for a while.
+  /// Adds the time since the first attempt to `request`, if an earlier attempt may have been
+  /// carried out. The store needs it because it remembers outcomes only for a limited time.
   <Q extends Message> Q withAge(Q request) {
     return mayHaveHappened
         ? Headers.triedFor(request, Duration.ofNanos(System.nanoTime() - sentNanos))
         : request;
   }
 
-  /// How long the try that comes now may take.
+  /// The timeout of the next attempt. It doubles with each failure, but ends at the deadline.
   Duration timeout() {
     long timeout = options.tryTimeout().toNanos() << Math.min(failures, 16);
-    return Duration.ofNanos(Math.max(1, Math.min(timeout, left())));
+    return Duration.ofNanos(Math.max(1, Math.min(timeout, remainingNanos())));
   }
 
-  /// Notes that the call has come further: it gets its whole time again.
+  /// Restarts the deadline, because the call has made progress.
   void progressed() {
     deadlineNanos = System.nanoTime() + options.deadline().toNanos();
     failures = 0;
-    troubles.clear();
+    lastErrors.clear();
   }
 
-  /// Returns when it is time for another try.
+  /// Records a failed attempt, and returns when the next one is due.
   ///
-  /// @throws HoldfastException if another try would not help, or there is no time left for one
+  /// @throws HoldfastException if another attempt would not help, or there is no time left for one
   void failed(String address, Failure failure) {
     switch (failure.kind()) {
       case UNAVAILABLE ->
-          again(address, failure.message(), ((Failure.Unavailable) failure).retryAfter());
+          retry(address, failure.message(), ((Failure.Unavailable) failure).retryAfter());
       case TLS_MISMATCH -> mismatched(address, failure.message());
       case TOO_LATE -> {
         lateness = Optional.of(failure.message());
-        again(address, failure.message(), Duration.ZERO);
+        retry(address, failure.message(), Duration.ZERO);
       }
       case OUTCOME_UNKNOWN -> {
-        mayHaveHappened = change;
-        again(address, lateness.orElse(reason(address, failure)), Duration.ZERO);
+        mayHaveHappened = isChange;
+        retry(address, lateness.orElse(reason(address, failure)), Duration.ZERO);
       }
       case OUTCOME_FORGOTTEN ->
           throw OutcomeUnknownException.forgotten(requestId, failure.message());
@@ -109,13 +110,13 @@ final class Attempts {
       case OVER_LIMIT -> awaitRoom(HoldfastException.of(failure));
       case THROTTLED -> {
         // Calls.change repeats a throttled change, under another id.
-        if (change) {
+        if (isChange) {
           throw HoldfastException.of(failure);
         }
         awaitRoom(HoldfastException.of(failure));
       }
       case NOT_PERMITTED, UNAUTHENTICATED ->
-          // An earlier try may have been let through, and its right taken away since.
+          // An earlier attempt may have succeeded before the caller lost its role.
           throw mayHaveHappened
               ? new OutcomeUnknownException(requestId, failure.message() + ".")
               : HoldfastException.of(failure);
@@ -124,30 +125,34 @@ final class Attempts {
     }
   }
 
-  /// What the node said before, if the deadline cut this attempt short.
+  /// The message of `failure`, or the node's previous error if the deadline cut this attempt short.
   private String reason(String address, Failure failure) {
-    return left() > 0 ? failure.message() : troubles.getOrDefault(address, failure.message());
+    return remainingNanos() > 0
+        ? failure.message()
+        : lastErrors.getOrDefault(address, failure.message());
   }
 
-  /// Each failure moves the call to the next node, so at the second one here all have been tried.
-  /// Nodes that failed for other reasons may recover.
+  /// Gives up when TLS has failed at all nodes. Each failure moves the call to the next node, so a
+  /// second mismatch at one address means that all were tried. The call continues if a node failed
+  /// for another reason, because that node may recover.
   private void mismatched(String address, String message) {
-    if (!mismatched.add(address) && mismatched.containsAll(troubles.keySet())) {
-      throw givenUp(troubles());
+    if (!mismatched.add(address) && mismatched.containsAll(lastErrors.keySet())) {
+      throw finalException(lastErrors());
     }
-    again(address, message, Duration.ZERO);
+    retry(address, message, Duration.ZERO);
   }
 
   private HoldfastException broken(String address, Failure.Broken broken) {
-    if (!change || !failedInside(broken)) {
+    if (!isChange || !failedInside(broken)) {
       return HoldfastException.of(broken);
     }
     mayHaveHappened = true;
-    return givenUp(sentence("The node at %s failed inside".formatted(address), broken.message()));
+    return finalException(
+        sentence("The node at %s failed inside".formatted(address), broken.message()));
   }
 
-  /// Waits until the time that `full` names, plus a random part, so that refused clients do not all
-  /// return at once.
+  /// Waits for the time that `full` asks for, plus a random part, so that refused clients do not
+  /// all return at once.
   ///
   /// @throws HoldfastException if waiting does not help or is not wanted, or there is no time left
   void awaitRoom(HoldfastException full) {
@@ -174,24 +179,25 @@ final class Attempts {
     };
   }
 
-  private void again(String address, String message, Duration atLeast) {
+  private void retry(String address, String message, Duration atLeast) {
     failures++;
-    troubles.put(address, message);
+    lastErrors.put(address, message);
     Duration pause = longer(atLeast, pause(failures));
     if (!slept(pause)) {
-      throw givenUp("No answer within %s. ".formatted(readable(options.deadline())) + troubles());
+      throw finalException(
+          "No answer within %s. ".formatted(readable(options.deadline())) + lastErrors());
     }
   }
 
-  private String troubles() {
-    return troubles.entrySet().stream()
-        .map(trouble -> sentence("At " + trouble.getKey(), trouble.getValue()))
+  private String lastErrors() {
+    return lastErrors.entrySet().stream()
+        .map(error -> sentence("At " + error.getKey(), error.getValue()))
         .collect(Collectors.joining(" "));
   }
 
-  /// @return whether the pause fitted into the time left and nobody interrupted it
+  /// Sleeps, and returns false if the pause does not fit into the remaining time or is interrupted.
   private boolean slept(Duration pause) {
-    if (pause.toNanos() + neededForAttempt() >= left()) {
+    if (pause.toNanos() + neededForAttempt() >= remainingNanos()) {
       return false;
     }
     try {
@@ -203,10 +209,11 @@ final class Attempts {
     }
   }
 
-  /// An attempt that the deadline cuts short leaves the outcome of a change unknown. So a change
-  /// that was certainly not made ends a little early, and its caller learns that.
+  /// The time that must remain for another attempt to be worth starting. An attempt that the
+  /// deadline cuts short leaves the outcome of a change unknown. It is better to give up a little
+  /// early, while it is still certain that the change was not made.
   private long neededForAttempt() {
-    return change && !mayHaveHappened
+    return isChange && !mayHaveHappened
         ? Math.min(SHORTEST_ATTEMPT.toNanos(), options.deadline().toNanos() / 4)
         : 0;
   }
@@ -215,7 +222,7 @@ final class Attempts {
     return what + ": " + message + (message.endsWith(".") ? "" : ".");
   }
 
-  private HoldfastException givenUp(String circumstances) {
+  private HoldfastException finalException(String circumstances) {
     return mayHaveHappened
         ? new OutcomeUnknownException(requestId, circumstances)
         : new UnreachableException(circumstances);
@@ -227,7 +234,8 @@ final class Attempts {
         : duration.toMillis() + " ms";
   }
 
-  /// Grows with each failure, with a random part so that many clients do not retry at once.
+  /// The pause before the next attempt. It grows with each failure, and has a random part so that
+  /// many clients do not retry at once.
   static Duration pause(int failures) {
     long ceiling =
         Math.min(
@@ -240,7 +248,7 @@ final class Attempts {
     return one.compareTo(other) >= 0 ? one : other;
   }
 
-  private long left() {
+  private long remainingNanos() {
     return deadlineNanos - System.nanoTime();
   }
 }

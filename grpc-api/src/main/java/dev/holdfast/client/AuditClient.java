@@ -12,15 +12,16 @@ public final class AuditClient {
     this.calls = calls;
   }
 
-  /// Follows the audit log from the position in `request`, over any node and without gaps. Returns
-  /// when the first message has arrived. When `last_sequence` equals `newest_sequence`, there are
-  /// no further entries yet. [Watch#revision] is the last delivered sequence.
+  /// Follows the audit log from the position in `request`, without gaps even if it has to change
+  /// nodes. Returns when the first message has arrived. When `last_sequence` equals
+  /// `newest_sequence`, there are no further entries yet. [Watch#revision] is the last delivered
+  /// sequence.
   ///
-  /// @throws AuditGoneException if what comes first is no longer kept
+  /// @throws AuditGoneException if the first requested entry is no longer kept
   public Watch<StreamAuditResponse> follow(StreamAuditRequest request) {
     return ResumingWatch.open(
         calls,
-        new AuditSource(),
+        new WatchSource.OfAudit(),
         request.toBuilder().setFollow(true).build(),
         ResumingWatch.SILENCE);
   }

@@ -3,13 +3,17 @@ package dev.holdfast.client;
 import com.google.protobuf.Message;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.RequestSize;
+import dev.holdfast.v1.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
-/// Single calls, tried until they succeed, fail for good, or run out of time.
+/// Sends unary calls, and retries them until they succeed, fail permanently, or run out of time.
 final class Calls {
 
   private final Nodes nodes;
@@ -28,17 +32,18 @@ final class Calls {
     return options;
   }
 
-  /// A call that changes something: at the leader, and under one request id however often it is
-  /// tried.
+  /// Sends a change to the leader. All attempts use the same request id, so the store carries the
+  /// change out at most once.
   ///
-  /// A request that is throttled is refused under its id for good, so it is tried again under
-  /// another: not where its caller gave it the id.
+  /// Throttling is the exception. The store remembers that outcome under the request id, so the
+  /// change is retried under a new id. If the caller has chosen the id, it gets the exception
+  /// instead.
   <Q extends Message, R extends Message> R change(MethodDescriptor<Q, R> method, Q request) {
     Attempts attempts = Attempts.ofChange(options);
     boolean renewable = Headers.requestId(request).isEmpty();
     while (true) {
       Q identified = Headers.identified(request);
-      attempts.under(Headers.requestId(identified));
+      attempts.begin(Headers.requestId(identified));
       try {
         return attempt(method, identified, attempts, nodes::leaderOrCurrent);
       } catch (ThrottledException throttled) {
@@ -59,22 +64,22 @@ final class Calls {
     requireFitting(request);
     while (true) {
       Node node = choice.get();
-      ConcurrencyLimit room = node.room(method);
-      Optional<ConcurrencyLimit.Place> taken = room.take();
+      ConcurrencyLimit limit = node.concurrencyLimit(method);
+      Optional<ConcurrencyLimit.Permit> taken = limit.take();
       if (taken.isEmpty()) {
-        attempts.failed(node.address(), room.full(node.address()));
+        attempts.failed(node.address(), limit.full(node.address()));
         continue;
       }
-      try (ConcurrencyLimit.Place place = taken.get()) {
+      try (ConcurrencyLimit.Permit permit = taken.get()) {
         R response = node.call(method, attempts.withAge(request), attempts.timeout());
-        place.served();
+        permit.served();
         nodes.served(node);
         Headers.of(response).ifPresent(nodes::learn);
         CallLog.served(method, request, node, Headers.of(response));
         return response;
       } catch (StatusRuntimeException thrown) {
         Failure failure = explained(node, method, node.failure(thrown));
-        room.failed(taken.get(), failure);
+        limit.failed(taken.get(), failure);
         CallLog.failed(method, request, node, failure);
         moveOn(node, failure);
         attempts.failed(node.address(), failure);
@@ -82,7 +87,8 @@ final class Calls {
     }
   }
 
-  /// gRPC says "Method not found" for a node of an older release.
+  /// Replaces gRPC's "Method not found", which a node of an older release returns, by an
+  /// explanation.
   private static Failure explained(Node node, MethodDescriptor<?, ?> method, Failure failure) {
     return failure.code() == Status.Code.UNIMPLEMENTED
             && failure.message().startsWith("Method not found")
@@ -93,7 +99,7 @@ final class Calls {
         : failure;
   }
 
-  /// Every node would refuse a larger request, and some only after the network has carried it.
+  /// Rejects an oversized request before it is sent, because every node would refuse it.
   static void requireFitting(Message request) {
     RequestSize.excess(request)
         .ifPresent(excess -> {
@@ -101,13 +107,55 @@ final class Calls {
         });
   }
 
-  /// Leaves a node that did not serve. One that answered, if only to refuse, stays the one to ask.
+  /// Switches to the next node if `node` could not serve the call. A node that answered stays in
+  /// use, even if it refused the call.
   void moveOn(Node node, Failure failure) {
     switch (failure.kind()) {
       case UNAVAILABLE, TLS_MISMATCH, TOO_LATE, OUTCOME_UNKNOWN, BROKEN -> nodes.failed(node);
       case REFUSED, INVALID_INPUT, NOT_FOUND, OUTCOME_FORGOTTEN -> {}
       case HISTORY_GONE, AUDIT_GONE, OVER_LIMIT, THROTTLED -> {}
       case NOT_PERMITTED, UNAUTHENTICATED -> {}
+    }
+  }
+
+  /// Logs each attempt at debug level, with the request id that also appears in the nodes' logs.
+  private static final class CallLog {
+
+    private static final Logger log = LoggerFactory.getLogger("dev.holdfast.client");
+
+    private CallLog() {}
+
+    static void served(
+        MethodDescriptor<?, ?> method,
+        Message request,
+        Node node,
+        Optional<ResponseHeader> header) {
+      if (!log.isDebugEnabled()) {
+        return;
+      }
+      LoggingEventBuilder line = named(request);
+      header.ifPresent(received ->
+          line.addKeyValue("log_index", received.getLogIndex())
+              .addKeyValue("revision", received.getRevision())
+              .addKeyValue("node", received.getNodeId()));
+      line.log("{} was served at {}", method.getBareMethodName(), node.address());
+    }
+
+    static void failed(MethodDescriptor<?, ?> method, Message request, Node node, Failure failure) {
+      if (log.isDebugEnabled()) {
+        named(request)
+            .log(
+                "{} failed at {}: {}",
+                method.getBareMethodName(),
+                node.address(),
+                failure.getClass().getSimpleName());
+      }
+    }
+
+    private static LoggingEventBuilder named(Message request) {
+      LoggingEventBuilder line = log.atDebug();
+      String id = Headers.requestId(request);
+      return id.isEmpty() ? line : line.addKeyValue("request_id", id);
     }
   }
 }

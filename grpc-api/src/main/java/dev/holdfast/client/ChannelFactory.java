@@ -31,11 +31,11 @@ final class ChannelFactory implements AutoCloseable {
 
   private static final int METADATA_OCTETS = 32 << 10;
 
-  /// When a silent connection is checked, and how long an answer to that may take. gRPC permits
-  /// nothing shorter than 10 s.
+  /// How long a connection may be silent before it is pinged, and how long the reply may take. gRPC
+  /// permits nothing shorter than 10 s.
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
-  /// Hosts that are this machine whatever its names resolve to.
+  /// Addresses that are certainly on this machine, without a lookup of their name.
   private static final Pattern THIS_MACHINE =
       Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1]):[0-9]+");
 
@@ -43,8 +43,8 @@ final class ChannelFactory implements AutoCloseable {
   private final Optional<ReloadingTls> tls;
   private final List<ClientInterceptor> interceptors;
 
-  /// They end with the client. gRPC's own ones stay for another second, and a JVM that exits waits
-  /// 0.3 s for them.
+  /// The client has its own network threads, which stop with it. gRPC's shared threads would stay
+  /// for another second, and delay the exit of the JVM by 0.3 s.
   private final EventLoopGroup threads;
 
   /// @throws dev.holdfast.tls.UnusableTlsException if files of certificates cannot be used
@@ -88,7 +88,7 @@ final class ChannelFactory implements AutoCloseable {
         .build();
   }
 
-  /// Stands for the certificates in use: another object once they have changed.
+  /// An object that identifies the certificates in use. It is replaced when their files change.
   Optional<Object> certificates() {
     return tls.map(ReloadingTls::version);
   }
@@ -97,8 +97,8 @@ final class ChannelFactory implements AutoCloseable {
     return tls.isEmpty();
   }
 
-  /// Whether something is added to each call, as a trace does, that has no place in a call which a
-  /// stream carries with others.
+  /// Whether calls pass through interceptors, such as for tracing. Those would not see a call that
+  /// shares a stream with others.
   boolean intercepts() {
     return !interceptors.isEmpty();
   }

@@ -5,14 +5,14 @@ import dev.holdfast.v1.StageRecordSetsRequest;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/// A plan's contents cut into chunks of a plan's StageRecordSets stream, and counted on the way.
-/// The same endpoints in the same order are always cut at the same places, so that a stream broken
-/// off can be taken up at any chunk.
+/// Cuts a plan's endpoints into the chunks of a StageRecordSets stream, and counts them. The same
+/// endpoints in the same order are always cut at the same places, so a broken stream can be resumed
+/// at any chunk.
 final class Chunks implements Iterator<StageRecordSetsRequest> {
 
-  /// Octets a chunk aims to stay within: an eighth of what a node takes, so that one is read while
-  /// those before it are written, and bulk leaves room for others. An endpoint larger than that
-  /// travels alone.
+  /// The target size of a chunk in bytes. It is an eighth of the largest request, so that a node
+  /// can read one chunk while it writes the previous ones, and has capacity left for other calls. A
+  /// larger endpoint gets a chunk of its own.
   static final int OCTETS = 128 << 10;
 
   private final long generation;
@@ -44,7 +44,7 @@ final class Chunks implements Iterator<StageRecordSetsRequest> {
       PlannedEndpoint endpoint = endpoints.next();
       endpointCount++;
       recordSetCount += endpoint.getRecordSetsCount();
-      // A tag and a length of up to three octets go before each.
+      // Protobuf puts a tag and a length of up to three bytes before each endpoint.
       int size = endpoint.getSerializedSize() + 4;
       if (filled > 0 && filled + size > octets) {
         StageRecordSetsRequest full = finish();
@@ -69,7 +69,8 @@ final class Chunks implements Iterator<StageRecordSetsRequest> {
     return chunk;
   }
 
-  /// Endpoints and record sets taken so far; once all chunks are, those of the whole plan.
+  /// How many endpoints the chunks have consumed so far. After the last chunk, this and
+  /// [#recordSetCount] are the counts of the whole plan.
   long endpointCount() {
     return endpointCount;
   }

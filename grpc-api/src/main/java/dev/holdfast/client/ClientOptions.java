@@ -3,16 +3,16 @@ package dev.holdfast.client;
 import dev.holdfast.contract.CallMetadata;
 import java.time.Duration;
 
-/// How a client calls.
+/// The settings of a client.
 ///
-/// @param caller the name that ends up as author in the record, where nodes take callers at their
-///   word; elsewhere it is the name that `credentials` prove
-/// @param deadline how long a call may take in all, over all its tries
-/// @param tryTimeout how long its first try may take before another node is asked; each further try
-///   gets twice the time, so that a call which simply takes long still comes through
-/// @param credentials what the client shows of itself, and by what it knows the cluster
-/// @param waitsForRoom whether a call that a node has no room for is tried again when the node says
-///   so, within its deadline; otherwise it fails at once
+/// @param caller the name that the store records as the author of changes, if the nodes accept
+///   unproven names. Otherwise they record the name that `credentials` prove
+/// @param deadline how long a call may take with all its attempts
+/// @param tryTimeout how long the first attempt may take before another node is tried. Each further
+///   attempt gets twice as long, so that a call which is merely slow still succeeds
+/// @param credentials how the client identifies itself and verifies the nodes
+/// @param waitsForRoom whether a call that a node refuses for overload is retried after the pause
+///   that the node asks for, within the deadline. Otherwise it fails at once
 public record ClientOptions(
     String caller,
     Duration deadline,
@@ -23,12 +23,12 @@ public record ClientOptions(
   public static final ClientOptions DEFAULT =
       new ClientOptions(CallMetadata.ANONYMOUS, Duration.ofSeconds(30), Duration.ofSeconds(3));
 
-  /// Calls without credentials.
+  /// Settings without credentials.
   public ClientOptions(String caller, Duration deadline, Duration tryTimeout) {
     this(caller, deadline, tryTimeout, Credentials.NONE);
   }
 
-  /// Calls that wait for room.
+  /// Settings with which calls are retried after an overload.
   public ClientOptions(
       String caller, Duration deadline, Duration tryTimeout, Credentials credentials) {
     this(caller, deadline, tryTimeout, credentials, true);

@@ -4,39 +4,41 @@ import dev.holdfast.contract.Failure;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Limits the concurrent calls to a node, as derived from its refusals.
+/// An adaptive limit on the concurrent calls of one method at one node.
 ///
-/// A refusal costs a round trip and processor time that the node's other calls need, so calls that
-/// would only be refused are not sent. There is no limit before the first refusal. That sets the
-/// limit a little below the present number of calls, and each further refusal lowers it. While
-/// callers want more, the limit grows by one each time as many calls as it allows have succeeded.
+/// A call that the node refuses for overload costs a round trip and processor time that other calls
+/// need, so the client avoids sending such calls. There is no limit before the first refusal. That
+/// refusal sets the limit a little below the current number of calls, and each further refusal
+/// lowers it. While callers want more, the limit grows by one each time that as many calls as it
+/// allows have succeeded.
 final class ConcurrencyLimit {
 
-  private static final double LESS = 0.9;
+  private static final double DECREASE = 0.9;
 
   private int underWay;
   private double limit = Double.POSITIVE_INFINITY;
   private Duration pause = Duration.ZERO;
 
-  /// For how many more successful calls the limit counts as reached. Results arrive in groups, so
-  /// the number of open calls at one moment does not show it.
-  private long wanted;
+  /// How many more successful calls may raise the limit. It is set whenever a caller finds the
+  /// limit reached. The number of open calls cannot show that demand, because results arrive in
+  /// groups.
+  private long successesToGrow;
 
   private Optional<Failure.OverLimit> full = Optional.empty();
   private int reportedLimit;
 
-  /// Numbers of calls. Those before `fresh` were sent under an earlier limit, so their results do
-  /// not change the present one.
-  private long next;
+  /// Calls are numbered. Those before `firstUnderLimit` were sent under an earlier limit, so their
+  /// refusals do not lower the current one.
+  private long nextNumber;
 
-  private long fresh;
+  private long firstUnderLimit;
 
-  /// A call's place among those under way, until it is closed.
-  final class Place implements AutoCloseable {
+  /// Counts one call as under way, until it is closed.
+  final class Permit implements AutoCloseable {
     private final long number;
     private boolean served;
 
-    private Place(long number) {
+    private Permit(long number) {
       this.number = number;
     }
 
@@ -46,29 +48,29 @@ final class ConcurrencyLimit {
 
     @Override
     public void close() {
-      leave(served);
+      release(served);
     }
   }
 
-  /// Takes a place for a call; nothing where the node would have to refuse it.
-  synchronized Optional<Place> take() {
+  /// Returns a permit for one call, or empty if the limit is reached.
+  synchronized Optional<Permit> take() {
     if (underWay >= limit) {
-      wanted = (long) Math.ceil(limit);
+      successesToGrow = (long) Math.ceil(limit);
       return Optional.empty();
     }
     underWay++;
-    return Optional.of(new Place(next++));
+    return Optional.of(new Permit(nextNumber++));
   }
 
-  private synchronized void leave(boolean served) {
+  private synchronized void release(boolean served) {
     underWay--;
-    if (served && wanted > 0) {
-      wanted--;
+    if (served && successesToGrow > 0) {
+      successesToGrow--;
       limit += 1 / limit;
     }
   }
 
-  /// The failure of a call above the limit. It is kept, because it is returned often and rarely
+  /// The failure for a call above the limit. It is cached, because it is needed often and rarely
   /// changes.
   synchronized Failure.OverLimit full(String address) {
     int allowed = (int) Math.ceil(limit);
@@ -87,14 +89,14 @@ final class ConcurrencyLimit {
     return full.get();
   }
 
-  /// A call that had `place` came to nothing, for `failure`.
-  synchronized void failed(Place place, Failure failure) {
+  /// Lowers the limit if the node refused the call for overload.
+  synchronized void failed(Permit permit, Failure failure) {
     if (failure instanceof Failure.OverLimit over
         && over.retryAfter().isPresent()
-        && place.number >= fresh) {
+        && permit.number >= firstUnderLimit) {
       pause = over.retryAfter().get();
-      limit = Math.max(1, LESS * (limit == Double.POSITIVE_INFINITY ? underWay : limit));
-      fresh = next;
+      limit = Math.max(1, DECREASE * (limit == Double.POSITIVE_INFINITY ? underWay : limit));
+      firstUnderLimit = nextNumber;
     }
   }
 }

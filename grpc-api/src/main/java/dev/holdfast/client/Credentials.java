@@ -3,17 +3,17 @@ package dev.holdfast.client;
 import dev.holdfast.tls.TlsFiles;
 import java.util.Optional;
 
-/// The client's certificate or token, and the authority it trusts.
+/// The client's certificate or token, and the certificate authority that it trusts.
 ///
-/// @param tls the cluster's authority, and the client's own certificate if it has one; absent where
-///   nodes are called without protection
+/// @param tls the cluster's certificate authority, and the client's own certificate if it has one;
+///   empty for connections without TLS
 /// @param token a bearer token, for clients without a certificate
 public record Credentials(Optional<TlsFiles> tls, Optional<String> token) {
 
-  /// Nothing is protected and nothing is shown: for nodes of this machine that ask for nothing.
+  /// No TLS and no token, for local nodes that require neither.
   public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty());
 
-  /// Shows a certificate.
+  /// Uses TLS with these files.
   public static Credentials of(TlsFiles files) {
     return new Credentials(Optional.of(files), Optional.empty());
   }
@@ -22,7 +22,7 @@ public record Credentials(Optional<TlsFiles> tls, Optional<String> token) {
     return new Credentials(tls, Optional.of(shown));
   }
 
-  /// Never shows the token.
+  /// Hides the token.
   @Override
   public String toString() {
     return "Credentials[tls=%s, token=%s]".formatted(tls, token.isPresent() ? "(hidden)" : "none");

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The `header` fields that requests and responses have in common, whatever their type.
+/// Reads and sets the `header` field that all types of requests and responses have.
 final class Headers {
 
-  /// The random part of every id. It is drawn once: drawing it for each id took longer than writing
-  /// the request.
-  private static final String OWN = UUID.randomUUID().toString().substring(14);
+  /// The random part of every request id. It is generated once, because generating it for each id
+  /// takes longer than serializing the request.
+  private static final String RANDOM_PART = UUID.randomUUID().toString().substring(14);
 
-  private static final AtomicLong LAST = new AtomicLong();
+  private static final AtomicLong COUNTER = new AtomicLong();
 
   private Headers() {}
 
-  /// `request` with an id: its own, or a new one. A new one has not been tried before.
+  /// Returns `request` unchanged if it has an id. Otherwise gives it a new id and an age of zero.
   static <Q extends Message> Q identified(Q request) {
     FieldDescriptor field = HeaderField.of(request).orElseThrow();
     RequestHeader header = (RequestHeader) request.getField(field);
@@ -38,7 +38,7 @@ final class Headers {
             .build());
   }
 
-  /// `request`, which says that it was first sent longer ago by `more`.
+  /// Returns `request` with `more` added to the time for which it has been tried.
   static <Q extends Message> Q triedFor(Q request, Duration more) {
     FieldDescriptor field = HeaderField.of(request).orElseThrow();
     RequestHeader header = (RequestHeader) request.getField(field);
@@ -64,13 +64,16 @@ final class Headers {
     return changed;
   }
 
-  /// An id that starts as a UUID of version 7 (RFC 9562), which contains its time, so that the age
-  /// of a repetition is known even days later.
+  /// Creates an id that begins like a UUID of version 7 (RFC 9562). It contains the time of its
+  /// creation, so the age of a repeated request is known even days later.
   private static String newId() {
     String millis = HexFormat.of().toHexDigits(System.currentTimeMillis(), 12);
     return "%s-%s-7%s-%d"
         .formatted(
-            millis.substring(0, 8), millis.substring(8), OWN.substring(1), LAST.incrementAndGet());
+            millis.substring(0, 8),
+            millis.substring(8),
+            RANDOM_PART.substring(1),
+            COUNTER.incrementAndGet());
   }
 
   static String requestId(Message request) {

@@ -9,7 +9,7 @@ import dev.holdfast.v1.OutcomeServiceGrpc;
 import io.grpc.ClientInterceptor;
 import java.util.List;
 
-/// A cluster, as one calls it from Java. Finds the leader by itself and follows it when it changes.
+/// The Java client of a cluster. It finds the leader by itself, and follows it when it changes.
 ///
 /// ```java
 /// try (var holdfast = HoldfastClient.connect(List.of("10.0.0.1:7201", "10.0.0.2:7201", "10.0.0.3:7201"))) {
@@ -19,8 +19,8 @@ import java.util.List;
 /// }
 /// ```
 ///
-/// Every change is sent under a request id: the one in its header, or a new one, the same for all
-/// tries.
+/// Every change is sent under a request id, which stays the same for all attempts. The client
+/// generates one unless the request's header has it.
 public final class HoldfastClient implements AutoCloseable {
 
   private final Nodes nodes;
@@ -32,9 +32,11 @@ public final class HoldfastClient implements AutoCloseable {
     this.calls = new Calls(nodes, options);
   }
 
-  /// A client of the cluster that these nodes belong to. Nothing is sent before the first call.
+  /// Creates a client of the cluster that these nodes belong to. Nothing is sent before the first
+  /// call.
   ///
-  /// @param addresses `host:port` of some nodes, better of all; the others are learned of
+  /// @param addresses `host:port` of at least one node, and preferably of all. The client learns
+  ///   the others from the cluster
   /// @throws IllegalArgumentException if there is none, or one is not of that form
   /// @throws dev.holdfast.tls.UnusableTlsException if files of certificates cannot be used
   public static HoldfastClient connect(List<String> addresses) {
@@ -45,7 +47,7 @@ public final class HoldfastClient implements AutoCloseable {
     return connect(addresses, options, List.of());
   }
 
-  /// As above, with what all calls go through on their way out, such as what traces them.
+  /// Creates a client whose calls all pass through `interceptors`, for example for tracing.
   public static HoldfastClient connect(
       List<String> addresses, ClientOptions options, List<ClientInterceptor> interceptors) {
     return new HoldfastClient(addresses, options, interceptors);

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A response in many messages that show the store at one moment. Another node is asked until the
-/// first message arrives. Afterwards no other node can continue it, because that moment is over.
+/// A streamed response that shows the store at one moment, such as a backup. Until the first
+/// message arrives, a failure leads to an attempt at another node. After that it ends the stream,
+/// because no other node could continue from the same moment.
 final class MomentStream<Q, R> implements AutoCloseable {
 
   private final BlockingClientCall<Q, R> call;

@@ -25,8 +25,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// One node and the channel to it.
 ///
-/// Two or more concurrent calls share a stream, which is cheaper. Other calls, and those to nodes
-/// of older versions, are sent one by one.
+/// Calls are sent as ordinary gRPC calls until two small reads or writes of record sets overlap.
+/// From then on, such calls share one [Exchange] stream, which is cheaper. Nodes of older releases
+/// do not offer that stream, and always get ordinary calls.
 final class Node {
 
   private static final Set<MethodDescriptor<?, ?>> CARRIED =
@@ -48,7 +49,8 @@ final class Node {
   }
 
   private final AtomicInteger underWay = new AtomicInteger();
-  private final Map<MethodDescriptor<?, ?>, ConcurrencyLimit> rooms = new ConcurrentHashMap<>();
+  private final Map<MethodDescriptor<?, ?>, ConcurrencyLimit> concurrencyLimits =
+      new ConcurrentHashMap<>();
   private volatile Sharing sharing;
   private Optional<Exchange> exchange = Optional.empty();
 
@@ -71,15 +73,16 @@ final class Node {
     return channel;
   }
 
-  /// The limit for concurrent calls of this kind.
-  ConcurrencyLimit room(MethodDescriptor<?, ?> method) {
-    return rooms.computeIfAbsent(method, limited -> new ConcurrencyLimit());
+  /// The limit on concurrent calls of `method`.
+  ConcurrencyLimit concurrencyLimit(MethodDescriptor<?, ?> method) {
+    return concurrencyLimits.computeIfAbsent(method, limited -> new ConcurrencyLimit());
   }
 
-  /// The failure for an exception of this node's channel.
+  /// Converts an exception of this node's channel to a failure.
   ///
-  /// A port that accepts only TLS closes a plaintext connection without a reason. This looks like a
-  /// connection that broke during a call, so a node that never answered in plaintext is checked.
+  /// A port that accepts only TLS closes a plaintext connection without a reason, which looks like
+  /// a connection that broke during the call. So if the node has never answered in plaintext, it is
+  /// probed for TLS.
   Failure failure(Throwable thrown) {
     Failure failure = Failure.of(thrown);
     boolean broke =
@@ -97,14 +100,14 @@ final class Node {
   }
 
   <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
-    R response = answer(method, request, timeout);
+    R response = send(method, request, timeout);
     mayRequireTls = false;
     return response;
   }
 
-  private <Q, R> R answer(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+  private <Q, R> R send(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
     if (!CARRIED.contains(method) || sharing == Sharing.NEVER) {
-      return alone(method, request, timeout);
+      return callDirectly(method, request, timeout);
     }
     try {
       if (underWay.incrementAndGet() > 1 && sharing == Sharing.NOT_YET) {
@@ -113,14 +116,14 @@ final class Node {
       return sharing == Sharing.YES
               && request instanceof MessageLite message
               && message.getSerializedSize() <= CARRIED_OCTETS
-          ? carried(method, request, message, timeout)
-          : alone(method, request, timeout);
+          ? callOverExchange(method, request, message, timeout)
+          : callDirectly(method, request, timeout);
     } finally {
       underWay.decrementAndGet();
     }
   }
 
-  private <Q, R> R carried(
+  private <Q, R> R callOverExchange(
       MethodDescriptor<Q, R> method, Q request, MessageLite message, Duration timeout) {
     try {
       return response(method, exchange().call(method.getFullMethodName(), message, timeout));
@@ -129,11 +132,11 @@ final class Node {
         throw failed;
       }
       sharing = Sharing.NEVER;
-      return alone(method, request, timeout);
+      return callDirectly(method, request, timeout);
     }
   }
 
-  private <Q, R> R alone(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+  private <Q, R> R callDirectly(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
     CallOptions options =
         CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     return ClientCalls.blockingUnaryCall(channel, method, options, request);
@@ -148,7 +151,8 @@ final class Node {
     };
   }
 
-  /// Not by the method's own parser, which reads streams: it takes a buffer for each.
+  /// Parses a response directly. The method's marshaller reads from a stream, and would allocate a
+  /// buffer for each message.
   @SuppressWarnings("unchecked")
   private static <R> R parsed(MethodDescriptor<?, R> method, ByteString octets) {
     try {

@@ -19,27 +19,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/// The known nodes: the configured ones and those they reported, the node in use, and the presumed
-/// leader. A wrong guess costs one more hop.
+/// The nodes that a client knows: those it was given and those that the cluster has reported. It
+/// tracks the node for reads and the presumed leader. A wrong guess of the leader only costs one
+/// more hop.
 final class Nodes implements AutoCloseable {
 
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
   /// How long a node that failed is not used as leader, even if others name it: they may not have
   /// noticed the failure yet, or may reach it under another address.
-  private static final Duration SHUNNED = Duration.ofSeconds(5);
+  private static final Duration AVOID_FOR = Duration.ofSeconds(5);
 
-  private final ChannelFactory connecting;
+  private final ChannelFactory channels;
   private final CopyOnWriteArrayList<String> addresses;
   private final Map<String, Node> open = new ConcurrentHashMap<>();
 
-  /// With channels that take no further calls.
-  private final List<Node> left = new CopyOnWriteArrayList<>();
+  /// Nodes whose channels take no new calls, but may still have calls under way.
+  private final List<Node> retired = new CopyOnWriteArrayList<>();
 
   private final Map<String, String> addressById = new ConcurrentHashMap<>();
-  private final Map<String, Long> shunnedUntilNanos = new ConcurrentHashMap<>();
+  private final Map<String, Long> avoidUntilNanos = new ConcurrentHashMap<>();
 
-  /// With which the open connections were made.
+  /// The certificates with which the open channels were made.
   private volatile Optional<Object> certificates;
 
   private volatile String current;
@@ -50,14 +51,14 @@ final class Nodes implements AutoCloseable {
       throw new IllegalArgumentException("a client needs the address of at least one node");
     }
     this.addresses = new CopyOnWriteArrayList<>(addresses.stream().map(HostAndPort::of).toList());
-    this.connecting = new ChannelFactory(options, interceptors);
-    this.certificates = connecting.certificates();
+    this.channels = new ChannelFactory(options, interceptors);
+    this.certificates = channels.certificates();
     this.addresses.forEach(this::keepTokenPrivate);
     this.current = this.addresses.get(0);
   }
 
   private void keepTokenPrivate(String address) {
-    if (!connecting.keepsTokenPrivate(address)) {
+    if (!channels.keepsTokenPrivate(address)) {
       throw new IllegalArgumentException(
           "a token must not be sent over the unencrypted connection to %s; also give the certificate of the cluster's authority"
               .formatted(address));
@@ -69,23 +70,24 @@ final class Nodes implements AutoCloseable {
   }
 
   Node at(String address) {
-    if (!connecting.certificates().equals(certificates)) {
+    if (!channels.certificates().equals(certificates)) {
       reconnect();
     }
     return open.computeIfAbsent(address, this::connect);
   }
 
-  /// A connection keeps the certificate with which it was made, and a resumed TLS session does too.
-  /// So all further calls get new channels. Those under way, and watches, stay with the old ones.
+  /// Replaces all channels after the certificates have changed, because a connection and even a
+  /// resumed TLS session keep their certificate. Calls and watches that are under way stay on the
+  /// old channels.
   private synchronized void reconnect() {
-    Optional<Object> now = connecting.certificates();
+    Optional<Object> now = channels.certificates();
     if (now.equals(certificates)) {
       return;
     }
-    left.removeIf(node -> node.channel().isTerminated());
+    retired.removeIf(node -> node.channel().isTerminated());
     for (String address : open.keySet()) {
       Node node = open.remove(address);
-      left.add(node);
+      retired.add(node);
       node.channel().shutdown();
     }
     certificates = now;
@@ -103,7 +105,7 @@ final class Nodes implements AutoCloseable {
   }
 
   private boolean isTrusted(String address) {
-    return Optional.ofNullable(shunnedUntilNanos.get(address))
+    return Optional.ofNullable(avoidUntilNanos.get(address))
         .map(until -> until - System.nanoTime() <= 0)
         .orElse(true);
   }
@@ -148,10 +150,10 @@ final class Nodes implements AutoCloseable {
   }
 
   private boolean isUsable(String address) {
-    return !address.isEmpty() && connecting.keepsTokenPrivate(address);
+    return !address.isEmpty() && channels.keepsTokenPrivate(address);
   }
 
-  /// Takes the hint of who leads from an answer.
+  /// Notes the leader that a response names.
   void learn(ResponseHeader header) {
     if (!header.getLeaderId().isEmpty()) {
       leader = Optional.ofNullable(addressById.get(header.getLeaderId()));
@@ -159,19 +161,19 @@ final class Nodes implements AutoCloseable {
   }
 
   void served(Node node) {
-    shunnedUntilNanos.remove(node.address());
+    avoidUntilNanos.remove(node.address());
   }
 
-  /// Records that `node` failed: reads move to the next node, and it is not used as leader until a
-  /// node names it again.
+  /// Records that `node` failed. Reads move to the next node, and `node` is not used as leader for
+  /// [#AVOID_FOR], unless it serves a call before that.
   void failed(Node node) {
-    shunnedUntilNanos.put(node.address(), System.nanoTime() + SHUNNED.toNanos());
+    avoidUntilNanos.put(node.address(), System.nanoTime() + AVOID_FOR.toNanos());
     leader = leader.filter(address -> !address.equals(node.address()));
     leave(node);
     node.channel().resetConnectBackoff();
   }
 
-  /// Has reads go to the next node, if they go to this one.
+  /// Moves reads to the next node, if they go to `node`.
   void leave(Node node) {
     if (current.equals(node.address())) {
       int next = (addresses.indexOf(current) + 1) % addresses.size();
@@ -180,21 +182,21 @@ final class Nodes implements AutoCloseable {
   }
 
   private Node connect(String address) {
-    ManagedChannel channel = connecting.to(address);
-    return new Node(address, channel, !connecting.intercepts(), connecting.isPlaintext());
+    ManagedChannel channel = channels.to(address);
+    return new Node(address, channel, !channels.intercepts(), channels.isPlaintext());
   }
 
   @Override
   public synchronized void close() {
-    left.addAll(open.values());
-    left.forEach(node -> node.channel().shutdownNow());
+    retired.addAll(open.values());
+    retired.forEach(node -> node.channel().shutdownNow());
     try {
-      for (Node node : left) {
+      for (Node node : retired) {
         node.channel().awaitTermination(5, TimeUnit.SECONDS);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    connecting.close();
+    channels.close();
   }
 }

@@ -48,7 +48,7 @@ public final class PlanClient {
     return submitWithGeneration(reason, generation -> contents.get());
   }
 
-  /// The same with contents that depend on the generation of the plan.
+  /// Like [#submit], for contents that depend on the plan's generation.
   public Plan submitWithGeneration(
       String reason, LongFunction<? extends Iterable<PlannedEndpoint>> contents) {
     long generation = open(reason);
@@ -62,7 +62,7 @@ public final class PlanClient {
     }
   }
 
-  /// Leaves no open plan behind, where that is possible.
+  /// Abandons the plan after a failure, so that it does not stay open.
   private void abandon(long generation, RuntimeException because) {
     try {
       abandon(generation, "its planner failed before sealing it");
@@ -71,7 +71,7 @@ public final class PlanClient {
     }
   }
 
-  /// Gives up one plan, open or sealed. What is live stays live.
+  /// Abandons an open or sealed plan. Endpoints at which it is live keep their records.
   public AbandonPlanResponse abandon(long generation, String reason) {
     return abandon(
         AbandonPlanRequest.newBuilder()
@@ -84,20 +84,21 @@ public final class PlanClient {
     return calls.change(PlanServiceGrpc.getAbandonPlanMethod(), request);
   }
 
-  /// Draws the generation of a new plan.
+  /// Opens a new plan, and returns its generation.
   public long open(String reason) {
     return open(OpenPlanRequest.newBuilder().setHeader(header(reason)).build()).getGeneration();
   }
 
-  /// The same for a planner, which states where the contents come from.
+  /// Opens a new plan. A planner uses this form to state where the contents come from.
   public OpenPlanResponse open(OpenPlanRequest request) {
     return calls.change(PlanServiceGrpc.getOpenPlanMethod(), request);
   }
 
-  /// Stages the whole contents of an open plan, in chunks, and makes sure that the store holds as
-  /// much as was sent.
+  /// Stages all contents of an open plan in chunks, and checks that the store has as many endpoints
+  /// and record sets as were sent.
   ///
-  /// @param endpoints gone through again where a stream breaks: the same, in the same order
+  /// @param endpoints iterated again if the stream breaks, and must then return the same endpoints
+  ///   in the same order
   public StagedPlan stage(long generation, Iterable<PlannedEndpoint> endpoints) {
     return new Staging(calls, generation, endpoints, Chunks.OCTETS).run();
   }
@@ -143,7 +144,7 @@ public final class PlanClient {
         GetPlanResponse::getNextPageToken);
   }
 
-  /// The whole list that `request` begins, newest plan first, fetched page by page.
+  /// All plans that `request` selects, newest first, fetched page by page.
   public Stream<Plan> list(ListPlansRequest request) {
     return Paging.stream(
         token ->
@@ -172,7 +173,7 @@ public final class PlanClient {
     return calls.read(PlanServiceGrpc.getPreviewRollBackMethod(), request);
   }
 
-  /// Watches plans; when this returns, the watch has begun.
+  /// Watches plans. The watch has begun when this method returns.
   public Watch<WatchPlansResponse> watch(WatchPlansRequest request) {
     return ResumingWatch.open(calls, new WatchSource.OfPlans(), request, ResumingWatch.SILENCE);
   }

@@ -48,7 +48,7 @@ public final class RecordSetClient {
     return calls.read(RecordSetServiceGrpc.getListRecordSetsMethod(), request);
   }
 
-  /// The whole list that `request` begins, fetched page by page.
+  /// All endpoints that `request` selects, fetched page by page.
   public Stream<LiveEndpoint> list(ListRecordSetsRequest request) {
     PageRequest page =
         request.getPage().getPageSize() > 0
@@ -60,7 +60,7 @@ public final class RecordSetClient {
         ListRecordSetsResponse::getNextPageToken);
   }
 
-  /// One page of what an endpoint answers and has answered, newest first.
+  /// One page of an endpoint's current and earlier contents, newest first.
   public GetHistoryResponse history(GetHistoryRequest request) {
     return calls.read(RecordSetServiceGrpc.getGetHistoryMethod(), request);
   }
@@ -77,7 +77,7 @@ public final class RecordSetClient {
     return calls.change(RecordSetServiceGrpc.getTransactMethod(), request);
   }
 
-  /// Watches changes; when this returns, the watch has begun.
+  /// Watches changes. The watch has begun when this method returns.
   public Watch<WatchRecordSetsResponse> watch(WatchRecordSetsRequest request) {
     return ResumingWatch.open(
         calls, new WatchSource.OfRecordSets(), request, ResumingWatch.SILENCE);

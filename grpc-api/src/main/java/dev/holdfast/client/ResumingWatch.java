@@ -17,7 +17,8 @@ import org.slf4j.event.Level;
 /// revision, that revision is received again before any of it is delivered.
 final class ResumingWatch<Q, E> implements Watch<E> {
 
-  /// Nodes send a bookmark in every [Limits#BOOKMARK_INTERVAL]; one that misses three is gone.
+  /// How long a stream may be silent. Nodes send a bookmark in every [Limits#BOOKMARK_INTERVAL],
+  /// and a node that misses three is considered lost.
   static final Duration SILENCE = Limits.BOOKMARK_INTERVAL.multipliedBy(3);
 
   private static final Logger log = LoggerFactory.getLogger(ResumingWatch.class);
@@ -36,9 +37,9 @@ final class ResumingWatch<Q, E> implements Watch<E> {
   /// asked: a restarted node keeps fewer changes than the others.
   private Optional<Failure> gone = Optional.empty();
 
-  private int toAsk;
+  private int nodesToAsk;
   private long retryAtNanos = System.nanoTime();
-  private String trouble = "no node was asked";
+  private String lastError = "no node was asked";
   private volatile boolean closed;
 
   private ResumingWatch(Calls calls, WatchSource<Q, E> source, Q request, Duration silence) {
@@ -50,7 +51,8 @@ final class ResumingWatch<Q, E> implements Watch<E> {
 
   /// Opens a watch, which delivers all changes from this moment on.
   ///
-  /// @param silence after how long without a word a node that has spoken is left
+  /// @param silence how long a stream may be silent after its first message, before the watch moves
+  ///   to another node
   static <Q, E> Watch<E> open(Calls calls, WatchSource<Q, E> source, Q request, Duration silence) {
     ResumingWatch<Q, E> watch = new ResumingWatch<>(calls, source, request, silence);
     try {
@@ -61,7 +63,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
     if (watch.head.isEmpty()) {
       watch.close();
       throw new UnreachableException(
-          "The watch could not start; the last attempt: " + watch.trouble);
+          "The watch could not start; the last attempt: " + watch.lastError);
     }
     return watch;
   }
@@ -94,7 +96,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
     }
     if (!closed && System.nanoTime() >= retryAtNanos) {
       Node node = calls.nodes().current();
-      trouble = node.address() + ": no answer came in time";
+      lastError = node.address() + ": no answer came in time";
       Duration timeout = timeout();
       connection =
           Optional.of(new Connection<>(node, node.stream(source.method(), request), timeout));
@@ -116,7 +118,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
         broken(from, new Failure.Unavailable("the node ended the stream", Duration.ZERO));
         return Optional.empty();
       }
-      from.heard(silence);
+      from.received(silence);
       failures = 0;
       gone = Optional.empty();
       return whole(message);
@@ -151,22 +153,22 @@ final class ResumingWatch<Q, E> implements Watch<E> {
     if (closed) {
       return;
     }
-    if (gone.isPresent() && --toAsk <= 0) {
+    if (gone.isPresent() && --nodesToAsk <= 0) {
       giveUp(gone.get());
     }
     switch (failure.kind()) {
-      case UNAVAILABLE, TLS_MISMATCH, TOO_LATE, OUTCOME_UNKNOWN -> goOn(from.node, failure);
+      case UNAVAILABLE, TLS_MISMATCH, TOO_LATE, OUTCOME_UNKNOWN -> retry(from.node, failure);
       case HISTORY_GONE, AUDIT_GONE -> askTheOthers(from.node, failure);
       case REFUSED, INVALID_INPUT, NOT_FOUND, NOT_PERMITTED, UNAUTHENTICATED -> giveUp(failure);
       case OVER_LIMIT, THROTTLED, BROKEN, OUTCOME_FORGOTTEN -> giveUp(failure);
     }
   }
 
-  private void goOn(Node node, Failure failure) {
+  private void retry(Node node, Failure failure) {
     calls.moveOn(node, failure);
     failures++;
     retryAtNanos = System.nanoTime() + Attempts.pause(failures).toNanos();
-    trouble = node.address() + ": " + failure.message();
+    lastError = node.address() + ": " + failure.message();
     // An outage would otherwise fill the log with several lines a second.
     log.atLevel(Integer.bitCount(failures) == 1 ? Level.INFO : Level.DEBUG)
         .log(
@@ -180,13 +182,13 @@ final class ResumingWatch<Q, E> implements Watch<E> {
   private void askTheOthers(Node node, Failure failure) {
     if (gone.isEmpty()) {
       gone = Optional.of(failure);
-      toAsk = calls.nodes().addresses().size() - 1;
+      nodesToAsk = calls.nodes().addresses().size() - 1;
     }
-    if (toAsk <= 0) {
+    if (nodesToAsk <= 0) {
       giveUp(failure);
     }
     calls.nodes().leave(node);
-    goOn(node, failure);
+    retry(node, failure);
   }
 
   private void giveUp(Failure failure) {
@@ -210,7 +212,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
     connection.ifPresent(open -> open.call.cancel("the watch is closed", null));
   }
 
-  /// One stream, and when its silence becomes suspicious.
+  /// One stream, with the time at which it counts as lost unless a message arrives.
   private static final class Connection<Q, E> {
     final Node node;
     final BlockingClientCall<Q, E> call;
@@ -222,7 +224,7 @@ final class ResumingWatch<Q, E> implements Watch<E> {
       this.silentAtNanos = System.nanoTime() + timeout.toNanos();
     }
 
-    void heard(Duration silence) {
+    void received(Duration silence) {
       silentAtNanos = System.nanoTime() + silence.toNanos();
     }
   }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 /// A plan whose contents are all staged, ready to be sealed.
 ///
-/// @param digest of what the store holds, as it said itself
-/// @param endpointCount as the client counted what it sent, and the store agreed
+/// @param digest the digest of the staged contents, as the store reported it
+/// @param endpointCount the number that the client sent and the store confirmed
 public record StagedPlan(
     long generation, ByteString digest, long endpointCount, long recordSetCount) {}

@@ -16,11 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Sends the contents of one open plan. A stream that breaks is taken up again, perhaps at another
-/// node, one chunk before the first that the store does not have: chunks are known by their index,
-/// so sending one twice does no harm. The time a call may take is here the time until another chunk
-/// is on its way: a node takes a chunk off the stream only when it is done with all but a few of
-/// those before.
+/// Sends the contents of one open plan as a stream of chunks.
+///
+/// If the stream breaks, a new one resumes, possibly at another node, with the last chunk that the
+/// store has. Chunks are identified by their index, so sending one twice does no harm.
+///
+/// The client's deadline does not limit the whole upload, but starts anew with each chunk that is
+/// sent. That shows real progress, because a node accepts a chunk only when it has finished all but
+/// a few of the earlier ones.
 final class Staging {
 
   private final Calls calls;
@@ -103,8 +106,8 @@ final class Staging {
         .orElseThrow(() -> Status.UNKNOWN.withDescription("the node gave no answer").asException());
   }
 
-  /// The store must hold what this planner sent, no more and no less; else what it would seal is
-  /// not what was meant.
+  /// Checks that the store has staged as much as was sent. Otherwise the sealed plan would not be
+  /// the intended one.
   private StagedPlan agreed(Chunks sent, StageRecordSetsResponse staged) {
     if (sent.endpointCount() != staged.getStagedEndpointCount()
         || sent.recordSetCount() != staged.getStagedRecordSetCount()) {

@@ -17,9 +17,9 @@ public sealed interface Watch<E> extends AutoCloseable permits ResumingWatch {
 
   /// The next event, or nothing if none came within `wait` or the watch is closed.
   ///
-  /// @throws HistoryGoneException if the nodes no longer remember where to go on; the watch is
-  ///   closed
-  /// @throws HoldfastException if it was refused for another reason that lasts; the watch is closed
+  /// @throws HistoryGoneException if no node still has the changes after the watch's position; the
+  ///   watch is then closed
+  /// @throws HoldfastException after any other permanent failure; the watch is then closed
   Optional<E> next(Duration wait) throws InterruptedException;
 
   /// Hands all events to `consumer` until the watch is closed.

@@ -1,8 +1,11 @@
 package dev.holdfast.client;
 
+import dev.holdfast.v1.AuditServiceGrpc;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.StreamAuditRequest;
+import dev.holdfast.v1.StreamAuditResponse;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -14,12 +17,13 @@ interface WatchSource<Q, E> {
 
   MethodDescriptor<Q, E> method();
 
-  /// The request that goes on after `revision`.
+  /// The request that continues after `revision`.
   Q resumed(Q request, long revision);
 
   long revision(E event);
 
-  /// Whether the watch can go on after this event's revision: everything up to it has been sent.
+  /// Whether everything up to this event's revision has been sent, so that the watch could resume
+  /// after it.
   boolean completesRevision(E event);
 
   /// Whether the next message belongs to the same event.
@@ -98,6 +102,41 @@ interface WatchSource<Q, E> {
     @Override
     public WatchPlansResponse joined(WatchPlansResponse earlier, WatchPlansResponse later) {
       throw new IllegalStateException("an event of plans is one message");
+    }
+  }
+
+  /// Entries of the audit log. Their sequence number takes the place of a revision, and no event
+  /// spans several messages.
+  final class OfAudit implements WatchSource<StreamAuditRequest, StreamAuditResponse> {
+
+    @Override
+    public MethodDescriptor<StreamAuditRequest, StreamAuditResponse> method() {
+      return AuditServiceGrpc.getStreamAuditMethod();
+    }
+
+    @Override
+    public StreamAuditRequest resumed(StreamAuditRequest request, long sequence) {
+      return request.toBuilder().setAfterSequence(sequence).build();
+    }
+
+    @Override
+    public long revision(StreamAuditResponse event) {
+      return event.getLastSequence();
+    }
+
+    @Override
+    public boolean completesRevision(StreamAuditResponse event) {
+      return true;
+    }
+
+    @Override
+    public boolean isContinued(StreamAuditResponse event) {
+      return false;
+    }
+
+    @Override
+    public StreamAuditResponse joined(StreamAuditResponse earlier, StreamAuditResponse later) {
+      throw new IllegalStateException("a message of the audit log is whole");
     }
   }
 }

@@ -1,17 +1,17 @@
-/// The Java client: calls a cluster rather than a node.
+/// The Java client, which calls a cluster rather than a single node.
 ///
-/// [dev.holdfast.client.HoldfastClient] holds one channel per node and a guess who leads. Changes
-/// go to the leader, reads to whichever node answered last; either may go to another node when one
-/// falls silent. Three rules make that safe, and every class here keeps them:
+/// [dev.holdfast.client.HoldfastClient] keeps one channel for each node, and a guess of the leader.
+/// Changes go to the leader, and reads to the node that answered last. Both move to another node if
+/// theirs stops answering. Three rules make that safe:
 ///
-/// - a change is tried again only under the request id it was first sent with, so the store carries
-///   it out once;
-/// - a call that may have happened never ends as if it had not: it ends with
-///   [dev.holdfast.client.OutcomeUnknownException];
-/// - a watch goes on after the last revision it delivered whole, so nothing is missed and nothing
-///   comes twice.
+/// - A change is retried only under its original request id, so the store carries it out at most
+///   once.
+/// - A call that may have taken effect never ends as if it had not. It ends with
+///   [dev.holdfast.client.OutcomeUnknownException].
+/// - A watch resumes after the last revision that it delivered completely, so it neither misses nor
+///   repeats a change.
 ///
-/// All failures are [dev.holdfast.client.HoldfastException], a sealed family; their messages are
-/// sentences for people. Clients are safe for use by many threads; a [dev.holdfast.client.Watch] or
-/// [dev.holdfast.client.ZoneExport] belongs to one.
+/// All failures are subclasses of the sealed [dev.holdfast.client.HoldfastException], and their
+/// messages are written for people. A client is safe for use by many threads, but a
+/// [dev.holdfast.client.Watch] or [dev.holdfast.client.ZoneExport] may be read by only one.
 package dev.holdfast.client;

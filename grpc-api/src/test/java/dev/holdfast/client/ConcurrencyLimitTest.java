@@ -19,31 +19,31 @@ class ConcurrencyLimitTest {
 
   private final ConcurrencyLimit limit = new ConcurrencyLimit();
 
-  private List<ConcurrencyLimit.Place> take(int calls) {
-    List<ConcurrencyLimit.Place> places = new ArrayList<>();
+  private List<ConcurrencyLimit.Permit> take(int calls) {
+    List<ConcurrencyLimit.Permit> places = new ArrayList<>();
     for (int i = 0; i < calls; i++) {
       places.add(limit.take().orElseThrow());
     }
     return places;
   }
 
-  private static void serve(ConcurrencyLimit.Place place) {
+  private static void serve(ConcurrencyLimit.Permit place) {
     place.served();
     place.close();
   }
 
-  private void refuse(ConcurrencyLimit.Place place, Failure failure) {
+  private void refuse(ConcurrencyLimit.Permit place, Failure failure) {
     place.close();
     limit.failed(place, failure);
   }
 
   /// How many more calls would be sent now.
   private int free() {
-    List<ConcurrencyLimit.Place> taken = new ArrayList<>();
+    List<ConcurrencyLimit.Permit> taken = new ArrayList<>();
     for (var place = limit.take(); place.isPresent() && taken.size() < 1000; place = limit.take()) {
       taken.add(place.get());
     }
-    taken.forEach(ConcurrencyLimit.Place::close);
+    taken.forEach(ConcurrencyLimit.Permit::close);
     return taken.size();
   }
 
@@ -56,7 +56,7 @@ class ConcurrencyLimitTest {
 
   @Test
   void aRefusalSetsTheLimitBelowTheCallsInFlight() {
-    List<ConcurrencyLimit.Place> places = take(101);
+    List<ConcurrencyLimit.Permit> places = take(101);
     refuse(places.getLast(), BUSY);
 
     assertThat(limit.take()).isEmpty();
@@ -65,24 +65,24 @@ class ConcurrencyLimitTest {
             "concurrent calls of this client at 10.0.0.1:7201, which refused more: the limit is 90"
                 + " calls at present, this is one more, which was not sent");
     assertThat(limit.full("").retryAfter()).contains(PAUSE);
-    places.subList(0, 100).forEach(ConcurrencyLimit.Place::close);
+    places.subList(0, 100).forEach(ConcurrencyLimit.Permit::close);
     assertThat(free()).isEqualTo(90);
   }
 
   @Test
   void countsABurstOfRefusalsOnce() {
-    List<ConcurrencyLimit.Place> places = take(200);
+    List<ConcurrencyLimit.Permit> places = take(200);
     places.subList(100, 200).forEach(place -> refuse(place, BUSY));
-    places.subList(0, 100).forEach(ConcurrencyLimit.Place::close);
+    places.subList(0, 100).forEach(ConcurrencyLimit.Permit::close);
 
     assertThat(free()).isGreaterThan(170);
   }
 
   @Test
   void growsWhileItIsUsedUpAndCallsSucceed() {
-    List<ConcurrencyLimit.Place> places = take(11);
+    List<ConcurrencyLimit.Permit> places = take(11);
     refuse(places.removeLast(), BUSY);
-    places.forEach(ConcurrencyLimit.Place::close);
+    places.forEach(ConcurrencyLimit.Permit::close);
     assertThat(free()).isEqualTo(9);
 
     for (int round = 0; round < 3; round++) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// new method must declare its required access.
 public final class AccessInterceptor implements ServerInterceptor {
 
-  private static final RequiredAccess UNASKED = new RequiredAccess.Nothing();
+  private static final RequiredAccess OPEN_TO_ALL = new RequiredAccess.Nothing();
 
   private final Map<String, RequiredAccess> needs;
   private final Supplier<State> state;
@@ -40,7 +40,7 @@ public final class AccessInterceptor implements ServerInterceptor {
   /// @param needs the required access of all methods, by their full names
   /// @param isProtected whether callers must identify themselves even while access control is
   ///   disabled
-  /// @param refusing makes the failure of a refused call
+  /// @param refusing creates the exception for a refused call
   public AccessInterceptor(
       Map<String, RequiredAccess> needs,
       Supplier<State> state,
@@ -54,7 +54,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     this.refusing = refusing;
   }
 
-  /// Fails unless `caller` may begin such a call, whatever it will be about.
+  /// Fails unless `caller` may call `method` at all. This check needs no request.
   public void admit(Identity caller, String method) {
     switch (need(method)) {
       case RequiredAccess.Nothing() -> {
@@ -85,7 +85,7 @@ public final class AccessInterceptor implements ServerInterceptor {
           RequiredAccess.BeingNode _,
           RequiredAccess.Changing _,
           RequiredAccess.OverStore _ -> {
-        // Judged as the call began.
+        // These were checked when the call began.
       }
     }
   }
@@ -95,7 +95,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     if (found.isEmpty() && (isProtected || state.get().access().enabled())) {
       throw new IllegalStateException(method + " has no required access; add it to MethodAccess");
     }
-    return found.orElse(UNASKED);
+    return found.orElse(OPEN_TO_ALL);
   }
 
   private void requireNode(Identity caller) {
@@ -118,11 +118,11 @@ public final class AccessInterceptor implements ServerInterceptor {
             areas.flatMap(area -> Permissions.judge(now, name, role, area).stream()).findFirst());
   }
 
-  /// @param refusal judges a caller by its name
+  /// @param refusal returns the refusal for the caller with the given name, if there is one
   private void judge(Identity caller, BiFunction<State, String, Optional<Refusal>> refusal) {
     switch (caller) {
       case Identity.Node _ -> {
-        // Nodes hold everything anyway.
+        // A node has a copy of all data anyway.
       }
       case Identity.Stranger _ -> requireKnown(caller);
       case Identity.Named named -> {
@@ -144,22 +144,22 @@ public final class AccessInterceptor implements ServerInterceptor {
     Identity caller = CallerInterceptor.identity();
     String method = call.getMethodDescriptor().getFullMethodName();
     admit(caller, method);
-    Standing<Q, R> standing = new Standing<>(call, caller, method);
-    return new SimpleForwardingServerCallListener<>(next.startCall(standing, headers)) {
+    RecheckedCall<Q, R> rechecked = new RecheckedCall<>(call, caller, method);
+    return new SimpleForwardingServerCallListener<>(next.startCall(rechecked, headers)) {
       @Override
       public void onMessage(Q message) {
-        standing.admit((Message) message);
+        rechecked.admit((Message) message);
         super.onMessage(message);
       }
     };
   }
 
-  /// What rights depend on: the granted roles, and which zone a name is in. Both are the same
-  /// objects until they change, so a check costs a running stream next to nothing.
-  private record Grounds(Access access, Set<DomainName> apexes) {
+  /// The parts of the state on which permissions depend: the granted roles, and the zones. Both
+  /// stay the same objects until they change, so a running stream can check them by identity.
+  private record AccessInputs(Access access, Set<DomainName> apexes) {
 
-    static Grounds of(State state) {
-      return new Grounds(state.access(), state.zones().apexes());
+    static AccessInputs of(State state) {
+      return new AccessInputs(state.access(), state.zones().apexes());
     }
 
     boolean stillHoldIn(State state) {
@@ -167,22 +167,22 @@ public final class AccessInterceptor implements ServerInterceptor {
     }
   }
 
-  /// A call that is looked at again before each response, if anything that its right depends on has
-  /// changed since: a watch can be open for months.
-  private final class Standing<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  /// Repeats the access check before each response, if anything that the check depends on has
+  /// changed. A watch can stay open for months, and its caller may lose a role in that time.
+  private final class RecheckedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Identity caller;
     private final String method;
     private volatile Optional<Message> request = Optional.empty();
-    private final long judgedAt;
-    private volatile Grounds judgedBy;
+    private final long checkedRevision;
+    private volatile AccessInputs checkedInputs;
 
-    Standing(ServerCall<Q, R> call, Identity caller, String method) {
+    RecheckedCall(ServerCall<Q, R> call, Identity caller, String method) {
       super(call);
       this.caller = caller;
       this.method = method;
       State now = state.get();
-      this.judgedAt = now.revision();
-      this.judgedBy = Grounds.of(now);
+      this.checkedRevision = now.revision();
+      this.checkedInputs = AccessInputs.of(now);
     }
 
     void admit(Message message) {
@@ -192,18 +192,18 @@ public final class AccessInterceptor implements ServerInterceptor {
 
     @Override
     public void sendMessage(R message) {
-      if (goesOnReading()) {
-        lookAgain();
+      if (isReadingStream()) {
+        recheckStream();
       } else {
-        lookAgainAtPlans();
+        recheckRead();
       }
       super.sendMessage(message);
     }
 
-    /// A read may have waited for a later state than the one its request was judged in, and a plan
-    /// may have got other names by then.
-    private void lookAgainAtPlans() {
-      if (readsWhatIsNamed(need(method)) && judgedAt != state.get().revision()) {
+    /// Repeats the check of a unary read if the state has changed. The read may have waited for a
+    /// later state than the one it was checked in, and a plan may have gained names by then.
+    private void recheckRead() {
+      if (readsWhatIsNamed(need(method)) && checkedRevision != state.get().revision()) {
         request.ifPresent(message -> AccessInterceptor.this.admit(caller, method, message));
       }
     }
@@ -212,9 +212,10 @@ public final class AccessInterceptor implements ServerInterceptor {
       return need instanceof RequiredAccess.Reading || need instanceof RequiredAccess.ReadingPlan;
     }
 
-    /// A stream that only carries other calls needs no second check: each carried call gets its
-    /// own, and the result of a call that was admitted must still be sent.
-    private boolean goesOnReading() {
+    /// Whether this is a stream that keeps sending data of the store. A stream that only carries
+    /// other calls is not: each carried call has its own check, and the result of an admitted call
+    /// must still be sent.
+    private boolean isReadingStream() {
       return !getMethodDescriptor().getType().serverSendsOneMessage()
           && switch (need(method)) {
             case RequiredAccess.Reading _,
@@ -226,16 +227,16 @@ public final class AccessInterceptor implements ServerInterceptor {
           };
     }
 
-    private void lookAgain() {
-      if (!authentication.stillHolds(caller)) {
+    private void recheckStream() {
+      if (!authentication.isStillValid(caller)) {
         throw Authentication.unauthenticated(
             "The certificate or token that this stream was opened with has expired");
       }
       State now = state.get();
-      if (!judgedBy.stillHoldIn(now)) {
+      if (!checkedInputs.stillHoldIn(now)) {
         AccessInterceptor.this.admit(caller, method);
         request.ifPresent(message -> AccessInterceptor.this.admit(caller, method, message));
-        judgedBy = Grounds.of(now);
+        checkedInputs = AccessInputs.of(now);
       }
     }
   }

@@ -5,8 +5,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
-/// The response to a call whose thread does not wait for it. Another thread sends it, in the call's
-/// context and under its log names; a failure there fails the call.
+/// The response to a call whose thread does not wait for the result. Another thread sends it, with
+/// the call's gRPC context and logging context. An exception on that thread fails the call.
 public final class AsyncResponse<R> {
 
   private final Context context = Context.current();
@@ -14,10 +14,10 @@ public final class AsyncResponse<R> {
   private final CallLogContext.Names names;
   private final StreamObserver<R> caller;
 
-  /// To the call that this thread serves.
+  /// Must be created on the thread that serves the call.
   ///
-  /// @param name of the caller
-  /// @param requestId empty where there is none
+  /// @param name the caller's name
+  /// @param requestId empty if the request has none
   public AsyncResponse(
       MethodDescriptor<?, R> method, StreamObserver<R> caller, String name, String requestId) {
     this.method = method;

@@ -24,9 +24,9 @@ import javax.net.ssl.SSLSession;
 
 /// Identifies the caller.
 ///
-/// A certificate comes first, then a token. A node that passes a call on vouches for its caller
-/// with its own certificate. A bare name counts only where nothing is protected: on a node without
-/// TLS, and once access is enabled only from this machine.
+/// A certificate takes precedence over a token. A node that forwards a call vouches for its caller
+/// with its own certificate. A name without proof is accepted only by a node without TLS, and while
+/// access control is enabled, only from the same machine.
 public final class Authentication {
 
   private static final String CHECKED = "holdfast.checked";
@@ -36,7 +36,7 @@ public final class Authentication {
   private final Supplier<Access> access;
   private final StoreClock clock;
 
-  /// @param clock the store's time, by which tokens end; certificates end by the time of day
+  /// @param clock tokens expire by the store's time, and certificates by the machine's time of day
   public Authentication(
       Optional<ReloadingTls> tls, String cluster, Supplier<Access> access, StoreClock clock) {
     this.tls = tls;
@@ -45,12 +45,12 @@ public final class Authentication {
     this.clock = clock;
   }
 
-  /// The identification that a connection and a call on it carry.
+  /// The credentials that a call and its connection present.
   ///
-  /// @param session of a protected connection
-  /// @param authorization the header of that name
-  /// @param caller the name that the call gives
-  /// @param passedOn whether a node claims to pass the call on
+  /// @param session the TLS session, if the connection has one
+  /// @param authorization the value of the `authorization` header
+  /// @param caller the name that the call claims
+  /// @param passedOn whether the call claims to be forwarded by a node
   public record Shown(
       Optional<SSLSession> session,
       InetAddress from,
@@ -77,8 +77,9 @@ public final class Authentication {
     if (shown.authorization().isPresent()) {
       return bearer(shown.authorization().get());
     }
-    boolean byWord = tls.isEmpty() && (!access.get().enabled() || shown.from().isLoopbackAddress());
-    return byWord
+    boolean acceptsUnprovenName =
+        tls.isEmpty() && (!access.get().enabled() || shown.from().isLoopbackAddress());
+    return acceptsUnprovenName
         ? Identity.named(
             shown.caller().map(Authentication::printable).orElse(CallMetadata.ANONYMOUS))
         : new Identity.Stranger();
@@ -110,8 +111,8 @@ public final class Authentication {
     }
   }
 
-  /// The other side's certificate, checked again if the trusted authorities have changed since:
-  /// connections outlive certificates.
+  /// The client's certificate. It is verified again whenever the trusted certificate authorities
+  /// have changed, because a connection can outlive that trust.
   private Optional<X509Certificate> certificate(SSLSession session) {
     List<X509Certificate> chain = chain(session);
     if (chain.isEmpty() || tls.isEmpty()) {
@@ -162,8 +163,9 @@ public final class Authentication {
         .orElseThrow(() -> unauthenticated("The token is unknown or has expired"));
   }
 
-  /// Whether the caller of a stream that is still open would be admitted now, under the same name.
-  boolean stillHolds(Identity identity) {
+  /// Whether the certificate or token with which a stream was opened has neither expired nor, for a
+  /// token, been removed.
+  boolean isStillValid(Identity identity) {
     return switch (identity) {
       case Identity.Stranger _, Identity.Node _ -> true;
       case Identity.Named(String _, Optional<Instant> until, Optional<String> token) ->

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The deadline of the current call: its own, or the one it has in the stream that carries it.
 ///
-/// A carried call has no gRPC deadline, because gRPC sets a timer for each. Code that waits takes
-/// its limit from here.
+/// A carried call has no gRPC deadline, because gRPC would start a costly timer for each. Code that
+/// waits must therefore take its limit from this class.
 public final class CallDeadline {
 
   private static final Context.Key<Deadline> CARRIED = Context.key("holdfast-deadline");
@@ -23,7 +23,7 @@ public final class CallDeadline {
         : carried.or(() -> own);
   }
 
-  /// The present context for a call with this timeout.
+  /// The current context, with a deadline after this timeout.
   ///
   /// @param timeoutMillis 0 for none
   public static Context within(int timeoutMillis) {

@@ -1,6 +1,8 @@
 package dev.holdfast.server.call;
 
 import com.google.protobuf.MessageLite;
+import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.RequestSize;
 import dev.holdfast.v1.ExchangeRequest;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -10,22 +12,26 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Limits the load of a node: the size of a request, and for each [Lane] the calls and streams at a
-/// time and the octets of their requests. What exceeds a limit is refused at once with the limit's
-/// name, never queued.
+/// Limits the load of a node. It limits the size of each request, and for each [Lane] the number of
+/// concurrent calls and streams and the total size of their requests. A call that exceeds a limit
+/// is never queued, but refused at once with the limit's name.
 public final class CallLimits implements ServerInterceptor {
 
   private final Lanes lanes;
   private final Map<Lane, Capacity> capacities = new EnumMap<>(Lane.class);
 
-  /// @param calls reads, and likewise changes, with one request and one response that may be under
-  ///   way at a time
-  /// @param streams streams of responses, mostly watches, that may be open at a time, and likewise
-  ///   streams of requests
-  /// @param octets what the requests of changes under way may hold together
+  /// @param calls how many unary calls may be under way. Reads and changes are counted separately
+  /// @param streams how many streams, such as watches, may be open. Reads and changes are counted
+  ///   separately
+  /// @param octets how many bytes the requests of all changes under way may have together
   public CallLimits(Lanes lanes, int calls, int streams, int octets) {
     this.lanes = lanes;
     capacities.put(Lane.FAST, Capacity.ofFast());
@@ -38,27 +44,32 @@ public final class CallLimits implements ServerInterceptor {
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     Capacity capacity = capacities.get(lanes.of(call.getMethodDescriptor()));
     String caller = CallerInterceptor.name();
-    Taking octets = new Taking(capacity.octets(), caller);
+    ByteQuota octets = new ByteQuota(capacity.octets(), caller);
     return switch (call.getMethodDescriptor().getType()) {
       case UNARY -> {
         Share share = new Share(capacity.calls().take(caller, 1));
         yield admitted(
-            share, () -> new Unary<>(next.startCall(ending(call, share), headers), share, octets));
+            share,
+            () ->
+                new Unary<>(next.startCall(releasingOnClose(call, share), headers), share, octets));
       }
       case CLIENT_STREAMING, SERVER_STREAMING, BIDI_STREAMING, UNKNOWN -> {
         Share share = new Share(capacity.streams().take(caller, 1));
         yield admitted(
-            share, () -> new Stream<>(next.startCall(ending(call, share), headers), share, octets));
+            share,
+            () ->
+                new Stream<>(
+                    next.startCall(releasingOnClose(call, share), headers), share, octets));
       }
     };
   }
 
   /// Releases the call's share before its caller sees the end and sends the next call.
-  private static <Q, R> ServerCall<Q, R> ending(ServerCall<Q, R> call, Share share) {
+  private static <Q, R> ServerCall<Q, R> releasingOnClose(ServerCall<Q, R> call, Share share) {
     return new SimpleForwardingServerCall<>(call) {
       @Override
       public void close(Status status, Metadata trailers) {
-        share.giveBack();
+        share.release();
         super.close(status, trailers);
       }
     };
@@ -77,8 +88,8 @@ public final class CallLimits implements ServerInterceptor {
   }
 
   /// The quota that the messages of a call are counted in.
-  private record Taking(SharedQuota octets, String caller) {
-    SharedQuota.Held roomFor(Object message) {
+  private record ByteQuota(SharedQuota octets, String caller) {
+    SharedQuota.Held take(Object message) {
       return octets.take(caller, size(message));
     }
   }
@@ -91,14 +102,14 @@ public final class CallLimits implements ServerInterceptor {
     try {
       return start.start();
     } catch (RuntimeException | Error thrown) {
-      share.giveBack();
+      share.release();
       throw thrown;
     }
   }
 
   private static int size(Object message) {
     MessageLite request = (MessageLite) message;
-    // Each call in a frame has its own limit, and its own refusal.
+    // A frame is exempt, because each call in it is checked and refused on its own.
     if (!(request instanceof ExchangeRequest)) {
       RequestSize.excess(request)
           .ifPresent(excess -> {
@@ -108,82 +119,211 @@ public final class CallLimits implements ServerInterceptor {
     return request.getSerializedSize();
   }
 
-  /// What one call holds of the quotas: a place, and the octets of its request.
+  /// The part of the quotas that one call holds: its slot, and the bytes of its request.
   private static final class Share {
-    private final SharedQuota.Held place;
+    private final SharedQuota.Held slot;
     private volatile SharedQuota.Held request = SharedQuota.Held.NOTHING;
 
-    Share(SharedQuota.Held place) {
-      this.place = place;
+    Share(SharedQuota.Held slot) {
+      this.slot = slot;
     }
 
-    void hold(SharedQuota.Held room) {
-      request.giveBack();
-      request = room;
+    void hold(SharedQuota.Held bytes) {
+      request.release();
+      request = bytes;
     }
 
-    void giveBack() {
-      place.giveBack();
-      request.giveBack();
+    void release() {
+      slot.release();
+      request.release();
     }
   }
 
-  /// A call that holds one place, and the octets of its request until it ends.
-  private static final class Unary<Q> extends Holding<Q> {
-    private final Taking octets;
+  /// A unary call, which holds the bytes of its request until it ends.
+  private static final class Unary<Q> extends ReleasingListener<Q> {
+    private final ByteQuota octets;
 
-    Unary(ServerCall.Listener<Q> listener, Share share, Taking octets) {
+    Unary(ServerCall.Listener<Q> listener, Share share, ByteQuota octets) {
       super(listener, share);
       this.octets = octets;
     }
 
     @Override
     public void onMessage(Q message) {
-      share.hold(octets.roomFor(message));
+      share.hold(octets.take(message));
       super.onMessage(message);
     }
   }
 
-  /// A stream that holds one place, and the octets of each message while it is processed.
-  private static final class Stream<Q> extends Holding<Q> {
-    private final Taking octets;
+  /// A stream, which holds the bytes of each message only while that message is processed.
+  private static final class Stream<Q> extends ReleasingListener<Q> {
+    private final ByteQuota octets;
 
-    Stream(ServerCall.Listener<Q> listener, Share share, Taking octets) {
+    Stream(ServerCall.Listener<Q> listener, Share share, ByteQuota octets) {
       super(listener, share);
       this.octets = octets;
     }
 
     @Override
     public void onMessage(Q message) {
-      SharedQuota.Held room = octets.roomFor(message);
+      SharedQuota.Held bytes = octets.take(message);
       try {
         super.onMessage(message);
       } finally {
-        room.giveBack();
+        bytes.release();
       }
     }
   }
 
   /// Releases the share of a call that its caller has cancelled; an answered call has released it
   /// already.
-  private abstract static class Holding<Q> extends SimpleForwardingServerCallListener<Q> {
+  private abstract static class ReleasingListener<Q> extends SimpleForwardingServerCallListener<Q> {
     final Share share;
 
-    Holding(ServerCall.Listener<Q> listener, Share share) {
+    ReleasingListener(ServerCall.Listener<Q> listener, Share share) {
       super(listener);
       this.share = share;
     }
 
     @Override
     public void onComplete() {
-      share.giveBack();
+      share.release();
       super.onComplete();
     }
 
     @Override
     public void onCancel() {
-      share.giveBack();
+      share.release();
       super.onCancel();
+    }
+  }
+
+  /// The limits of one lane's calls.
+  ///
+  /// @param calls counts the unary calls under way
+  /// @param streams counts the open streams
+  /// @param octets counts the bytes of the requests under way
+  private record Capacity(SharedQuota calls, SharedQuota streams, SharedQuota octets) {
+
+    private static final int FAST_CALLS = 64;
+    private static final int FAST_OCTETS = 8 << 20;
+
+    /// The capacity for rare calls that must always succeed. It has no limit for each caller.
+    static Capacity ofFast() {
+      return shared("urgent calls", FAST_CALLS, FAST_CALLS, FAST_OCTETS);
+    }
+
+    /// Capacity for reads. Their requests are small.
+    static Capacity ofReads(int calls, int streams, int octets) {
+      return shared("reads", calls, streams, atLeastARequest(octets / 4));
+    }
+
+    /// Capacity for changes, of which no caller may take more than half.
+    static Capacity ofBulk(int calls, int streams, int octets) {
+      return new Capacity(
+          new SharedQuota("changes under way at this node", "", calls, half(calls)),
+          new SharedQuota("streams of changes open at this node", "", streams, half(streams)),
+          new SharedQuota(
+              "requests for changes under way at this node together",
+              " octets",
+              octets,
+              atLeastARequest(half(octets))));
+    }
+
+    private static Capacity shared(String things, int calls, int streams, int octets) {
+      return new Capacity(
+          new SharedQuota(things + " under way at this node", "", calls, calls),
+          new SharedQuota(
+              "streams of %s open at this node".formatted(things), "", streams, streams),
+          new SharedQuota(
+              "requests of %s under way at this node together".formatted(things),
+              " octets",
+              octets,
+              octets));
+    }
+
+    private static int half(int limit) {
+      return (limit + 1) / 2;
+    }
+
+    private static int atLeastARequest(int octets) {
+      return Math.max(octets, Limits.REQUEST_OCTETS);
+    }
+  }
+
+  /// A quota that all callers share. No caller may take more than its part, so that the others can
+  /// continue.
+  private static final class SharedQuota {
+
+    /// The pause that a refused caller is asked to make. Most calls under way finish within it.
+    private static final Duration RETRY_AFTER = Duration.ofMillis(500);
+
+    private final String subject;
+    private final String unit;
+    private final int limit;
+    private final int share;
+    private final Semaphore free;
+    private final Map<String, Integer> takenByCaller = new ConcurrentHashMap<>();
+
+    /// @param share how much of the `limit` one caller may take
+    SharedQuota(String subject, String unit, int limit, int share) {
+      this.subject = subject;
+      this.unit = unit;
+      this.limit = limit;
+      this.share = share;
+      this.free = new Semaphore(limit);
+    }
+
+    /// Takes `count` units for `caller`, or throws an exception that names the limit.
+    Held take(String caller, int count) {
+      if (share < limit) {
+        takeShare(caller, count);
+      }
+      if (!free.tryAcquire(count)) {
+        returnShare(caller, count);
+        throw over(subject, limit, taken(), count);
+      }
+      return new Held(
+          () -> {
+            free.release(count);
+            returnShare(caller, count);
+          },
+          new AtomicBoolean());
+    }
+
+    private void takeShare(String caller, int count) {
+      int taken = takenByCaller.merge(caller, count, Integer::sum);
+      if (taken > share) {
+        returnShare(caller, count);
+        throw over(subject + " by " + caller, share, taken - count, count);
+      }
+    }
+
+    private void returnShare(String caller, int count) {
+      takenByCaller.computeIfPresent(
+          caller, (_, taken) -> taken == count ? null : Integer.valueOf(taken - count));
+    }
+
+    private RuntimeException over(String what, int most, int taken, int more) {
+      return new Failure.OverLimit(
+              what, most + unit, taken + unit + ", and " + more + " more", Optional.of(RETRY_AFTER))
+          .toException();
+    }
+
+    int taken() {
+      return limit - free.availablePermits();
+    }
+
+    /// A part of the quota that was taken. Releasing it a second time has no effect.
+    record Held(Runnable onRelease, AtomicBoolean released) {
+
+      static final Held NOTHING = new Held(() -> {}, new AtomicBoolean());
+
+      void release() {
+        if (released.compareAndSet(false, true)) {
+          onRelease.run();
+        }
+      }
     }
   }
 }

@@ -8,9 +8,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import org.slf4j.MDC;
 
-/// Names a call in every line that is logged while it is served: its method, its caller, and its
-/// request's id once that is known. They are in the logging context of the thread, so that lines of
-/// libraries have them too.
+/// Adds the method, the caller and the request id to every line that is logged while a call is
+/// served. They are put into the thread's logging context, so the lines of libraries have them too.
 public final class CallLogContext implements ServerInterceptor {
 
   public static final String METHOD = "method";
@@ -29,7 +28,7 @@ public final class CallLogContext implements ServerInterceptor {
     }
   }
 
-  /// The names of one call in the log.
+  /// The values that identify one call in the log.
   static final class Names {
     private final String method;
     private final String caller;

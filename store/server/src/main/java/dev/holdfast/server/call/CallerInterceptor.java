@@ -57,7 +57,8 @@ public final class CallerInterceptor implements ServerInterceptor {
             Context.current().withValue(IDENTITY, identity), call, proved, next);
   }
 
-  /// Later interceptors, and the node that the call is passed on to, see the proved name.
+  /// Puts the verified name into the headers, for later interceptors and for the leader if the call
+  /// is forwarded.
   private static Metadata withCallerName(Metadata headers, Identity identity) {
     if (!(identity instanceof Identity.Named named)
         || named.name().equals(headers.get(CallMetadata.CALLER))) {

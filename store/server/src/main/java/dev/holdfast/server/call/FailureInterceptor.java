@@ -74,7 +74,7 @@ public final class FailureInterceptor implements ServerInterceptor {
       unlessClosed(super::onReady);
     }
 
-    /// Nothing more of a call that has failed reaches its service.
+    /// Passes an event to the service, unless the call has already been closed.
     private void unlessClosed(Runnable event) {
       if (call.closed.get()) {
         return;

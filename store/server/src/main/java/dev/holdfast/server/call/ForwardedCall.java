@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Forwards one call to the leader, message by message, each when the other side has room for it.
+/// Forwards one call to the leader, message by message, with flow control in both directions.
 ///
-/// The leader's status is returned unchanged. Without one, this node makes the status, and reports
-/// a change as not done only if the leader was never reached.
+/// The leader's status is returned unchanged. If the leader sends none, this node creates one. It
+/// reports that a change was not made only if the leader was never reached.
 final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
 
   private static final Logger log = LoggerFactory.getLogger(ForwardedCall.class);
@@ -44,8 +44,9 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     this.headers = headers;
   }
 
-  /// Nothing goes to the leader before the first message is here: gRPC refuses one that is too
-  /// large by itself, and a call of which the leader knows could end in another way before that.
+  /// Waits for the first message before it contacts the leader. gRPC itself refuses a message that
+  /// is too large, and a call that had already reached the leader could end with another status
+  /// first.
   ForwardedCall<Q, R> start() {
     caller.request(1);
     return this;
@@ -173,8 +174,8 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         Optional.empty());
   }
 
-  /// Whether a stream has ended on the caller's side, for a message that is too large for example.
-  /// gRPC gives the caller its status then.
+  /// Whether gRPC has already ended a stream on the caller's side, for example because a message
+  /// was too large. gRPC then sends the status itself.
   private boolean isLeftToGrpc(Status status) {
     return status.getCode() == Status.Code.CANCELLED
         && context.isCancelled()

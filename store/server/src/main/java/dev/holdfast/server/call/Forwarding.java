@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Forwards changes from a node that does not lead to the leader: the same call, with its metadata
-/// and its deadline. Only once, so that two nodes that disagree about the leader cannot send a call
-/// back and forth.
+/// Forwards changes from a follower to the leader, with their metadata and deadline. A call is
+/// forwarded only once, so that two nodes that disagree about the leader cannot send it back and
+/// forth.
 public final class Forwarding implements ServerInterceptor {
 
-  /// About the time in which a leader is elected, if all goes well, in a few tries.
+  /// The pause that callers are asked to make. A quick election takes only a few such pauses.
   private static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
   private final Lanes lanes;
@@ -71,15 +71,15 @@ public final class Forwarding implements ServerInterceptor {
         CallDeadline.ofThisCall()
             .map(CallOptions.DEFAULT::withDeadline)
             .orElse(CallOptions.DEFAULT);
-    ClientCall<Q, R> passed =
+    ClientCall<Q, R> forwarded =
         ClientInterceptors.intercept(channel.get(), onward)
             .newCall(call.getMethodDescriptor(), options);
-    Metadata passedOn = new Metadata();
-    passedOn.merge(headers);
+    Metadata forwardedHeaders = new Metadata();
+    forwardedHeaders.merge(headers);
     // The leader trusts this node for the caller's name; the caller's secret stays here.
-    passedOn.removeAll(CallMetadata.AUTHORIZATION);
-    passedOn.put(CallMetadata.FORWARDED_BY, node);
-    return new ForwardedCall<>(call, passed, leader, passedOn).start();
+    forwardedHeaders.removeAll(CallMetadata.AUTHORIZATION);
+    forwardedHeaders.put(CallMetadata.FORWARDED_BY, node);
+    return new ForwardedCall<>(call, forwarded, leader, forwardedHeaders).start();
   }
 
   /// The failure of a call that needs a leader while this node knows none.

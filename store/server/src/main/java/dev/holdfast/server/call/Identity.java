@@ -9,13 +9,13 @@ public sealed interface Identity {
   /// A caller without a certificate, token or name.
   record Stranger() implements Identity {}
 
-  /// Another node of the cluster, on its own behalf.
+  /// Another node of the cluster that calls on its own behalf.
   record Node(String id) implements Identity {}
 
-  /// A caller with a name: proved by a certificate or a token, given by the node that passed the
-  /// call on, or, where nothing is protected, unproved.
+  /// A caller with a name. The name is proved by a certificate or a token, or vouched for by the
+  /// node that forwarded the call. A node without TLS may also accept it without proof.
   ///
-  /// @param until when the proof ends; absent where it does not end by itself
+  /// @param until when the certificate or token expires, if it does
   /// @param token the id of the token that proved it, if one did
   record Named(String name, Optional<Instant> until, Optional<String> token) implements Identity {}
 

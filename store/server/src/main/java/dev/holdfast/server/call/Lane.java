@@ -1,7 +1,7 @@
 package dev.holdfast.server.call;
 
-/// A group of calls with limits of its own, so that one group cannot use up another's capacity:
-/// bulk work must not keep an operator from freezing what it is about to break.
+/// A group of calls with limits of its own, so that one group cannot use up another's capacity. For
+/// example, a flood of changes must not keep an operator from freezing the affected names.
 public enum Lane {
   /// Repairs (roll-back, freezes, overrides), and calls by which nodes and people observe the
   /// cluster. They are few, so little capacity is reserved.

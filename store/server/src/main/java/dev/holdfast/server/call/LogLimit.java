@@ -4,8 +4,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// Limits the lines that callers can cause in the log. The next line that is written counts those
-/// left out.
+/// Limits the rate of log lines that callers can cause. Each line that is written reports how many
+/// were left out before it.
 public final class LogLimit {
 
   public static final int LINES_A_SECOND = 10;
@@ -14,7 +14,7 @@ public final class LogLimit {
   private final TokenBucket lines;
   private final AtomicLong leftOut = new AtomicLong();
 
-  /// @param nanos since some moment
+  /// @param nanos a clock like [System#nanoTime]
   public LogLimit(LongSupplier nanos) {
     this.nanos = nanos;
     this.lines = new TokenBucket(LINES_A_SECOND, nanos.getAsLong());

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The gRPC channels from this node to all members, itself included: to each one for bulk work, and
-/// one that is kept free of it, because calls of one connection wait for each other.
+/// The gRPC channels from this node to all members, including itself. Each member gets one channel
+/// for bulk changes and one for all other calls, because calls on the same connection delay each
+/// other.
 public final class Peers implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -26,7 +27,8 @@ public final class Peers implements AutoCloseable {
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(3);
   private static final int METADATA_OCTETS = 32 << 10;
 
-  /// How often a peer that is away is tried again: a node that comes back may lead at once.
+  /// How often an unreachable member is tried again. The interval is short, because a node that
+  /// returns may become leader at once.
   private static final Duration RETRY_EVERY = Duration.ofMillis(250);
 
   private static final Executor RETRIES =
@@ -40,23 +42,22 @@ public final class Peers implements AutoCloseable {
   private final Map<String, Peer> byId = new ConcurrentHashMap<>();
   private boolean closed;
 
-  /// @param addresses gRPC addresses, as `host:port`, of the members by their ids, as they are
-  ///   whenever it is asked: members come and go
-  /// @param credentials by which this node and the others know each other
+  /// @param addresses returns the current members' gRPC addresses (`host:port`) by their ids
+  /// @param credentials how this node and the other members authenticate each other
   public Peers(Supplier<Map<String, String>> addresses, ChannelCredentials credentials) {
     this.addresses = addresses;
     this.credentials = credentials;
-    follow();
+    updateMembers();
   }
 
-  private record Peer(String address, ManagedChannel bulk, ManagedChannel free) {
+  private record Peer(String address, ManagedChannel bulk, ManagedChannel other) {
     Stream<ManagedChannel> channels() {
-      return Stream.of(bulk, free);
+      return Stream.of(bulk, other);
     }
   }
 
   /// Connects to new members and closes the channels of removed ones.
-  private synchronized void follow() {
+  private synchronized void updateMembers() {
     Map<String, String> members = addresses.get();
     byId.forEach((id, peer) -> {
       if (!peer.address().equals(members.get(id))) {
@@ -98,8 +99,8 @@ public final class Peers implements AutoCloseable {
     });
   }
 
-  /// gRPC by itself would wait for longer and longer, and fail all calls meanwhile. A member that
-  /// is away may have been removed.
+  /// Reconnects at a fixed interval. gRPC's own backoff would grow longer and longer, and fail all
+  /// calls in the meantime. Each retry also checks whether the member was removed.
   private void keepConnected(ManagedChannel channel) {
     ConnectivityState state = channel.getState(true);
     switch (state) {
@@ -107,7 +108,7 @@ public final class Peers implements AutoCloseable {
         channel.resetConnectBackoff();
         RETRIES.execute(() -> {
           keepConnected(channel);
-          follow();
+          updateMembers();
         });
       }
       case IDLE, CONNECTING, READY ->
@@ -121,12 +122,12 @@ public final class Peers implements AutoCloseable {
   /// The channel to a node for calls of `lane`, if it is a member.
   public Optional<Channel> channelTo(String id, Lane lane) {
     if (!byId.containsKey(id)) {
-      follow();
+      updateMembers();
     }
     return Optional.ofNullable(byId.get(id))
         .map(peer ->
             switch (lane) {
-              case FAST, READS -> peer.free();
+              case FAST, READS -> peer.other();
               case BULK -> peer.bulk();
             });
   }

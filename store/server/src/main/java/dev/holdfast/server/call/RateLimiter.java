@@ -14,12 +14,12 @@ import java.util.function.LongSupplier;
 /// Limits the calls of each caller per second at this node. Calls above the limit are refused at
 /// once.
 ///
-/// Nodes and the fast lane are exempt, so an operator can freeze an endpoint that a flood of their
-/// own calls is changing. Calls that are passed on count here and, under the same name, at the
-/// leader.
+/// Nodes and the fast lane are exempt, so an operator can freeze an endpoint even while a flood of
+/// their own calls is changing it. A forwarded call counts at both nodes, under the same name.
 public final class RateLimiter implements ServerInterceptor {
 
-  /// Callers remembered at a time. Further ones share one rate until others have gone quiet.
+  /// How many callers are tracked at a time. Further callers share one rate until others become
+  /// idle.
   static final int MOST_CALLERS = 10_000;
 
   private static final String FURTHER_CALLERS = "";

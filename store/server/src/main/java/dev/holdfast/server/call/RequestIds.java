@@ -5,7 +5,7 @@ import dev.holdfast.contract.HeaderField;
 import dev.holdfast.contract.RequestId;
 import dev.holdfast.v1.RequestHeader;
 
-/// The ids that requests have in their headers, whatever their type.
+/// Reads the request id from the header of any type of request.
 final class RequestIds {
 
   private RequestIds() {}

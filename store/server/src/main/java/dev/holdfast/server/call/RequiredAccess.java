@@ -12,24 +12,24 @@ import java.util.stream.Stream;
 /// The access that a method requires of its caller, once access control is enabled.
 public sealed interface RequiredAccess {
 
-  /// Nothing at all.
+  /// The method is open to everyone.
   record Nothing() implements RequiredAccess {}
 
-  /// To be another node of the cluster.
+  /// The caller must be a node of the cluster.
   record BeingNode() implements RequiredAccess {}
 
   /// Any identified caller. The role that a change needs depends on its command and is checked
   /// twice: before the command enters the log and, decisively, when the log entry is applied.
   record Changing() implements RequiredAccess {}
 
-  /// A role over these areas, which the request names.
+  /// The caller must have `role` in all areas that the request names.
   record Reading(Role role, BiFunction<Message, State, Stream<Area>> areas)
       implements RequiredAccess {}
 
-  /// A role at every name of the plan that the request concerns.
+  /// The caller must have `role` at every name of the plan that the request concerns.
   record ReadingPlan(Role role, BiFunction<Message, State, SortedTable<DomainName, ?>> names)
       implements RequiredAccess {}
 
-  /// A role over the whole store, for every request.
+  /// The caller must have `role` over the whole store.
   record OverStore(Role role) implements RequiredAccess {}
 }

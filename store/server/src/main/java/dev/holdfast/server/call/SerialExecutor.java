@@ -8,19 +8,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Runs tasks one after the other on one thread, as long as none of them waits.
 ///
-/// A thread for each of many small tasks costs more than the tasks. A task that is about to wait
-/// calls [#pass], and another thread continues with the tasks behind it.
+/// Starting a thread for each of many small tasks would cost more than the tasks. A task that is
+/// about to wait calls [#pass], and another thread continues with the remaining tasks.
 public final class SerialExecutor implements Executor {
 
-  private static final ThreadLocal<Optional<Turn>> HERE = ThreadLocal.withInitial(Optional::empty);
+  private static final ThreadLocal<Optional<Turn>> CURRENT_TURN =
+      ThreadLocal.withInitial(Optional::empty);
 
   private final Executor threads;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-  /// Whether a thread has the turn, or is about to.
+  /// Whether a thread is running the tasks, or has been started to do so.
   private final AtomicBoolean taken = new AtomicBoolean();
 
-  /// @param threads gives a thread of its own to whatever it is handed
+  /// @param threads must run each task that it gets on a thread of its own
   public SerialExecutor(Executor threads) {
     this.threads = threads;
   }
@@ -37,25 +38,25 @@ public final class SerialExecutor implements Executor {
     }
   }
 
-  /// Lets another thread run the tasks behind the current one, which is going to wait. Does nothing
-  /// on other threads.
+  /// Hands the remaining tasks to another thread, because the current task is about to wait. Does
+  /// nothing if the calling thread does not belong to a serial executor.
   public static void pass() {
-    HERE.get().ifPresent(Turn::end);
+    CURRENT_TURN.get().ifPresent(Turn::end);
   }
 
-  /// Runs `task` after the tasks that are queued for this thread, so that it sees their results;
-  /// with `otherwise` where the thread runs no such tasks.
+  /// Queues `task` behind the tasks of the calling thread's serial executor, so that it sees their
+  /// results. If the thread belongs to none, `otherwise` runs the task.
   public static void behind(Runnable task, Executor otherwise) {
-    HERE.get().<Executor>map(Turn::turns).orElse(otherwise).execute(task);
+    CURRENT_TURN.get().<Executor>map(Turn::executor).orElse(otherwise).execute(task);
   }
 
-  /// The time during which one thread runs the tasks.
+  /// One thread's turn at running the tasks.
   private final class Turn implements Runnable {
     private boolean over;
 
     @Override
     public void run() {
-      HERE.set(Optional.of(this));
+      CURRENT_TURN.set(Optional.of(this));
       try {
         Runnable next = tasks.poll();
         while (next != null) {
@@ -63,12 +64,12 @@ public final class SerialExecutor implements Executor {
           next = over ? null : tasks.poll();
         }
       } finally {
-        HERE.remove();
+        CURRENT_TURN.remove();
         end();
       }
     }
 
-    private SerialExecutor turns() {
+    private SerialExecutor executor() {
       return SerialExecutor.this;
     }
 

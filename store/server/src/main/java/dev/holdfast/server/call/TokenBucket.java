@@ -3,7 +3,7 @@ package dev.holdfast.server.call;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A rate limit: so many tokens each second, saved up for one second at most.
+/// A rate limit. The bucket gains `perSecond` tokens each second, and holds at most that many.
 public final class TokenBucket {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -18,7 +18,7 @@ public final class TokenBucket {
     this.filledNanos = nowNanos;
   }
 
-  /// Takes a token; without one, returns the time until there is one.
+  /// Takes a token and returns empty, or returns the time until the next token if there is none.
   public synchronized Optional<Duration> take(long nowNanos) {
     fill(nowNanos);
     if (tokens >= 1) {
@@ -29,7 +29,7 @@ public final class TokenBucket {
         Duration.ofNanos((long) Math.ceil((1 - tokens) / perSecond * NANOS_PER_SECOND)));
   }
 
-  /// Whether it is full: after a second without use it equals a new one, so it need not be kept.
+  /// Whether the bucket is full. It then equals a new one, and can be discarded.
   synchronized boolean isFull(long nowNanos) {
     fill(nowNanos);
     return tokens >= perSecond;

@@ -14,19 +14,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/// Refuses octets that are no message in the same way as other bad input.
+/// Refuses a request that cannot be parsed, in the same way as other bad input.
 ///
-/// An exception from a marshaller reaches no interceptor: gRPC answers `UNKNOWN`, which means that
-/// a change may have happened. So the exception is passed on in place of the message, and thrown
-/// where failures of services are caught.
+/// An exception from a marshaller reaches no interceptor. gRPC would answer `UNKNOWN`, which tells
+/// the client that a change may have happened. So the marshaller returns the exception in place of
+/// the message, and [FailureInterceptor] throws it.
 public final class UnreadableRequests {
 
-  /// The largest accepted message: a request, and what a stream adds to it.
+  /// The largest message that is parsed: the largest request, and the overhead of a stream's frame.
   private static final int PARSED_OCTETS = Limits.REQUEST_OCTETS + (64 << 10);
 
   private UnreadableRequests() {}
 
-  /// Takes the place of a message where its type is not checked yet.
+  /// Stands in for a message. Type erasure lets it pass as one until [#requireReadable] sees it.
   private record Unreadable(Exception why) {}
 
   /// `service`, changed so that unreadable requests reach [FailureInterceptor].

@@ -19,8 +19,8 @@ import io.grpc.protobuf.StatusProto;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A call, as interceptors and services see it, whose request came in a frame and whose response
-/// goes into one. Caller and connection are those of the stream.
+/// Presents one call from a frame to the interceptors and services as an ordinary gRPC call. Its
+/// response goes into a frame. The caller and the connection are those of the stream.
 final class CarriedServerCall<Q, R> extends ServerCall<Q, R> {
 
   private final ServerCall<?, ?> stream;
@@ -32,7 +32,7 @@ final class CarriedServerCall<Q, R> extends ServerCall<Q, R> {
   private Optional<Listener<Q>> listener = Optional.empty();
   private boolean closed;
 
-  /// @param context that the call is served in
+  /// @param context the gRPC context in which the call is served
   /// @param answer receives the result, once
   CarriedServerCall(
       ServerCall<?, ?> stream,
@@ -73,7 +73,7 @@ final class CarriedServerCall<Q, R> extends ServerCall<Q, R> {
     return false;
   }
 
-  /// Hands over the message, and that there is no other.
+  /// Delivers the request to the service, and signals that no other follows.
   void receive(ByteString octets) {
     Context before = context.attach();
     try {
@@ -134,7 +134,8 @@ final class CarriedServerCall<Q, R> extends ServerCall<Q, R> {
     return result.setStatus(message(status, trailers)).build();
   }
 
-  /// The status as trailers would have it: without the cause, which stays at the node.
+  /// The status as a client would get it from trailers. The exception that caused it stays at the
+  /// node.
   private static com.google.rpc.Status message(Status status, Metadata trailers) {
     return Optional.ofNullable(StatusProto.fromStatusAndTrailers(status, trailers))
         .orElseGet(() -> {
@@ -146,12 +147,12 @@ final class CarriedServerCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public void request(int messages) {
-    // There is one, and it has come.
+    // The only request has already arrived.
   }
 
   @Override
   public void sendHeaders(Metadata headers) {
-    // A result has none.
+    // A result in a frame has no headers.
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.holdfast.server.exchange;
 
 import com.google.protobuf.ByteString;
-import com.google.rpc.Status;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.server.call.CallDeadline;
@@ -13,25 +12,30 @@ import dev.holdfast.v1.ExchangeResponse;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /// One stream that carries calls.
 ///
-/// It takes frames while there is room for calls and the client reads the responses; otherwise the
-/// next frame waits at the client, as further calls of a connection do.
+/// It requests the next frame only while fewer calls than the limit are under way and the client
+/// reads its responses. Otherwise the frame waits at the client.
 final class Exchange extends ServerCall.Listener<ExchangeRequest> {
 
   /// What all streams of a node share.
   ///
-  /// @param methods that can be called, by their full names
-  /// @param ending whether no further calls are taken
-  record Ground(
+  /// @param methods the methods that can be called, by their full names
+  /// @param ending whether the node is shutting down and takes no further calls
+  record Shared(
       Map<String, ServerMethodDefinition<?, ?>> methods,
       Executor threads,
       int callsPerStream,
@@ -39,33 +43,33 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
 
   private static final Duration RETRY_AFTER = Duration.ofMillis(200);
 
-  private final Ground ground;
+  private final Shared shared;
   private final ServerCall<ExchangeRequest, ExchangeResponse> stream;
   private final Metadata headers;
   private final Consumer<Exchange> ended;
-  private final ResponseFrames answers;
+  private final ResponseFrames responses;
   private final AtomicInteger underWay = new AtomicInteger();
 
   /// Runs the calls, see [SerialExecutor].
-  private final Executor turns;
+  private final Executor serial;
 
   /// Whether the next frame has been asked for.
-  private volatile boolean asked;
+  private volatile boolean frameRequested;
 
   private volatile boolean noMore;
   private boolean closed;
 
   Exchange(
-      Ground ground,
+      Shared shared,
       ServerCall<ExchangeRequest, ExchangeResponse> stream,
       Metadata headers,
       Consumer<Exchange> ended) {
-    this.ground = ground;
+    this.shared = shared;
     this.stream = stream;
     this.headers = headers;
     this.ended = ended;
-    this.turns = new SerialExecutor(ground.threads());
-    this.answers = new ResponseFrames(stream, ground.threads(), underWay::get);
+    this.serial = new SerialExecutor(shared.threads());
+    this.responses = new ResponseFrames(stream, shared.threads(), underWay::get);
   }
 
   void begin() {
@@ -73,16 +77,17 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
     askForMore();
   }
 
-  /// Checks before it locks: every call that ends comes here, and hardly ever has something to do.
+  /// Requests the next frame if there is capacity for it. The first check is outside the lock,
+  /// because every finished call comes here, and a frame has nearly always been requested already.
   private void askForMore() {
-    if (!asked) {
+    if (!frameRequested) {
       synchronized (this) {
-        if (!asked
+        if (!frameRequested
             && !noMore
             && !closed
-            && underWay.get() < ground.callsPerStream()
-            && answers.flow()) {
-          asked = true;
+            && underWay.get() < shared.callsPerStream()
+            && responses.isClientReading()) {
+          frameRequested = true;
           stream.request(1);
         }
       }
@@ -91,7 +96,7 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
 
   @Override
   public void onMessage(ExchangeRequest frame) {
-    asked = false;
+    frameRequested = false;
     if (frame.getCallsCount() > Limits.CARRIED_CALLS) {
       throw new Failure.OverLimit(
               "calls of one frame",
@@ -107,17 +112,17 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
   }
 
   private void take(CarriedCall call) {
-    ServerMethodDefinition<?, ?> method = ground.methods().get(call.getMethod());
+    ServerMethodDefinition<?, ?> method = shared.methods().get(call.getMethod());
     if (method == null) {
       answer(
           CarriedResult.newBuilder()
               .setId(call.getId())
               .setStatus(
-                  Status.newBuilder()
-                      .setCode(io.grpc.Status.Code.UNIMPLEMENTED.value())
+                  com.google.rpc.Status.newBuilder()
+                      .setCode(Status.Code.UNIMPLEMENTED.value())
                       .setMessage("This node carries no calls of " + call.getMethod()))
               .build());
-    } else if (ground.ending().getAsBoolean()) {
+    } else if (shared.ending().getAsBoolean()) {
       answer(
           CarriedResult.newBuilder()
               .setId(call.getId())
@@ -144,13 +149,13 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
             this::answer);
     if (carried.begin(method.getServerCallHandler(), headers)) {
       ByteString request = call.getRequest();
-      turns.execute(() -> carried.receive(request));
+      serial.execute(() -> carried.receive(request));
     }
   }
 
   private void answer(CarriedResult result) {
-    answers.add(result);
-    if (underWay.decrementAndGet() < ground.callsPerStream()) {
+    responses.add(result);
+    if (underWay.decrementAndGet() < shared.callsPerStream()) {
       askForMore();
     }
     endIfIdle();
@@ -158,7 +163,7 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
 
   @Override
   public void onReady() {
-    answers.flush();
+    responses.flush();
     askForMore();
   }
 
@@ -183,23 +188,122 @@ final class Exchange extends ServerCall.Listener<ExchangeRequest> {
       }
       closed = true;
     }
-    answers.end();
+    responses.end();
   }
 
   @Override
   public void onComplete() {
-    over();
+    onEnd();
   }
 
   @Override
   public void onCancel() {
-    over();
+    onEnd();
   }
 
-  private void over() {
+  private void onEnd() {
     synchronized (this) {
       closed = true;
     }
     ended.accept(this);
+  }
+
+  /// Puts the results of a stream's calls into frames.
+  ///
+  /// If few calls are under way, the thread that has a result sends it at once. If many are, more
+  /// results are about to come. A task is then queued behind the running calls, and sends all
+  /// results that exist by then in one frame.
+  private static final class ResponseFrames {
+
+    /// How many bytes of results may wait for a client that does not read.
+    private static final long WAITING_OCTETS = 1 << 20;
+
+    private static final int FRAME_OCTETS = 256 << 10;
+    private static final int FEW_CALLS = 4;
+
+    private final ServerCall<ExchangeRequest, ExchangeResponse> stream;
+    private final Executor threads;
+    private final IntSupplier underWay;
+    private final Queue<CarriedResult> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicLong waitingOctets = new AtomicLong();
+
+    /// How many times sending was requested since a thread began to send; 0 if no thread is
+    /// sending.
+    private final AtomicInteger sendRequests = new AtomicInteger();
+
+    private volatile boolean noMore;
+    private boolean ended;
+
+    /// @param underWay how many calls have no result yet
+    ResponseFrames(
+        ServerCall<ExchangeRequest, ExchangeResponse> stream,
+        Executor threads,
+        IntSupplier underWay) {
+      this.stream = stream;
+      this.threads = threads;
+      this.underWay = underWay;
+    }
+
+    /// Whether the client reads as fast as calls are answered.
+    boolean isClientReading() {
+      return waitingOctets.get() < WAITING_OCTETS;
+    }
+
+    void add(CarriedResult result) {
+      waitingOctets.addAndGet(result.getSerializedSize());
+      waiting.add(result);
+      if (sendRequests.getAndIncrement() > 0) {
+        return;
+      }
+      if (underWay.getAsInt() <= FEW_CALLS) {
+        send();
+      } else {
+        SerialExecutor.behind(this::send, threads);
+      }
+    }
+
+    /// Sends the queued results, if the stream is ready for them.
+    void flush() {
+      if (sendRequests.getAndIncrement() == 0) {
+        send();
+      }
+    }
+
+    /// Ends the stream once everything is sent.
+    void end() {
+      noMore = true;
+      flush();
+    }
+
+    /// Only the thread that has raised `sendRequests` from 0 runs this, and it continues until no
+    /// further request has arrived.
+    private void send() {
+      int seen;
+      do {
+        seen = sendRequests.get();
+        while (!waiting.isEmpty() && stream.isReady() && !stream.isCancelled()) {
+          stream.sendMessage(frame());
+        }
+        if (noMore && waiting.isEmpty() && !ended && !stream.isCancelled()) {
+          ended = true;
+          stream.close(Status.OK, new Metadata());
+        }
+      } while (sendRequests.addAndGet(-seen) > 0);
+    }
+
+    private ExchangeResponse frame() {
+      ExchangeResponse.Builder frame = ExchangeResponse.newBuilder();
+      long octets = 0;
+      CarriedResult next = waiting.peek();
+      while (next != null
+          && (octets == 0 || octets + next.getSerializedSize() <= FRAME_OCTETS)
+          && frame.getResultsCount() < Limits.CARRIED_CALLS) {
+        octets += next.getSerializedSize();
+        frame.addResults(waiting.remove());
+        next = waiting.peek();
+      }
+      waitingOctets.addAndGet(-octets);
+      return frame.build();
+    }
   }
 }

@@ -28,10 +28,11 @@ public final class ExchangeService implements BindableService {
   private final Set<Exchange> open = ConcurrentHashMap.newKeySet();
   private volatile boolean ending;
 
-  /// @param services whose calls can be carried
-  /// @param interceptors of every call, from the outermost to the innermost
-  /// @param threads runs calls, which may wait
-  /// @param callsPerStream calls of one stream at a time; further ones wait at the client
+  /// @param services the services whose unary calls can be carried
+  /// @param interceptors applied to every carried call, from the outermost to the innermost
+  /// @param threads runs the calls, which may block
+  /// @param callsPerStream how many calls of one stream may be under way; further ones wait at the
+  ///   client
   public ExchangeService(
       List<BindableService> services,
       List<ServerInterceptor> interceptors,
@@ -61,7 +62,7 @@ public final class ExchangeService implements BindableService {
       ServerCall<ExchangeRequest, ExchangeResponse> stream, Metadata headers) {
     Exchange exchange =
         new Exchange(
-            new Exchange.Ground(methods, threads, callsPerStream, () -> ending),
+            new Exchange.Shared(methods, threads, callsPerStream, () -> ending),
             stream,
             headers,
             open::remove);

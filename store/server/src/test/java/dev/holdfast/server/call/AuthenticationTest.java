@@ -52,11 +52,11 @@ class AuthenticationTest {
     slow.reached(NOW.minusSeconds(30));
     Identity identity = identify();
     assertThat(identity).isInstanceOf(Identity.Named.class);
-    assertThat(authentication.stillHolds(identity)).isTrue();
+    assertThat(authentication.isStillValid(identity)).isTrue();
 
     slow.reached(NOW);
 
-    assertThat(authentication.stillHolds(identity)).isFalse();
+    assertThat(authentication.isStillValid(identity)).isFalse();
     assertThatThrownBy(this::identify).hasMessageContaining("has expired");
   }
 }
