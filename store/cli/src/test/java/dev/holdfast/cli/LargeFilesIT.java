@@ -72,7 +72,7 @@ class LargeFilesIT {
     Run run = run("zone", "import", file.toString());
 
     assertThat(run.err())
-        .contains("it holds more than there is memory for", "HOLDFAST_JAVA_OPTIONS=-Xmx")
+        .contains("it does not fit into the heap", "HOLDFAST_JAVA_OPTIONS=-Xmx")
         .doesNotContain("OutOfMemoryError", "\tat ");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();

@@ -7,8 +7,8 @@ import java.lang.management.MemoryUsage;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The use of this JVM's heap: its oldest part after the last collection. Garbage does not count,
-/// so only retained data makes this grow.
+/// The use of this JVM's heap, measured in the old generation after the last garbage collection.
+/// Only data that is still referenced makes it grow.
 ///
 /// @param usedMebibytes in use when last collected
 /// @param maxMebibytes the most there can be

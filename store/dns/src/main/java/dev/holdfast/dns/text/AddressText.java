@@ -41,12 +41,12 @@ final class AddressText {
     if (size == 4) {
       return readV6(text).isPresent()
           ? "'%s' is an IPv6 address; AAAA records have those".formatted(shown)
-          : "'%s' is no IPv4 address; one is four numbers in 0..255, as in 192.0.2.1"
+          : "'%s' is not an IPv4 address; write four numbers in 0..255, as in 192.0.2.1"
               .formatted(shown);
     }
     return PlainRdata.readV4(text).isPresent()
         ? "'%s' is an IPv4 address; A records have those".formatted(shown)
-        : "'%s' is no IPv6 address; one looks like 2001:db8::1".formatted(shown);
+        : "'%s' is not an IPv6 address; write it as in 2001:db8::1".formatted(shown);
   }
 
   /// As [PlainRdata#readV6], but the last four octets may be written as an IPv4 address.
@@ -69,7 +69,8 @@ final class AddressText {
         : NetUtil.toAddressString(inet6(address));
   }
 
-  /// Asks for the IPv6 class by name: the general factory turns mapped IPv4 addresses into IPv4.
+  /// Creates an [Inet6Address] directly, because [InetAddress#getByAddress] would turn an
+  /// IPv4-mapped address into an IPv4 address.
   private static InetAddress inet6(byte[] octets) {
     try {
       return Inet6Address.getByAddress(null, octets, -1);

@@ -16,7 +16,7 @@ final class BinaryFields {
 
   private BinaryFields() {}
 
-  /// All octets up to the end in hexadecimal, with blanks anywhere.
+  /// The remaining octets in hexadecimal, which may have spaces anywhere.
   record Hex(String name) implements RdataField {
 
     @Override
@@ -31,10 +31,10 @@ final class BinaryFields {
     }
   }
 
-  /// A digest up to the end, as [Hex], whose length depends on its type.
+  /// A digest in the remaining octets, written like [Hex]. Its length must suit its type.
   ///
-  /// @param typeAt where in the rdata the digest's type stands
-  /// @param octets the length for the types that have a fixed one
+  /// @param typeAt the offset of the digest's type in the rdata
+  /// @param octets the length for each type that has a fixed one
   record Digest(String name, int typeAt, Map<Integer, Integer> octets) implements RdataField {
 
     @Override
@@ -63,7 +63,7 @@ final class BinaryFields {
     }
   }
 
-  /// One word of hexadecimal; its length stands in front of it.
+  /// A salt: one hexadecimal word, or `-` if it is empty. On the wire, its length precedes it.
   record Salt(String name) implements RdataField {
 
     @Override
@@ -79,7 +79,7 @@ final class BinaryFields {
     }
   }
 
-  /// All octets up to the end in Base64, with blanks anywhere.
+  /// The remaining octets in Base64, which may have spaces anywhere.
   ///
   /// @param optional whether there may be none
   record Base64Rest(String name, boolean optional) implements RdataField {

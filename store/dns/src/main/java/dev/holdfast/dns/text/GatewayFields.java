@@ -3,8 +3,8 @@ package dev.holdfast.dns.text;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.InvalidRecordException;
 
-/// The gateway of IPSECKEY (RFC 4025) and the relay of AMTRELAY (RFC 8777): nothing, an address or
-/// a name, as the second octet of the rdata says.
+/// The gateway of IPSECKEY (RFC 4025) and the relay of AMTRELAY (RFC 8777). The second octet of the
+/// rdata determines whether it is absent, an address or a name.
 final class GatewayFields {
 
   private static final int TYPE_AT = 1;

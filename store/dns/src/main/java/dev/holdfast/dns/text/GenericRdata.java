@@ -4,7 +4,8 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import java.util.HexFormat;
 
-/// The form of rdata that serves every type, known or not: `\# 4 c0000201` (RFC 3597, section 5).
+/// The generic text form, which works for every type, known or not: `\# 4 c0000201` (RFC 3597,
+/// section 5).
 final class GenericRdata {
 
   private static final String MARK = "\\#";
@@ -35,7 +36,7 @@ final class GenericRdata {
   private static int octets(String word) {
     if (!word.matches("[0-9]{1,5}") || Integer.parseInt(word) > Rdata.MAX_OCTETS) {
       throw new InvalidRecordException(
-          "behind \\# stands the number of octets, 0 to %d".formatted(Rdata.MAX_OCTETS));
+          "\\# must be followed by the number of octets, 0 to %d".formatted(Rdata.MAX_OCTETS));
     }
     return Integer.parseInt(word);
   }

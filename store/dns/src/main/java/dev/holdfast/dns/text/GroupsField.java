@@ -8,8 +8,8 @@ import java.util.StringJoiner;
 /// A fixed number of groups of hexadecimal digits: `00-00-5e-00-53-2a` (RFC 7043) or
 /// `2001:db8:1140:1000` (RFC 6742).
 ///
-/// @param size octets of a group
-/// @param separators what may stand between groups; the first of them is written
+/// @param size the octets in one group
+/// @param separators the characters that may separate groups; the first one is used for output
 record GroupsField(String name, int groups, int size, String separators, String example)
     implements RdataField {
 

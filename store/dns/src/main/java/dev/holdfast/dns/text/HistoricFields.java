@@ -5,7 +5,7 @@ import dev.holdfast.record.InvalidRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/// Addresses of networks and proposals of the past, which zone files may still have.
+/// The fields of obsolete and experimental types, which old zone files may still contain.
 final class HistoricFields {
 
   private HistoricFields() {}
@@ -18,7 +18,7 @@ final class HistoricFields {
       String word = words.text("address");
       if (!word.matches("0[xX][0-9A-Fa-f.]*[0-9A-Fa-f][.]*")) {
         throw new InvalidRecordException(
-            "address '%s' is not hexadecimal behind 0x".formatted(Excerpt.of(word)));
+            "address '%s' is not 0x followed by hexadecimal digits".formatted(Excerpt.of(word)));
       }
       out.bytes(BinaryFields.hex("address", word.substring(2).replace(".", "")));
     }
@@ -29,7 +29,8 @@ final class HistoricFields {
     }
   }
 
-  /// ATMA: hexadecimal digits, or a telephone number behind `+`; dots may stand between them.
+  /// ATMA: hexadecimal digits, or `+` and a telephone number. Dots are permitted between the
+  /// digits.
   record Atma() implements RdataField {
 
     private static final int DIGITS = 1;
@@ -46,7 +47,7 @@ final class HistoricFields {
         out.bytes(BinaryFields.hex("address", digits));
       } else {
         throw new InvalidRecordException(
-            "address '%s' is neither hexadecimal nor digits behind '+'"
+            "address '%s' is neither hexadecimal nor '+' followed by digits"
                 .formatted(Excerpt.of(word)));
       }
     }

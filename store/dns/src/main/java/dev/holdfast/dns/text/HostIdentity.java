@@ -1,7 +1,7 @@
 package dev.holdfast.dns.text;
 
-/// HIP (RFC 8005): algorithm, host identity tag, public key, and the names of rendezvous servers.
-/// The octets have both lengths in front.
+/// HIP (RFC 8005): the algorithm, the host identity tag, the public key, and the names of
+/// rendezvous servers. On the wire, the lengths of the tag and the key come first.
 record HostIdentity() implements RdataField {
 
   private static final String TAG = "host identity tag";

@@ -55,7 +55,7 @@ record LocationField() implements RdataField {
     return !word.isEmpty() && "0123456789.-".indexOf(word.charAt(0)) >= 0;
   }
 
-  /// Centimetres, from metres with or without their `m`.
+  /// Parses metres, with or without the `m`, and returns centimetres.
   private static long metres(String name, String word, long min, long max) {
     boolean unit = word.endsWith("m") || word.endsWith("M");
     return decimal(name, unit ? word.substring(0, word.length() - 1) : word, 2, min, max);
@@ -70,7 +70,7 @@ record LocationField() implements RdataField {
       }
     }
     throw new InvalidRecordException(
-        "%s '%s' is no number in %s..%s with up to %d decimals"
+        "%s '%s' is not a number in %s..%s with up to %d decimals"
             .formatted(
                 name,
                 Excerpt.of(word),
@@ -79,7 +79,7 @@ record LocationField() implements RdataField {
                 digits));
   }
 
-  /// A length as one digit and a power of ten, in centimetres.
+  /// Writes a length in centimetres as one digit and a power of ten.
   private static void size(String name, long absent, ValueWords words, WireWriter out) {
     long digit = words.hasNext() ? metres(name, words.text(name), 0, MAX_SIZE) : absent;
     int power = 0;
@@ -134,7 +134,7 @@ record LocationField() implements RdataField {
     text.append('m');
   }
 
-  /// `number` with its point `digits` places from the right, if there is anything behind it.
+  /// Prints `number` divided by 10 to the power of `digits`, without a fraction if that is zero.
   private static void printDecimal(long number, int digits, StringBuilder text) {
     BigDecimal decimal = BigDecimal.valueOf(number, digits);
     text.append(

@@ -4,8 +4,9 @@ import dev.holdfast.record.DomainName;
 
 /// A domain name, uncompressed.
 ///
-/// @param folded whether the canonical form is in lower case (RFC 4034, section 6.2, and RFC 6840,
-///   section 5.1); signatures cover all others as they are written
+/// @param folded whether the name is in lower case in the canonical form (RFC 4034, section 6.2,
+///   and RFC 6840, section 5.1). Other names keep their case, because signatures cover them as
+///   written
 record NameField(String name, boolean folded) implements RdataField {
 
   private static final String ESCAPED = "\"().;\\@$";
@@ -36,7 +37,7 @@ record NameField(String name, boolean folded) implements RdataField {
     return origin.isRoot() ? text : text + "." + origin;
   }
 
-  /// Whether the final dot ends the name; one behind a backslash is part of a label.
+  /// Whether `text` ends in a dot that is not escaped.
   private static boolean isAbsolute(String text) {
     int backslashes = 0;
     for (int i = text.length() - 2; i >= 0 && text.charAt(i) == '\\'; i--) {
@@ -45,8 +46,7 @@ record NameField(String name, boolean folded) implements RdataField {
     return text.endsWith(".") && backslashes % 2 == 0;
   }
 
-  /// Puts the letters of `text`, which is a valid name, back to where `wire` has them in lower
-  /// case.
+  /// Copies the capital letters of `text`, which is a valid name, into its lower-case `wire` form.
   private static void restoreCase(String text, byte[] wire) {
     int at = 1;
     for (int i = 0; i < text.length(); i++, at++) {

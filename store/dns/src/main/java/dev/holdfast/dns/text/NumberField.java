@@ -37,12 +37,12 @@ record NumberField(String name, int size, Map<String, Integer> mnemonics) implem
     long number = digits(word);
     if (number < 0 || number > max) {
       throw new InvalidRecordException(
-          "%s '%s' is no number in 0..%d".formatted(name, Excerpt.of(word), max));
+          "%s '%s' is not a number in 0..%d".formatted(name, Excerpt.of(word), max));
     }
     return number;
   }
 
-  /// The number that up to 18 digits are; -1 if `word` is anything else.
+  /// Parses up to 18 digits, and returns -1 if `word` is anything else.
   private static long digits(String word) {
     if (word.isEmpty() || word.length() > MAX_DIGITS) {
       return -1;
@@ -71,7 +71,7 @@ record NumberField(String name, int size, Map<String, Integer> mnemonics) implem
       String word = words.text(name);
       if (!word.matches("[0-9]{1,20}") || new BigInteger(word).bitLength() > Long.SIZE) {
         throw new InvalidRecordException(
-            "%s '%s' is no number in 0..%s"
+            "%s '%s' is not a number in 0..%s"
                 .formatted(name, Excerpt.of(word), Long.toUnsignedString(-1)));
       }
       out.number(new BigInteger(word).longValue(), Long.BYTES);

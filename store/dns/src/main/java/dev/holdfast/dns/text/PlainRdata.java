@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// A fast parser for the usual forms of rdata: one address, one name, or strings in quotes, without
-/// escapes. Most records have these forms, and the full grammar costs more than the rest of a small
-/// change.
+/// A fast parser for the usual forms of rdata: one address, one name, or quoted strings, all
+/// without escapes. Most records have these forms, and parsing them with the full grammar would
+/// cost more than all other work for a small change.
 ///
 /// [RdataText#parseAny] reads all other forms, and finds the errors. Both give the same result for
 /// the usual forms.
@@ -45,7 +45,8 @@ final class PlainRdata {
     return Optional.of(Rdata.of(address));
   }
 
-  /// The octet that one to three digits are, without a leading zero; -1 where they are not.
+  /// Parses an octet of one to three digits without a leading zero, and returns -1 for anything
+  /// else.
   private static int decimal(String text, int from, int end) {
     int length = end - from;
     if (length < 1 || length > 3 || length > 1 && text.charAt(from) == '0') {
@@ -80,7 +81,8 @@ final class PlainRdata {
     return Optional.of(Rdata.of(address));
   }
 
-  /// How many octets the groups of one to four digits fill; -1 where they are none, or too many.
+  /// Parses groups of one to four hexadecimal digits into `octets`. Returns how many octets they
+  /// fill, or -1 if a group is invalid or there are too many.
   private static int readGroups(String text, int from, int end, byte[] octets) {
     int filled = 0;
     int digits = 0;

@@ -1,6 +1,6 @@
 package dev.holdfast.dns.text;
 
-/// A field of rdata: how it is written as text, and how as octets.
+/// One field of a record's data, with its conversions between text and octets.
 interface RdataField {
 
   /// Takes the field's words and appends its octets.

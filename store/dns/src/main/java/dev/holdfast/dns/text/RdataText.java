@@ -1,23 +1,27 @@
 package dev.holdfast.dns.text;
 
+import dev.holdfast.record.ALabelForm;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 
-/// The text form of one record's data, as on a line of a master file behind name, TTL, class and
-/// type; for every type also the generic form `\# 4 c0000201` (RFC 3597, section 5).
+/// Parses and prints the data of one record, as a zone file has it after the name, TTL, class and
+/// type. Every type also has the generic form `\# 4 c0000201` (RFC 3597, section 5).
 ///
-/// Names within rdata come out in lower case, so that values that differ in case alone are equal.
+/// Names are converted to lower case where the type's canonical form requires that, so that values
+/// which differ only in the case of such names are equal.
 public final class RdataText {
 
   /// APL, the one type that may hold nothing.
   private static final int MAY_BE_EMPTY = 42;
 
-  /// Types that earlier releases stored as any octets. What they exported has to come back.
+  /// The types whose octets are not checked. Earlier releases stored any octets for them, and their
+  /// exports must still be accepted.
   private static final Set<Integer> ANY_OCTETS =
       Set.of(
           31, 32, 34, 40, 56, 57, 58, 62, 66, 67, 68, 104, 105, 106, 107, 108, 109, 258, 259, 260,
@@ -39,7 +43,7 @@ public final class RdataText {
     return PlainRdata.read(type, text, origin).orElseGet(() -> parseAny(type, text, origin));
   }
 
-  /// As [#parse], by the grammar of the type and nothing shorter.
+  /// Like [#parse], but always with the full grammar.
   static Rdata parseAny(RecordType type, String text, DomainName origin) {
     try {
       if (text.isBlank() && type.code() != MAY_BE_EMPTY) {
@@ -53,9 +57,10 @@ public final class RdataText {
     }
   }
 
-  /// The same as [#parse] of the octets' generic form, and much faster.
+  /// Checks `octets`, and returns them in canonical form. This gives the same result as [#parse] of
+  /// their generic form, but is much faster.
   ///
-  /// @throws InvalidRecordException if they are no rdata of this type
+  /// @throws InvalidRecordException if they are not valid data of this type
   public static Rdata ofWire(RecordType type, byte[] octets) {
     Rdata rdata = Rdata.of(octets);
     try {
@@ -107,7 +112,7 @@ public final class RdataText {
       return in.canonical();
     } catch (InvalidRecordException problem) {
       throw new InvalidRecordException(
-          "these octets are no data of the type: " + problem.getMessage());
+          "these octets are not valid for the type: " + problem.getMessage());
     }
   }
 
@@ -130,7 +135,8 @@ public final class RdataText {
     }
   }
 
-  /// Whether all octets of the type that have a text at all are the only ones with that text.
+  /// Whether the printed text of this type always reads back as the same octets, so that it needs
+  /// no check.
   private static boolean hasOneText(RecordType type) {
     return type.isAddress() || type.equals(RecordType.TXT);
   }
@@ -140,6 +146,121 @@ public final class RdataText {
       return parse(type, text).equals(rdata);
     } catch (InvalidRecordException notItsOwnText) {
       return false;
+    }
+  }
+
+  /// Converts a value to ASCII, so that the fields can treat each character as one octet.
+  ///
+  /// Inside quotes, other characters become the `\DDD` escapes of their UTF-8 octets. Outside
+  /// quotes they could be part of a name. They are refused there, so that no name is converted
+  /// without its author seeing the result.
+  private static final class PlainText {
+
+    private PlainText() {}
+
+    static String of(String text) {
+      return isAscii(text) ? text : escape(text);
+    }
+
+    private static String escape(String text) {
+      StringBuilder ascii = new StringBuilder(text.length() + 16);
+      boolean quoted = false;
+      boolean escaped = false;
+      for (int i = 0; i < text.length(); ) {
+        int c = text.codePointAt(i);
+        if (c < 0x80) {
+          quoted ^= c == '"' && !escaped;
+          escaped = c == '\\' && !escaped;
+          ascii.append((char) c);
+        } else if (quoted && !escaped) {
+          appendOctets(ascii, Character.toString(c));
+        } else {
+          throw new InvalidRecordException(refusal(wordAt(text, i)));
+        }
+        i += Character.charCount(c);
+      }
+      return ascii.toString();
+    }
+
+    private static void appendOctets(StringBuilder ascii, String character) {
+      for (byte octet : character.getBytes(StandardCharsets.UTF_8)) {
+        ascii.append('\\').append(octet & 0xff);
+      }
+    }
+
+    private static String wordAt(String text, int index) {
+      int start = index;
+      while (start > 0 && !Character.isWhitespace(text.charAt(start - 1))) {
+        start--;
+      }
+      int end = index;
+      while (end < text.length() && !Character.isWhitespace(text.charAt(end))) {
+        end++;
+      }
+      return text.substring(start, end);
+    }
+
+    private static String refusal(String word) {
+      String shown = Excerpt.of(word);
+      return switch (ALabelForm.of(word)) {
+        case ALabelForm.Written(String written) ->
+            "'%s' is not ASCII; if it is a name, write '%s'; if it is text, put it in quotes"
+                .formatted(shown, written);
+        case ALabelForm.None(String reason) ->
+            "'%s' is not ASCII; if it is text, put it in quotes; as a name it has no A-label form: %s"
+                .formatted(shown, reason);
+      };
+    }
+
+    static boolean isAscii(String text) {
+      for (int i = 0; i < text.length(); i++) {
+        if (text.charAt(i) >= 0x80) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
+
+  /// Checks that text is exactly one value. In a zone file, a semicolon starts a comment and a line
+  /// break ends the record. In a single value, the text after them would be lost silently, as in
+  /// `v=DKIM1; k=rsa`.
+  private static final class SingleValue {
+
+    private SingleValue() {}
+
+    static void check(String text) {
+      boolean quoted = false;
+      int open = 0;
+      for (int i = 0; i < text.length(); i++) {
+        switch (text.charAt(i)) {
+          case '\\' -> i++;
+          case '"' -> quoted = !quoted;
+          case '(' -> open += quoted ? 0 : 1;
+          case ')' -> open -= quoted ? 0 : 1;
+          case ';' -> {
+            if (!quoted) {
+              throw new InvalidRecordException(
+                  "what follows ';' would be taken for a comment; put the text in double quotes,"
+                      + " in a shell as '\"text\"'");
+            }
+          }
+          case '\n', '\r' -> {
+            if (!quoted && open <= 0) {
+              throw new InvalidRecordException("it has more than one line; give one value");
+            }
+          }
+          default -> {
+            // Part of the value.
+          }
+        }
+      }
+      if (quoted) {
+        throw new InvalidRecordException("a quote is opened and not closed");
+      }
+      if (open != 0) {
+        throw new InvalidRecordException("its parentheses do not match");
+      }
     }
   }
 }

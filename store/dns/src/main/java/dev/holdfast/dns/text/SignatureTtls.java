@@ -4,9 +4,11 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 
-/// The TTLs with which the records of a set are written. Signatures have that of the set they cover
-/// (RFC 4034, section 3), which each has in its rdata; of a set kept with the least of them, each
-/// is written with its own.
+/// The TTLs with which the records of a set are written. A signature should have the TTL of the set
+/// that it covers (RFC 4034, section 3). The store keeps all signatures of a name in one set with
+/// the lowest of those TTLs, so each is written with the original TTL from its data instead.
+///
+/// @param differ whether the set is such a set of signatures
 public record SignatureTtls(int ofSet, boolean differ) {
 
   private static final int ORIGINAL_TTL = 4;
@@ -25,7 +27,7 @@ public record SignatureTtls(int ofSet, boolean differ) {
     return differ ? own(rdata) : ofSet;
   }
 
-  /// The original TTL of the covered set; 0 if that cannot be.
+  /// The original TTL in a signature, or 0 if it is missing or out of range.
   private static long own(Rdata signature) {
     if (signature.length() < ORIGINAL_TTL + Integer.BYTES) {
       return 0;

@@ -47,7 +47,7 @@ final class StringText {
     return c >= '0' && c <= '9';
   }
 
-  /// Appends the string that `octets` are, in quotes whether it needs them or not.
+  /// Appends `octets` as a string, always in quotes.
   static void appendQuoted(StringBuilder text, byte[] octets) {
     text.append('"');
     for (byte octet : octets) {

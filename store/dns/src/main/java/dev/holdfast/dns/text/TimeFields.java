@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.ResolverStyle;
 
-/// Fields of time: periods, and moments as signatures have them.
+/// Fields that hold a duration, or a point in time as in signatures.
 final class TimeFields {
 
   private static final long MAX = 0xffff_ffffL;
@@ -50,10 +50,10 @@ final class TimeFields {
           return seconds;
         }
       } catch (DateTimeException noSuchTime) {
-        // As for a year out of range.
+        // An invalid date gets the same message as a year that is out of range.
       }
       throw new InvalidRecordException(
-          "%s '%s' is no time between 1970 and 2106".formatted(name, Excerpt.of(word)));
+          "%s '%s' is not a time between 1970 and 2106".formatted(name, Excerpt.of(word)));
     }
 
     @Override

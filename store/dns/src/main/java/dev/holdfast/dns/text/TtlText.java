@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /// The text form of TTLs and the other times of a zone: seconds, or weeks, days, hours, minutes and
 /// seconds such as `1h30m`.
 ///
-/// dnsjava's own reader is not used because it drops a rest without unit (`1h30` becomes an hour)
-/// and turns what is too long into the longest.
+/// Dnsjava's parser is not used, because it silently drops a final number without a unit (`1h30`
+/// becomes one hour), and caps a time that is too long.
 public final class TtlText {
 
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,18}");
@@ -21,12 +21,13 @@ public final class TtlText {
 
   /// The seconds that `text` means.
   ///
-  /// @throws InvalidRecordException if it is no time or longer than 2147483647 seconds
+  /// @throws InvalidRecordException if it is not a duration, or is longer than 2147483647 seconds
   public static int parse(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     if (!isTtl(lower)) {
       throw new InvalidRecordException(
-          "'%s' is no time; write seconds, or units as in 1h30m".formatted(Excerpt.of(text)));
+          "'%s' is not a duration; write seconds, or units as in 1h30m"
+              .formatted(Excerpt.of(text)));
     }
     long seconds = SECONDS.matcher(lower).matches() ? Long.parseLong(lower) : sum(lower);
     if (seconds > Integer.MAX_VALUE) {

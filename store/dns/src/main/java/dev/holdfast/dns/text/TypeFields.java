@@ -33,7 +33,7 @@ final class TypeFields {
     }
   }
 
-  /// All that is left as a set of types, with a bit for each (RFC 4034, section 4.1.2).
+  /// The remaining octets as a set of types, with one bit for each (RFC 4034, section 4.1.2).
   ///
   /// @param optional whether the set may be empty
   record Bitmap(boolean optional) implements RdataField {
@@ -77,7 +77,7 @@ final class TypeFields {
     }
   }
 
-  /// All that is left as a set of types up to 127, in one row of bits (RFC 2535, section 5.2).
+  /// The remaining octets as a set of types up to 127, in one row of bits (RFC 2535, section 5.2).
   record OldBitmap() implements RdataField {
 
     private static final int MAX = 127;

@@ -29,7 +29,7 @@ public final class TypeText {
       """
           .split(" ");
 
-  /// Names have lower-case letters only.
+  /// Matches `TYPE123` as a word. It cannot match inside a domain name, which is in lower case.
   private static final Pattern NUMBERED =
       Pattern.compile("(?<![^ ])TYPE([1-9][0-9]{0,3})(?![^ ,;])");
 
@@ -68,7 +68,8 @@ public final class TypeText {
     return mnemonic == null ? "TYPE" + type.code() : mnemonic;
   }
 
-  /// A message of the protocol, which has few mnemonics, with those of all types.
+  /// Replaces each `TYPE123` in `message` by its mnemonic. The module `protocol` has only a few
+  /// mnemonics for its messages.
   public static String withMnemonics(String message) {
     return NUMBERED
         .matcher(message)

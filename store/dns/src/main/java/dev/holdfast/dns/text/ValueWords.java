@@ -24,7 +24,7 @@ final class ValueWords {
     this.origin = origin;
   }
 
-  /// The words of `text`, which [SingleValue] has checked; names among them end in `origin`.
+  /// Splits `text`, whose quotes and parentheses must be balanced. Relative names end in `origin`.
   static ValueWords of(String text, DomainName origin) {
     List<Word> words = new ArrayList<>();
     int at = 0;
@@ -48,7 +48,7 @@ final class ValueWords {
     return new ValueWords(words, origin);
   }
 
-  /// Where the first of `terminators` stands that no backslash escapes.
+  /// The index of the first of `terminators` that is not escaped.
   private static int end(String text, int from, String terminators) {
     int end = from;
     while (end < text.length() && terminators.indexOf(text.charAt(end)) < 0) {
@@ -86,7 +86,8 @@ final class ValueWords {
     return take(field).text();
   }
 
-  /// Takes all that is left, without the blanks: hexadecimal and Base64 may have some anywhere.
+  /// Consumes all remaining words and joins them, because hexadecimal and Base64 may have spaces
+  /// anywhere.
   String joined() {
     StringBuilder text = new StringBuilder();
     while (hasNext()) {
@@ -98,7 +99,8 @@ final class ValueWords {
   /// @throws InvalidRecordException if words are left
   void end() {
     if (hasNext()) {
-      throw new InvalidRecordException("'%s' is too much".formatted(Excerpt.of(peek().text())));
+      throw new InvalidRecordException(
+          "'%s' is not expected at the end".formatted(Excerpt.of(peek().text())));
     }
   }
 }

@@ -40,7 +40,7 @@ final class WireReader {
     return Arrays.copyOfRange(octets, next - size, next);
   }
 
-  /// The octets behind an octet with their number.
+  /// Reads a length octet, and then that many octets.
   byte[] counted() {
     return bytes((int) number(1));
   }
@@ -59,7 +59,7 @@ final class WireReader {
   /// @throws InvalidRecordException if octets are left
   void end() {
     if (remaining() > 0) {
-      throw new InvalidRecordException("%d octets are too much".formatted(remaining()));
+      throw new InvalidRecordException("%d octets are left over at the end".formatted(remaining()));
     }
   }
 
@@ -74,7 +74,7 @@ final class WireReader {
     return bytes(lower.length);
   }
 
-  /// The rdata with those names in lower case that were read as folded.
+  /// The rdata in canonical form: the names that were read as folded are in lower case.
   Rdata canonical() {
     return Rdata.of(octets);
   }

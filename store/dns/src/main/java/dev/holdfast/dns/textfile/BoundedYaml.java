@@ -11,15 +11,15 @@ import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
-/// Reads YAML with a limit of depth. The library itself has none, and its recursion would use up
-/// the stack.
+/// Parses YAML with a limit on nesting. The library has none, and its recursion could overflow the
+/// stack.
 public final class BoundedYaml {
 
   private BoundedYaml() {}
 
   /// The only document in `in`; empty where there is none.
   ///
-  /// @param depth how many lists and mappings may stand within each other
+  /// @param depth how deeply lists and mappings may be nested
   /// @throws org.snakeyaml.engine.v2.exceptions.YamlEngineException if it is not YAML, or too deep
   public static Optional<Node> compose(LoadSettings settings, Reader in, int depth) {
     Parser parser = new ParserImpl(settings, new StreamReader(settings, in));

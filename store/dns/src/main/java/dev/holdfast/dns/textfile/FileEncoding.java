@@ -14,8 +14,9 @@ import java.util.List;
 /// @param markOctets how many octets the byte-order mark has
 public record FileEncoding(Charset charset, int markOctets) {
 
-  /// @param octets with which the file begins; UTF-16 and UTF-32 without a mark have zeros beside
-  ///   the first character, which is ASCII in all files that are read here
+  /// @param octets the first octets of the file. UTF-16 and UTF-32 without a byte-order mark are
+  ///   recognized by the zeros around the first character, which is ASCII in all files that are
+  ///   read here
   private record Beginning(Charset charset, boolean isMark, int... octets) {
 
     boolean isThatOf(byte[] file) {
@@ -46,9 +47,9 @@ public record FileEncoding(Charset charset, int markOctets) {
 
   private static final int MOST_OCTETS = 4;
 
-  /// Leaves `in` behind the byte-order mark, if there is one.
+  /// Detects the encoding, and skips the byte-order mark if there is one.
   ///
-  /// @param in can go back to a mark
+  /// @param in must support [InputStream#mark]
   public static FileEncoding detect(InputStream in) throws IOException {
     in.mark(MOST_OCTETS);
     byte[] first = in.readNBytes(MOST_OCTETS);
@@ -69,8 +70,7 @@ public record FileEncoding(Charset charset, int markOctets) {
         .orElse(new FileEncoding(StandardCharsets.UTF_8, 0));
   }
 
-  /// The characters of `in`. Octets that are none in this encoding end them with a
-  /// [java.nio.charset.CharacterCodingException].
+  /// Decodes `in`. An invalid octet causes a [java.nio.charset.CharacterCodingException].
   public Reader reader(InputStream in) {
     return new InputStreamReader(
         in,

@@ -35,7 +35,7 @@ public final class TextFile {
     }
   }
 
-  /// The lines that say something, without comments and the space around them.
+  /// The lines that are not empty, without comments and surrounding white space.
   public static List<String> lines(Path file) throws IOException {
     return withoutComments(read(file))
         .lines()
@@ -44,8 +44,8 @@ public final class TextFile {
         .toList();
   }
 
-  /// `text` without comments as BIND has them: from `#` or `//` to the end of the line, and between
-  /// `/*` and `*/`. They begin where a word could, because a secret may hold `//` itself.
+  /// Removes comments in BIND's syntax: from `#` or `//` to the end of the line, and from `/*` to
+  /// `*/`. A comment begins only where a word could, because a secret may itself contain `//`.
   public static String withoutComments(String text) {
     StringBuilder kept = new StringBuilder(text.length());
     boolean isQuoted = false;

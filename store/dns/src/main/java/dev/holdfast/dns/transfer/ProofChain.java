@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
-/// The NSEC or NSEC3 records that secondaries need for one version of a zone which the nodes sign.
-/// The chain of another version costs as much as the names that differ.
+/// The chain of NSEC or NSEC3 records that secondaries need for one version of a zone that the
+/// nodes sign. Deriving the chain of another version takes time in proportion to the names that
+/// differ.
 ///
-/// @param names by the owner of their record: the name itself, or its hash
+/// @param names the names in the chain, by the owner of their record: the name itself for NSEC, or
+///   its hash for NSEC3
 record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
 
   /// SHA-1, no opt-out, no further iterations, no salt (RFC 9276).
@@ -59,8 +61,8 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     zone.endpoints()
         .differences(
             other.endpoints(),
-            (name, was, is) -> {
-              if (contents(was) != contents(is)) {
+            (name, before, after) -> {
+              if (contents(before) != contents(after)) {
                 addWithAncestors(zone, name, affected);
               }
               if (hides(zone, name) != hides(other, name)) {
@@ -74,7 +76,7 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     return endpoint.map(known -> known.live().contents()).orElse(RecordSets.NONE);
   }
 
-  /// With NSEC3, names between others have records too.
+  /// Adds `name` and its ancestors, because with NSEC3 empty non-terminals have records too.
   private static void addWithAncestors(Zone zone, DomainName name, SortedSet<DomainName> names) {
     for (int labels = name.labelCount(); labels >= zone.name().labelCount(); labels--) {
       if (!names.add(name.ancestor(labels))) {
@@ -115,7 +117,7 @@ record ProofChain(Zone zone, TreePMap<DomainName, DomainName> names) {
     return !name.equals(zone.name()) && zone.contents(name).has(RecordType.NS);
   }
 
-  /// The owner of the record that leads to `place`, or would.
+  /// The owner of the record that precedes `place` in the chain, whether or not `place` is in it.
   DomainName before(DomainName place) {
     return Optional.ofNullable(names.lowerKey(place)).orElse(names.lastKey());
   }

@@ -34,8 +34,8 @@ public final class SecondaryClient {
   private final InetAddress source;
   private final TsigKeys keys;
 
-  /// @param source the address that messages come from, where the secondary's is of the same kind,
-  ///   IPv4 or IPv6; secondaries accept only their primaries'
+  /// @param source the address to send from, because secondaries accept messages only from their
+  ///   primaries. It is used only for secondaries of the same address family
   /// @param keys the keys that sign messages
   public SecondaryClient(InetAddress source, TsigKeys keys) {
     this.source = source;

@@ -28,18 +28,18 @@ public final class SecondaryNotifier implements AutoCloseable {
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /// Without secondaries, to spare the processor.
+  /// The interval while there are no secondaries, which saves processor time.
   private static final long IDLE_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /// From a change to its NOTIFY. Followers answer with a change later than the leader, and a
-  /// secondary that finds the earlier serial at one waits for the next NOTIFY.
+  /// The delay between a change and its NOTIFY. Followers serve a change a little later than the
+  /// leader, and a secondary that still finds the old serial at one would wait for the next NOTIFY.
   private static final long FOLLOWER_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long BETWEEN_NOTIFIES_NANOS = TimeUnit.SECONDS.toNanos(1) / 20;
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /// Up to date secondaries are asked at most ten times a second in all.
+  /// Secondaries that are up to date are polled at most ten times a second in total.
   private static final long IDLE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Supplier<Zones> zones;
@@ -132,7 +132,8 @@ public final class SecondaryNotifier implements AutoCloseable {
     return !entries.isEmpty();
   }
 
-  /// A new entry is asked first: after a change of the leader most secondaries are up to date.
+  /// A new entry begins with a query for the serial and not with NOTIFY, because after a change of
+  /// leader most secondaries are up to date.
   private void changed(DomainName apex, Optional<Zone> zone, long now) {
     for (SecondaryAddress address : secondaries.apply(apex)) {
       String id = Entry.id(apex, address);

@@ -1,20 +1,25 @@
 package dev.holdfast.dns.transfer;
 
 import dev.holdfast.dns.lookup.OwnedSet;
+import dev.holdfast.dns.lookup.SoaSet;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.signer.ZoneSigner;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.SignatureTimes;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -24,23 +29,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
-/// The records of transfers of zones that the nodes sign. All but the first are made when they are
-/// read, on the signer's threads.
+/// Produces the records for transfers of zones that the nodes sign. All records after the first SOA
+/// are made lazily, on the signer's threads.
 final class SignedTransfers {
 
-  /// Names that are signed side by side.
+  /// How many names are signed in parallel.
   private static final int BATCH = 64;
 
   private final Signer signer;
 
-  /// Of the version that was transferred last.
+  /// For each zone, the chain of the version that was transferred last.
   private final Map<DomainName, ProofChain> chains = new ConcurrentHashMap<>();
 
   SignedTransfers(Signer signer) {
     this.signer = signer;
   }
 
-  /// Drops the chains of zones that are no longer signed, before that of a new one is made.
+  /// Before a zone gets its first chain, drops the chains of zones that are no longer signed.
   void makeRoom(Zones zones, Zone zone) {
     if (!chains.containsKey(zone.name())) {
       chains.keySet().removeIf(apex -> zones.find(apex).flatMap(Zone::signing).isEmpty());
@@ -58,7 +63,8 @@ final class SignedTransfers {
         });
   }
 
-  /// Whether a secondary with `earlier` keeps most of its signatures.
+  /// Whether an incremental transfer is possible: a secondary that has `earlier` can keep most of
+  /// its signatures.
   boolean canSendChanges(Zone earlier, Zone zone) {
     Signing now = zone.signing().orElseThrow();
     return earlier
@@ -106,7 +112,7 @@ final class SignedTransfers {
     }
   }
 
-  /// What `one` has and `other` lacks. A record with another TTL is another record.
+  /// The records of `one` that `other` lacks. Records with different TTLs count as different.
   private static List<OwnedSet> missing(List<OwnedSet> one, List<OwnedSet> other) {
     List<OwnedSet> missing = new ArrayList<>();
     for (OwnedSet owned : one) {
@@ -149,5 +155,90 @@ final class SignedTransfers {
     return new Flattened<>(
         names.stream().gather(Gatherers.windowFixed(BATCH)).iterator(),
         batch -> batch.parallelStream().map(records).flatMap(List::stream).toList().iterator());
+  }
+
+  /// One version of a zone that the nodes sign, as a secondary holds it.
+  private record SignedCopy(ZoneSigner signer, ProofChain chain) {
+
+    Zone zone() {
+      return signer.zone();
+    }
+
+    static OwnedSet soa(ZoneSigner signer) {
+      return new OwnedSet(signer.zone().name(), signer.capped(SoaSet.of(signer.zone()).set()));
+    }
+
+    /// The record sets at `owner` with their signatures. For the SOA, it returns only the
+    /// signature.
+    List<OwnedSet> data(DomainName owner) {
+      Zone zone = zone();
+      List<OwnedSet> records = new ArrayList<>();
+      if (owner.equals(zone.name())) {
+        records.add(signatures(owner, soa(signer).set()));
+        signer.signing().recordSets(owner).forEach(set -> addSigned(owner, set, records));
+        if (ProofChain.isHashed(zone)) {
+          addSigned(
+              owner, RecordSet.of(RecordType.NSEC3PARAM, 0, ProofChain.NSEC3_PARAMETERS), records);
+        }
+      }
+      boolean isHidden = ProofChain.isHidden(zone, owner);
+      boolean isCut = ProofChain.isCut(zone, owner);
+      for (RecordSet set : zone.contents(owner)) {
+        if (isHidden || (isCut && !set.type().equals(RecordType.DS))) {
+          records.add(new OwnedSet(owner, set.flattened()));
+        } else {
+          addSigned(owner, signer.capped(set.flattened()), records);
+        }
+      }
+      return records;
+    }
+
+    /// The NSEC or NSEC3 record at `place` with its signature, if there is one.
+    List<OwnedSet> proof(DomainName place) {
+      List<OwnedSet> records = new ArrayList<>(2);
+      chain
+          .record(place, signer.denialTtlSeconds())
+          .ifPresent(set -> addSigned(place, set, records));
+      return records;
+    }
+
+    private void addSigned(DomainName owner, RecordSet set, List<OwnedSet> records) {
+      records.add(new OwnedSet(owner, set));
+      records.add(signatures(owner, set));
+    }
+
+    private OwnedSet signatures(DomainName owner, RecordSet set) {
+      return new OwnedSet(owner, signer.sign(owner, set, true).orElseThrow());
+    }
+  }
+
+  /// Concatenates the elements of several parts lazily. The iterator of `Stream.flatMap` would
+  /// compute a whole part in advance.
+  private static final class Flattened<P, E> implements Iterator<E> {
+
+    private final Iterator<P> parts;
+    private final Function<P, Iterator<E>> elements;
+    private Iterator<E> current = Collections.emptyIterator();
+
+    Flattened(Iterator<P> parts, Function<P, Iterator<E>> elements) {
+      this.parts = parts;
+      this.elements = elements;
+    }
+
+    @Override
+    public boolean hasNext() {
+      while (!current.hasNext() && parts.hasNext()) {
+        current = elements.apply(parts.next());
+      }
+      return current.hasNext();
+    }
+
+    @Override
+    public E next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return current.next();
+    }
   }
 }

@@ -4,15 +4,15 @@ import dev.holdfast.record.DomainName;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/// Decides which clients may transfer a zone, and logs who may not.
+/// Decides which clients may transfer a zone, and logs the requests that fail.
 @FunctionalInterface
 public interface TransferAccess {
 
-  /// The reason why a client may not; empty if it may.
+  /// Returns the reason why the client may not transfer `zone`, or empty if it may.
   ///
-  /// @param caller whose signature or certificate the client has shown
+  /// @param caller the name that the client has proved with a TSIG signature or a certificate
   Optional<String> refusal(DomainName zone, InetAddress client, Optional<String> caller);
 
-  /// Called for each request that gets an error. Anybody can cause many.
+  /// Called for each request that gets an error. Anybody can cause many such calls.
   default void failed(DomainName zone, InetAddress client, String reason) {}
 }

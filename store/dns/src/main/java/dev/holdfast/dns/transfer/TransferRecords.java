@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The records of an incremental transfer, in order. Weighted sets are sent as a zone file has
-/// them: without weights, and without addresses of weight 0.
+/// Produces the records of an incremental transfer of a zone that the nodes do not sign. Weighted
+/// sets are sent as in a zone file: without weights, and without the addresses of weight 0.
 final class TransferRecords {
 
   private TransferRecords() {}
 
-  /// Whether changes are the shorter way. Zones that were signed elsewhere are always sent whole.
+  /// Whether the changes are smaller than the whole zone. A zone that was signed elsewhere is
+  /// always sent whole.
   static boolean canSendChanges(ZoneHistory.Earlier earlier, Zone zone) {
     RecordSets apex = earlier.names().getOrDefault(zone.name(), RecordSets.NONE);
     return earlier.names().size() <= zone.answering()
@@ -51,7 +52,7 @@ final class TransferRecords {
     return records;
   }
 
-  /// Adds what `one` has and `other` lacks. A record with another TTL is another record.
+  /// Adds the records of `one` that `other` lacks. Records with different TTLs count as different.
   private static void addMissing(
       DomainName name, RecordSets one, RecordSets other, List<OwnedSet> records) {
     for (RecordSet set : one) {

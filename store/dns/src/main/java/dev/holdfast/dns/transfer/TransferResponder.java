@@ -12,6 +12,7 @@ import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.message.Response;
 import dev.holdfast.dns.message.ResponseWriter;
+import dev.holdfast.dns.message.TransferMessage;
 import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
@@ -26,6 +27,7 @@ import dev.holdfast.zone.Zones;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,8 +66,8 @@ public final class TransferResponder {
     this.signedTransfers = new SignedTransfers(signer);
   }
 
-  /// A request of a client, with what it has proved.
-  private record Asked(
+  /// A request for a transfer, with the identity that its client has proved.
+  private record TransferRequest(
       byte[] request,
       Request.Query query,
       Client client,
@@ -88,7 +90,9 @@ public final class TransferResponder {
       case Request.Rejected rejected ->
           message(ResponseWriter.write(rejected, Transport.UDP_PAYLOAD_OCTETS), Optional.empty());
       case Request.Query query ->
-          answer(zones, new Asked(request, query, client, client.caller().get(), Optional.empty()));
+          answer(
+              zones,
+              new TransferRequest(request, query, client, client.caller().get(), Optional.empty()));
       case Request.Signed(Request.Query query) -> signed(zones, request, query, client);
     };
   }
@@ -97,64 +101,67 @@ public final class TransferResponder {
     return switch (signatures.verify(request)) {
       case Verification.Verified(String caller, ResponseSigner signer) ->
           answer(
-              zones, new Asked(request, query, client, Optional.of(caller), Optional.of(signer)));
+              zones,
+              new TransferRequest(
+                  request, query, client, Optional.of(caller), Optional.of(signer)));
       case Verification.Rejected(ResponseSigner signer, String reason) ->
           refused(
-              new Asked(request, query, client, Optional.empty(), Optional.of(signer)),
+              new TransferRequest(request, query, client, Optional.empty(), Optional.of(signer)),
               Rcode.NOTAUTH,
               ExtendedError.PROHIBITED,
               reason);
       case Verification.Malformed _, Verification.Unsigned _ ->
           refused(
-              new Asked(request, query, client, Optional.empty(), Optional.empty()),
+              new TransferRequest(request, query, client, Optional.empty(), Optional.empty()),
               Rcode.FORMERR,
               ExtendedError.OTHER,
               "the message is malformed");
     };
   }
 
-  private Reply answer(Zones zones, Asked asked) {
-    Request.Query query = asked.query();
+  private Reply answer(Zones zones, TransferRequest transfer) {
+    Request.Query query = transfer.query();
     if (query.edns() instanceof Edns.Offered offered && offered.version() != 0) {
-      return message(asked, Answer.bare(Rcode.BADVERS));
+      return message(transfer, Answer.bare(Rcode.BADVERS));
     }
     Optional<Zone> zone =
         query.question().isInternet() ? zones.find(query.question().name()) : Optional.empty();
     if (zone.isEmpty()) {
       return refused(
-          asked, Rcode.NOTAUTH, ExtendedError.NOT_AUTHORITATIVE, "the zone does not exist");
+          transfer, Rcode.NOTAUTH, ExtendedError.NOT_AUTHORITATIVE, "the zone does not exist");
     }
     if (!policy.mayAnswer()) {
-      return refused(asked, Rcode.SERVFAIL, ExtendedError.NOT_READY, "the node has no recent data");
+      return refused(
+          transfer, Rcode.SERVFAIL, ExtendedError.NOT_READY, "the node has no recent data");
     }
     return access
-        .refusal(zone.get().name(), asked.client().address(), asked.caller())
-        .map(reason -> refused(asked, Rcode.REFUSED, ExtendedError.PROHIBITED, reason))
-        .orElseGet(() -> transfer(zones, zone.get(), asked));
+        .refusal(zone.get().name(), transfer.client().address(), transfer.caller())
+        .map(reason -> refused(transfer, Rcode.REFUSED, ExtendedError.PROHIBITED, reason))
+        .orElseGet(() -> transfer(zones, zone.get(), transfer));
   }
 
-  private Reply transfer(Zones zones, Zone zone, Asked asked) {
+  private Reply transfer(Zones zones, Zone zone, TransferRequest transfer) {
     if (zone.signing().isPresent()) {
       Optional<ExtendedError> problem = signer.problem(zone).map(ExtendedError::of);
       if (problem.isPresent()) {
-        return refused(asked, Rcode.SERVFAIL, problem.get().code(), problem.get().text());
+        return refused(transfer, Rcode.SERVFAIL, problem.get().code(), problem.get().text());
       }
       signedTransfers.makeRoom(zones, zone);
     }
     history.begin(zone.name());
-    boolean datagram = asked.client().transport() == Transport.UDP;
-    if (asked.query().question().type() == AXFR) {
+    boolean datagram = transfer.client().transport() == Transport.UDP;
+    if (transfer.query().question().type() == AXFR) {
       return datagram
-          ? refused(asked, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP")
-          : stream(zone, asked, "the whole zone", whole(zone));
+          ? refused(transfer, Rcode.FORMERR, ExtendedError.OTHER, "AXFR needs TCP")
+          : stream(zone, transfer, "the whole zone", whole(zone));
     }
-    Optional<Serial> held = serial(asked.request());
+    Optional<Serial> held = serial(transfer.request());
     if (held.isEmpty()) {
-      return refused(asked, Rcode.FORMERR, ExtendedError.OTHER, "IXFR needs the client's SOA");
+      return refused(transfer, Rcode.FORMERR, ExtendedError.OTHER, "IXFR needs the client's SOA");
     }
     if (datagram || !zone.serial().isAfter(held.get())) {
       return message(
-          asked,
+          transfer,
           new Answer(
               Rcode.NOERROR, true, List.of(SoaSet.of(zone)), List.of(), List.of(), List.of()));
     }
@@ -162,11 +169,11 @@ public final class TransferResponder {
         .find(zone, held.get())
         .filter(earlier -> TransferRecords.canSendChanges(earlier, zone))
         .flatMap(earlier -> changes(earlier, zone))
-        .map(changes -> stream(zone, asked, "changes since " + held.get(), changes))
+        .map(changes -> stream(zone, transfer, "changes since " + held.get(), changes))
         .orElseGet(() ->
             stream(
                 zone,
-                asked,
+                transfer,
                 "the whole zone in place of changes since " + held.get(),
                 whole(zone)));
   }
@@ -183,15 +190,16 @@ public final class TransferResponder {
             .map(then -> signedTransfers.changes(then, zone));
   }
 
-  private Reply stream(Zone zone, Asked asked, String content, Iterator<OwnedSet> records) {
+  private Reply stream(
+      Zone zone, TransferRequest transfer, String content, Iterator<OwnedSet> records) {
     LOG.info(
         "transfers {} at serial {} to {}: {}",
         zone.name(),
         zone.serial(),
-        HostAndPort.text(asked.client().address()),
+        HostAndPort.text(transfer.client().address()),
         content);
     return new Reply.Stream(
-        new TransferMessages(asked.query(), records, asked.signer()),
+        new TransferMessages(transfer.query(), records, transfer.signer()),
         zone.signing().map(_ -> signer.threads()));
   }
 
@@ -208,20 +216,20 @@ public final class TransferResponder {
     }
   }
 
-  private Reply refused(Asked asked, Rcode rcode, int reason, String text) {
-    access.failed(asked.query().question().name(), asked.client().address(), text);
-    return message(asked, Answer.error(rcode, new ExtendedError(reason, text)));
+  private Reply refused(TransferRequest transfer, Rcode rcode, int reason, String text) {
+    access.failed(transfer.query().question().name(), transfer.client().address(), text);
+    return message(transfer, Answer.error(rcode, new ExtendedError(reason, text)));
   }
 
-  private static Reply message(Asked asked, Answer answer) {
-    Request.Query query = asked.query();
+  private static Reply message(TransferRequest transfer, Answer answer) {
+    Request.Query query = transfer.query();
     int limit =
-        asked.client().transport().limit(query.edns())
-            - asked.signer().map(ResponseSigner::octets).orElse(0);
+        transfer.client().transport().limit(query.edns())
+            - transfer.signer().map(ResponseSigner::octets).orElse(0);
     List<EdnsOption> options = answer.reason().map(EdnsOption::of).stream().toList();
     return message(
         ResponseWriter.write(query, answer, options, limit, Transport.UDP_PAYLOAD_OCTETS),
-        asked.signer());
+        transfer.signer());
   }
 
   private static Reply message(Response response, Optional<ResponseSigner> signer) {
@@ -229,5 +237,52 @@ public final class TransferResponder {
         signer.map(it -> it.sign(response.octets())).orElse(response.octets()),
         response.rcode(),
         response.truncated());
+  }
+
+  /// Builds the messages of a transfer one at a time, when they can be sent. A transfer therefore
+  /// holds only one message and one version of the zone, which shares most of its memory with the
+  /// current version.
+  private static final class TransferMessages implements Iterator<byte[]> {
+
+    private final Request.Query query;
+    private final Iterator<OwnedSet> records;
+    private final Optional<ResponseSigner> signer;
+    private boolean first = true;
+    private OwnedSet set;
+    private int sent;
+
+    /// @param records at least one
+    TransferMessages(
+        Request.Query query, Iterator<OwnedSet> records, Optional<ResponseSigner> signer) {
+      this.query = query;
+      this.records = records;
+      this.signer = signer;
+      this.set = records.next();
+    }
+
+    @Override
+    public boolean hasNext() {
+      return set != null;
+    }
+
+    @Override
+    public byte[] next() {
+      if (set == null) {
+        throw new NoSuchElementException();
+      }
+      TransferMessage message =
+          new TransferMessage(query, first, signer.map(ResponseSigner::octets).orElse(0));
+      first = false;
+      while (set != null) {
+        sent = message.add(set, sent);
+        if (sent < set.rdata().size()) {
+          break;
+        }
+        sent = 0;
+        set = records.hasNext() ? records.next() : null;
+      }
+      byte[] octets = message.finish();
+      return signer.map(it -> it.sign(octets)).orElse(octets);
+    }
   }
 }

@@ -22,17 +22,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// The recent changes of the zones that secondaries copy, as far as a bound allows. Each holds what
-/// the changed names had before, so any later version gives the difference.
+/// The recent changes of zones that have secondaries, within a limit on memory. Each change holds
+/// the previous contents of the changed names. Comparing those with the current zone gives the
+/// difference for IXFR.
 public final class ZoneHistory {
 
-  /// An entry counts once more for each so many octets of contents.
+  /// A changed name counts as one more entry for each KiB of its contents.
   private static final int OCTETS_PER_ENTRY = 1 << 10;
 
   private final long maxEntries;
   private final Predicate<DomainName> hasSecondaries;
 
-  /// The zones that somebody has transferred.
+  /// The zones that have been transferred at least once.
   private final Set<DomainName> transferred = ConcurrentHashMap.newKeySet();
 
   private final Map<DomainName, ArrayDeque<Change>> changes = new HashMap<>();
@@ -53,7 +54,7 @@ public final class ZoneHistory {
     transferred.add(apex);
   }
 
-  /// What leads from one version of a zone to the next.
+  /// One change of a zone, with the state before it.
   private record Change(
       DomainName zone,
       Serial from,
@@ -65,13 +66,13 @@ public final class ZoneHistory {
 
   private record Before(DomainName name, RecordSets contents) {}
 
-  /// What a client has that is at an earlier version.
+  /// An earlier version of a zone, which a client has.
   ///
   /// @param names the names that have changed since, with their earlier contents
   record Earlier(
       Serial serial, Soa soa, Optional<Signing> signing, TreeMap<DomainName, RecordSets> names) {
 
-    /// That version, as far as DNS shows it.
+    /// Reconstructs that version, as far as it is visible in DNS.
     Zone zone(Zone current) {
       SortedTable<DomainName, Endpoint> endpoints = current.endpoints();
       for (Map.Entry<DomainName, RecordSets> name : names.entrySet()) {
@@ -91,8 +92,8 @@ public final class ZoneHistory {
     }
   }
 
-  /// Adds the version after the last one that was added. Called for each change: a client may have
-  /// any version.
+  /// Records the next version of the zones. It must be called for every version, because a client
+  /// may have any of them.
   public synchronized void add(Zones next) {
     if (last.byName() != next.byName()) {
       last.byName().differences(next.byName(), this::add);
@@ -160,7 +161,7 @@ public final class ZoneHistory {
     }
   }
 
-  /// What a client with `serial` has in place of `current`; empty if that is not known.
+  /// The version of `current` that had `serial`, or empty if the history does not reach back to it.
   Optional<Earlier> find(Zone current, Serial serial) {
     Optional<Change> first = Optional.empty();
     TreeMap<DomainName, RecordSets> names = new TreeMap<>();

@@ -14,8 +14,8 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
-/// The records of a whole zone, between two copies of its SOA. A `Stream` takes twice as long for a
-/// million names.
+/// Iterates over the records of a whole zone, between two copies of its SOA. A `Stream` would take
+/// twice as long for a million names.
 final class ZoneRecords implements Iterator<OwnedSet> {
 
   private static final int AHEAD = 32;
@@ -34,16 +34,17 @@ final class ZoneRecords implements Iterator<OwnedSet> {
 
   ZoneRecords(Zone zone) {
     this.soa = SoaSet.of(zone);
-    // As in answers: secondaries would otherwise answer with signatures that no longer fit.
+    // Invalid signatures are left out, as in answers, so that secondaries do not serve them.
     this.signed = !SignedZones.hasSignatures(zone) || SignedZones.hasValidSignatures(zone);
     this.endpoints = zone.endpoints().entrySet().iterator();
   }
 
-  /// Reads the next names step by step, so that the processor fetches the objects of all of them
-  /// from memory at the same time. One name after the other takes a third longer in a large zone.
+  /// Reads the next names in several passes, so that the processor fetches the objects of all of
+  /// them from memory in parallel. Reading one name after the other takes a third longer in a large
+  /// zone.
   ///
-  /// @return a number that depends on every object, or the compiler would leave the steps out; 0 at
-  ///   the end of the zone
+  /// @return 0 at the end of the zone. Otherwise a number that depends on every object, so that the
+  ///   compiler cannot remove the passes
   private int readAhead() {
     next = 0;
     for (read = 0; read < AHEAD && endpoints.hasNext(); read++) {

@@ -7,7 +7,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TSIG;
 
-/// TSIG keys of the store as dnsjava's.
+/// Converts the store's TSIG keys to dnsjava's.
 public final class DnsjavaKey {
 
   private DnsjavaKey() {}

@@ -14,7 +14,8 @@ public final class ResponseSigner {
 
   private static final int ADDITIONAL_COUNT = 10;
 
-  /// Fields of a TSIG record besides its owner, algorithm and signature, with an error's time.
+  /// The length of a TSIG record without its owner, algorithm and signature, but with the time that
+  /// an error may add.
   private static final int OTHER_OCTETS = 32;
 
   private final Optional<TSIG> key;
@@ -56,8 +57,9 @@ public final class ResponseSigner {
     return with(response, signature.toWire(Section.ADDITIONAL));
   }
 
-  /// The record that the next one refers to. A forwarder changes the ID of a message after it was
-  /// signed, and waits for the new one; dnsjava would set that of the record.
+  /// The previous TSIG record, with `id` as its original id. A forwarder may change the id of a
+  /// signed request, and expects its own id in the response, but dnsjava would use the one in the
+  /// record.
   private TSIGRecord answered(int id) {
     return previous.getOriginalID() == id
         ? previous

@@ -53,6 +53,6 @@ public final class UpdateEvaluation {
         .filter(_ -> named.getDClass() == DClass.IN)
         .orElseThrow(() ->
             new UpdateRejectedException(
-                Rcode.NOTAUTH, "%s is no zone of this store".formatted(apex)));
+                Rcode.NOTAUTH, "%s is not a zone of this store".formatted(apex)));
   }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface UpdateHandler {
 
-  /// The opcode (RFC 2136, section 1.3) at its place in the third octet of a message, with the bit
-  /// of responses clear.
+  /// The third octet of an UPDATE request's header, without its flags: QR is 0, and the opcode is 5
+  /// (RFC 2136, section 1.3).
   int OPCODE_BITS = 5 << 3;
 
   /// The response to `request`, for which [#isUpdate] holds. Returns at once.

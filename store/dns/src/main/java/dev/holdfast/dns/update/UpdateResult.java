@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// What an UPDATE comes to.
+/// The result of evaluating an UPDATE.
 public sealed interface UpdateResult {
 
   /// The message is invalid, or a prerequisite does not hold.
   record Rejected(Rcode rcode, String reason) implements UpdateResult {}
 
   /// @param read the names that the result depends on
-  /// @param changed what the names that change are to hold
+  /// @param changed the new contents of the names that change
   /// @param ignored records that RFC 2136 (section 3.4.2) leaves out without an error, with the
   ///   reason
   record Accepted(

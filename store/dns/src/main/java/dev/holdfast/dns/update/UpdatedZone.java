@@ -42,8 +42,8 @@ final class UpdatedZone {
     return zones.zoneAbove(zone.name()).isPresent();
   }
 
-  /// The endpoint of this zone that `record` belongs to. At and below a zone cut it is this zone's
-  /// side, though a zone within this one answers for the name.
+  /// The endpoint of this zone that `record` belongs to. At and below a zone cut it is the outer
+  /// side, even if the store also has the inner zone.
   DomainName owner(Record record) {
     DomainName owner = DnsjavaRecords.name(record.getName());
     if (!owner.isWithin(zone.name())) {

@@ -1,8 +1,9 @@
 package dev.holdfast.dns.zonefile;
 
-/// Spellings that other name servers read differently from what the author meant.
+/// Spellings that the reader accepts with a remark, because other name servers would read them
+/// differently from what the author meant.
 enum AmbiguousSpelling {
-  BLANK("a no-break space or the like is taken for a blank"),
+  BLANK("a no-break space or a similar character is read as a space"),
   BLANK_IN_TEXT("there is a no-break space between the quotes; if a blank is meant, write one"),
   INVISIBLE("an invisible character is left out"),
   QUOTES("typographic quotes are taken for plain ones"),

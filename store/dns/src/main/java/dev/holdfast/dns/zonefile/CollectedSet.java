@@ -9,8 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The records of one type at one owner as they come in, with the place of the first. Signatures of
-/// different types are sets apart, for each has the TTL of what it covers (RFC 4034, section 3).
+/// Collects the records of one type at one owner, and remembers the place of the first. Signatures
+/// that cover different types are collected separately, because each has the TTL of the set it
+/// covers (RFC 4034, section 3).
 final class CollectedSet {
 
   private static final int INDEX_FROM = 16;
@@ -44,7 +45,7 @@ final class CollectedSet {
     return rdata;
   }
 
-  /// Whether one of the records is `name` and nothing else, as that of an NS set can be.
+  /// Whether one of the records consists of exactly `name`, as an NS record does.
   boolean names(DomainName name) {
     return rdata.contains(Rdata.of(name.toWire()));
   }
@@ -62,16 +63,17 @@ final class CollectedSet {
         && one.octetAt(1) == other.octetAt(1);
   }
 
-  /// Adds a record that stands at `where`, unless the set has it.
+  /// Adds the record at `where`, unless the set has it already.
   ///
-  /// @param apart whether records of other names stand between the set's last one and this
+  /// @param apart whether the file has records of other names between the set's previous record and
+  ///   this one
   /// @return the TTL that the record gets
-  /// @throws InvalidRecordException if the set can have one only
+  /// @throws InvalidRecordException if the type permits only one record
   int add(Place where, int ttlSeconds, Rdata next, boolean apart, Remarks remarks) {
     boolean known = contains(next);
     if (!known && (type.equals(RecordType.CNAME) || type.equals(RecordType.DNAME))) {
       throw new InvalidRecordException(
-          "a second %s; the first stands at %s and a name has one".formatted(type, place));
+          "a second %s; the first is at %s, and a name may have only one".formatted(type, place));
     }
     int chosen = chooseTtl(where, ttlSeconds, apart, remarks);
     if (known) {
@@ -85,8 +87,8 @@ final class CollectedSet {
     return chosen;
   }
 
-  /// A set has one TTL. As in BIND it is that of the first record, or where the set goes on behind
-  /// other names, of the first there.
+  /// Chooses the one TTL of the set, as BIND does. It is the TTL of the first record. If the set
+  /// continues after records of other names, the first TTL of the continuation replaces it.
   private int chooseTtl(Place where, int other, boolean apart, Remarks remarks) {
     if (other == ttlSeconds) {
       return other;
@@ -103,7 +105,7 @@ final class CollectedSet {
     return chosen;
   }
 
-  /// Sets are small but for a few; those get an index.
+  /// Most sets are small and are searched linearly. A large set gets an index.
   private boolean contains(Rdata next) {
     if (rdata.size() < INDEX_FROM) {
       return rdata.contains(next);

@@ -10,7 +10,7 @@ sealed interface Entry {
 
   /// A whole entry.
   ///
-  /// @param indented whether it starts with white space, which stands for the owner before
+  /// @param indented whether it starts with white space, which means that it has the previous owner
   /// @param text the entry on one line, without comments and grouping parentheses
   record Whole(int line, boolean indented, String text, Set<AmbiguousSpelling> oddities)
       implements Entry {}

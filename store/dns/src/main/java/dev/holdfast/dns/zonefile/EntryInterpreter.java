@@ -8,6 +8,7 @@ import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 /// only the TTLs apply after the inclusion.
 final class EntryInterpreter {
 
-  /// What stands behind the owner of an SOA.
+  /// Matches the part of an SOA record after its owner.
   private static final Pattern SOA =
       Pattern.compile("(?:(?:IN|[0-9][0-9a-z]*) +)*(?:SOA|TYPE6) .*", Pattern.CASE_INSENSITIVE);
 
@@ -35,7 +36,7 @@ final class EntryInterpreter {
   private boolean originIsStated;
   private boolean apexIsDotless;
 
-  /// @param owner that of the record before, if there is one
+  /// @param owner the owner of the previous record, if there is one
   EntryInterpreter(
       String file,
       Origin origin,
@@ -100,7 +101,7 @@ final class EntryInterpreter {
       case "$INCLUDE" -> include(words);
       case "$GENERATE" -> generate(place, words);
       case "$DATE" -> {
-        // When a server wrote the file; nothing in a zone depends on it.
+        // The time at which a server wrote the file does not affect the zone.
       }
       default ->
           throw new InvalidRecordException(
@@ -109,7 +110,7 @@ final class EntryInterpreter {
     }
   }
 
-  /// The zone's name where `text` is that name without its final dot.
+  /// Returns the zone's name, with a remark, if `text` is that name without its final dot.
   private Optional<DomainName> zoneName(Place place, String text) {
     Optional<DomainName> name = origin.wholeName(text);
     name.ifPresent(whole ->
@@ -148,7 +149,7 @@ final class EntryInterpreter {
     DomainName name =
         owner.orElseThrow(() ->
             new InvalidRecordException(
-                "it is indented, which stands for the owner before, and there is none"));
+                "an indented record takes the owner of the previous record, but there is none"));
     RecordLine line = RecordLine.parse(words);
     remarkOnTtl(place, line.ttlIsBeyond());
     if (line.type().equals(RecordType.SOA)) {
@@ -168,7 +169,8 @@ final class EntryInterpreter {
     origin = origin.atSoa(name);
     if (apexIsDotless && !originIsStated && Origin.isDotless(new Words(line.rdata()).peek())) {
       origin = new Origin.Dotless(new Origin.Known(name));
-      remarks.add(place, "names with dots inside and none at the end are taken as whole");
+      remarks.add(
+          place, "the file has no final dots, so names with several labels are read as absolute");
     }
     SoaText soa = SoaText.parse(line.rdata(), origin, remark -> remarks.add(place, "%s", remark));
     int ttlSeconds = reading.ttls().ofSoa(line.ttlSeconds(), soa.minimumSeconds());
@@ -218,5 +220,33 @@ final class EntryInterpreter {
       Rdata data = origin.rdata(line.type(), rdata);
       reading.zone().addGenerated(place, origin.resolve(name), line.type(), ttlSeconds, data);
     });
+  }
+
+  /// Escapes characters beyond ASCII as `\DDD` for each of their UTF-8 octets, so that a TXT record
+  /// may contain them even without quotes.
+  private static final class AsciiText {
+
+    private AsciiText() {}
+
+    static String of(String text) {
+      for (int i = 0; i < text.length(); i++) {
+        if (text.charAt(i) >= 0x80) {
+          return escape(text);
+        }
+      }
+      return text;
+    }
+
+    private static String escape(String text) {
+      StringBuilder ascii = new StringBuilder(text.length() + 16);
+      for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
+        if (octet >= 0) {
+          ascii.append((char) octet);
+        } else {
+          ascii.append('\\').append(octet & 0xff);
+        }
+      }
+      return ascii.toString();
+    }
   }
 }

@@ -6,16 +6,18 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Cuts the characters of a zone file into entries: drops comments, joins what parentheses group,
-/// leaves quotes and escapes as they are.
+/// Splits the characters of a zone file into entries. It drops comments, joins the lines that
+/// parentheses group, and leaves quotes and escapes as they are.
 ///
-/// After a broken entry it goes on with the next line, so that one report can name every bad line.
+/// After a broken entry it continues with the next line, so that one report can name every bad
+/// line.
 final class EntryReader {
 
-  /// Characters of the longest entry: the longest rdata with each octet written `\DDD`, four times.
+  /// The most characters in one entry. That is four times the longest record with each octet
+  /// written as `\DDD`.
   static final int MAX_CHARS = 1 << 20;
 
-  /// How `cli53` starts the comment that holds what Route 53 knows beside a record.
+  /// The start of the comment in which `cli53` exports a record's routing policy from Route 53.
   private static final String ROUTING = " AWS routing=";
 
   private final Characters in;
@@ -23,8 +25,8 @@ final class EntryReader {
   private final EnumSet<AmbiguousSpelling> oddities = EnumSet.noneOf(AmbiguousSpelling.class);
 
   private boolean quoted;
-  private boolean quotedOddly;
-  private int open;
+  private boolean quotedTypographically;
+  private int openParentheses;
   private int openedOnLine;
   private String problem = "";
 
@@ -51,12 +53,12 @@ final class EntryReader {
     }
   }
 
-  /// Reads up to the end of an entry; says whether the file ended with it.
+  /// Reads to the end of an entry, and returns whether that was the end of the file.
   private boolean readEntry() throws IOException {
     text.setLength(0);
     oddities.clear();
     quoted = false;
-    open = 0;
+    openParentheses = 0;
     problem = "";
     while (true) {
       in.takePlain(text, MAX_CHARS - text.length());
@@ -69,15 +71,15 @@ final class EntryReader {
     }
   }
 
-  /// A carriage return before a line feed belongs to it; one alone ends the line, as in BIND.
+  /// A carriage return ends the line, as in BIND, unless a line feed follows it.
   private boolean isLineEnd(int c) throws IOException {
     return c == '\n' || c == '\r' && !quoted && in.peek() != '\n';
   }
 
-  /// A quote ends with its line at the latest: an entry that forgot to close it must not swallow
-  /// the entries behind it.
+  /// Whether a line end also ends the entry. It does so even inside quotes, so that a missing
+  /// closing quote cannot swallow the following entries.
   private boolean endsEntry() {
-    return quoted || open <= 0 || !problem.isEmpty();
+    return quoted || openParentheses <= 0 || !problem.isEmpty();
   }
 
   private void accept(char c) throws IOException {
@@ -88,7 +90,7 @@ final class EntryReader {
       }
       case '"' -> {
         quoted = !quoted;
-        quotedOddly = false;
+        quotedTypographically = false;
         append(c);
       }
       case ';', '(', ')', '\t', '\n' -> {
@@ -111,7 +113,7 @@ final class EntryReader {
         } else if (quoted) {
           acceptInText(c);
         } else {
-          acceptOddly(FileText.isOctet(c) ? FileText.windowsCharacter(c) : c);
+          acceptNonAscii(FileText.isOctet(c) ? FileText.windowsCharacter(c) : c);
         }
       }
     }
@@ -123,7 +125,7 @@ final class EntryReader {
       text.setLength(text.length() - 1);
       appendOctet(FileText.octet(in.next()));
     } else if (escaped == Characters.END || escaped == '\n' || escaped == '\r') {
-      fail("a backslash stands at the end of the line");
+      fail("the line ends in a backslash");
     } else {
       append((char) in.next());
     }
@@ -133,12 +135,12 @@ final class EntryReader {
     switch (c) {
       case ';' -> skipComment();
       case '(' -> {
-        if (open++ == 0) {
+        if (openParentheses++ == 0) {
           openedOnLine = in.line();
         }
       }
       case ')' -> {
-        if (--open < 0) {
+        if (--openParentheses < 0) {
           fail("a parenthesis is closed that was not opened");
         }
       }
@@ -167,7 +169,7 @@ final class EntryReader {
     if (FileText.isOctet(c)) {
       oddities.add(AmbiguousSpelling.OCTETS);
       appendOctet(FileText.octet(c));
-    } else if (quotedOddly && isQuote(c)) {
+    } else if (quotedTypographically && isQuote(c)) {
       quoted = false;
       append('"');
     } else {
@@ -179,7 +181,7 @@ final class EntryReader {
   }
 
   /// A character outside of quotes that is not ASCII.
-  private void acceptOddly(char c) {
+  private void acceptNonAscii(char c) {
     if (Character.isSpaceChar(c)) {
       oddities.add(AmbiguousSpelling.BLANK);
       append(' ');
@@ -188,15 +190,15 @@ final class EntryReader {
     } else if (isQuote(c)) {
       oddities.add(AmbiguousSpelling.QUOTES);
       quoted = true;
-      quotedOddly = true;
+      quotedTypographically = true;
       append('"');
     } else {
       append(c);
     }
   }
 
-  /// Byte-order marks, which stand inside a file that was joined from several, and the marks that
-  /// come along with text from web pages.
+  /// Whether `c` is a byte-order mark, as in a file that was concatenated from several, or one of
+  /// the invisible marks that come with text from web pages.
   private static boolean isInvisible(char c) {
     return c == '\ufeff' || c == '\u00ad' || c == '\u2060' || c >= '\u200b' && c <= '\u200f';
   }
@@ -227,7 +229,7 @@ final class EntryReader {
           typographic
               ? "a quote is opened and closed by a typographic one; write \" on both sides"
               : "a quote is opened and not closed on its line");
-    } else if (open > 0) {
+    } else if (openParentheses > 0) {
       fail("the parenthesis opened on line %d is not closed".formatted(openedOnLine));
     }
   }
@@ -238,7 +240,8 @@ final class EntryReader {
     }
   }
 
-  /// The entry without the blanks around it; a blank that a backslash makes part of a name stays.
+  /// The entry without the spaces around it. An escaped space at the end belongs to a name, and
+  /// stays.
   private String stripped() {
     String whole = text.toString();
     String stripped = whole.strip();
@@ -252,5 +255,88 @@ final class EntryReader {
       }
     }
     return true;
+  }
+
+  /// Reads the characters of a zone file one by one, with one character of look-ahead, and counts
+  /// the lines. If the file's lines end with carriage returns alone, it returns these as line
+  /// feeds.
+  private static final class Characters {
+
+    /// Stands for the end of the file.
+    static final int END = -1;
+
+    private static final char BYTE_ORDER_MARK = '\ufeff';
+
+    /// The characters that have no special meaning anywhere in a zone file.
+    private static final boolean[] PLAIN = new boolean[0x7f];
+
+    static {
+      for (char c = ' '; c < PLAIN.length; c++) {
+        PLAIN[c] = "\\\";()".indexOf(c) < 0;
+      }
+    }
+
+    private final Reader in;
+    private final char[] buffer = new char[1 << 14];
+    private final boolean returnsEndLines;
+    private int at;
+    private int filled;
+    private int line = 1;
+
+    Characters(Reader in) throws IOException {
+      this.in = in;
+      if (peek() == BYTE_ORDER_MARK) {
+        at++;
+      }
+      returnsEndLines = !isInBuffer('\n') && isInBuffer('\r');
+    }
+
+    private boolean isInBuffer(char wanted) {
+      for (int i = at; i < filled; i++) {
+        if (buffer[i] == wanted) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    /// The line of the next character, counted from 1.
+    int line() {
+      return line;
+    }
+
+    /// Returns the next character or [#END], without consuming it.
+    int peek() throws IOException {
+      if (at == filled) {
+        filled = Math.max(0, in.read(buffer));
+        at = 0;
+      }
+      if (filled == 0) {
+        return END;
+      }
+      return buffer[at] == '\r' && returnsEndLines ? '\n' : buffer[at];
+    }
+
+    /// Takes the next character or [#END].
+    int next() throws IOException {
+      int c = peek();
+      if (c != END) {
+        at++;
+      }
+      if (c == '\n') {
+        line++;
+      }
+      return c;
+    }
+
+    /// Consumes up to `most` plain characters, and appends them to `text`.
+    void takePlain(StringBuilder text, int most) {
+      int end = Math.min(filled, at + most);
+      int from = at;
+      while (at < end && buffer[at] < PLAIN.length && PLAIN[buffer[at]]) {
+        at++;
+      }
+      text.append(buffer, from, at - from);
+    }
   }
 }

@@ -21,20 +21,20 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
 
-/// Checks the signatures of a zone that was signed elsewhere, before it goes live: resolvers reject
-/// what they do not fit (RFC 4035, section 5.3). [SignatureEnd] shows whether they have expired.
+/// Checks the signatures of a zone that was signed elsewhere before it goes live, because resolvers
+/// reject records that do not match their signatures (RFC 4035, section 5.3). [SignatureEnd] checks
+/// whether the signatures have expired.
 ///
-/// Every record set needs a signature by one of the zone's keys. Whether that fits the records
-/// takes a tenth of a millisecond and more to check, so a large zone is sampled.
+/// Every record set must have a signature that names one of the zone's keys. Verifying a signature
+/// takes a tenth of a millisecond or more, so in a large zone only a sample is verified.
 public final class FileSignatures {
 
   private static final RecordType DNSKEY = new RecordType(Type.DNSKEY);
 
-  /// How many signatures are compared with their records, of those of the whole zone every second,
-  /// third and so on.
+  /// How many signatures are verified. In a larger zone, the sample is spread evenly.
   private static final int MOST_COMPARED = 20_000;
 
-  /// The same for a node, which has other work and a caller who waits.
+  /// The sample is smaller at a node, which has other work and a caller that waits.
   private static final int MOST_COMPARED_BY_NODE = 2_000;
 
   private final List<DNSKEYRecord> keys;
@@ -51,7 +51,7 @@ public final class FileSignatures {
     return problem(zone, MOST_COMPARED, true);
   }
 
-  /// The same with one thread, and a smaller sample of a large zone.
+  /// Like [#problem(ZoneFile)], but with one thread and a smaller sample.
   public static Optional<String> problemForNode(ZoneFile zone) {
     return problem(zone, MOST_COMPARED_BY_NODE, false);
   }
@@ -79,8 +79,8 @@ public final class FileSignatures {
                 .formatted(set.owner(), Type.string(set.set().type().code())));
   }
 
-  /// The record sets that need a signature, the SOA first. Delegations and what lies below them are
-  /// not signed, but for DS records and proofs of absence.
+  /// The record sets that need a signature, beginning with the SOA. At a delegation only DS and
+  /// NSEC records are signed, and below it nothing is.
   private static List<Signed> sets(ZoneFile zone, RecordSets apex) {
     List<Signed> sets = new ArrayList<>();
     sets.add(new Signed(zone.apex(), soa(zone), apex));
@@ -131,7 +131,7 @@ public final class FileSignatures {
 
   /// Whether one of the zone's keys has signed `set`.
   ///
-  /// @param compared whether to compare the signature with the records, too
+  /// @param compared whether to verify the signature too, and not only to check that it names a key
   private boolean fit(Signed set, boolean compared) {
     List<Record> records = DnsjavaRecords.records(set.owner(), set.set());
     RRset signed = new RRset();
@@ -146,7 +146,8 @@ public final class FileSignatures {
                 .anyMatch(key -> !comparable || fits(signed, signature, key)));
   }
 
-  /// Dnsjava checks signatures over names in lower case, for all types.
+  /// Dnsjava converts the names in all types of records to lower case before it verifies. So it can
+  /// only verify records that this does not change.
   private static boolean isCanonical(List<Record> records) {
     return records.stream()
         .allMatch(record ->
@@ -160,7 +161,7 @@ public final class FileSignatures {
         && signature.getSigner().equals(key.getName());
   }
 
-  /// A signature of an algorithm that this software lacks may be valid.
+  /// Verifies a signature. One of an algorithm that dnsjava lacks is assumed to be valid.
   private static boolean fits(RRset records, RRSIGRecord signature, DNSKEYRecord key) {
     try {
       DNSSEC.verify(records, signature, key, signature.getTimeSigned());

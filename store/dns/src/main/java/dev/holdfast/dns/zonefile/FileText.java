@@ -16,8 +16,8 @@ import java.util.List;
 /// The text of a file: UTF-8, or UTF-16 or UTF-32 in either order, with or without a byte-order
 /// mark.
 ///
-/// Octets that are not UTF-8 are kept: each comes out as [#octet(int)], a character that text
-/// cannot hold.
+/// Octets that are invalid in the encoding are kept. Each is returned as a lone surrogate, which
+/// valid text cannot contain; [#octet(int)] converts it back.
 final class FileText extends Reader {
 
   private static final int FIRST_OCTET = 0xdc80;
@@ -25,7 +25,8 @@ final class FileText extends Reader {
 
   private record Format(int[] start, String refusal) {}
 
-  /// What people take for text and is not. Such a file would give a complaint for each line.
+  /// The first bytes of formats that people mistake for text files. Without this check, such a file
+  /// would give an error for each line.
   private static final List<Format> NO_TEXT =
       List.of(
           new Format(new int[] {0x1f, 0x8b}, "it is compressed with gzip; unpack it first"),
@@ -49,7 +50,7 @@ final class FileText extends Reader {
   private final CharsetDecoder decoder;
   private boolean ended;
 
-  /// @throws InvalidRecordException if the file is no text
+  /// @throws InvalidRecordException if the file is not text
   FileText(InputStream in) throws IOException {
     this.in = in;
     octets.flip();
@@ -75,7 +76,7 @@ final class FileText extends Reader {
     return c & 0xff;
   }
 
-  /// The character that the octet for which `c` stands is on Windows in western Europe.
+  /// The character that the octet behind `c` means in Windows-1252.
   static char windowsCharacter(int c) {
     return new String(new byte[] {(byte) octet(c)}, Charset.forName("windows-1252")).charAt(0);
   }

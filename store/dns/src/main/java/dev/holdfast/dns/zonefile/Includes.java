@@ -17,14 +17,14 @@ sealed interface Includes {
   /// How deep files may include each other.
   int MAX_DEPTH = 16;
 
-  /// What reading `file` includes.
+  /// A file that may be included.
   ///
-  /// @param file the file, as its reports call it
-  /// @param path the same, as the file system knows it
-  /// @param inside where its own includes may reach
+  /// @param file its name in messages
+  /// @param path its real path
+  /// @param inside the files that it may include in turn
   record Included(Path file, Path path, Includes inside) {}
 
-  /// The file that `name` means, seen from the file that includes it.
+  /// Resolves `name` relative to the including file.
   ///
   /// @throws InvalidRecordException if it may not be included or is not there
   Included resolve(String name);
@@ -34,7 +34,7 @@ sealed interface Includes {
     return new Within(real.getParent(), file, List.of(real));
   }
 
-  /// The source lies in no folder.
+  /// The source is a stream, so it cannot include files.
   record Nowhere() implements Includes {
 
     @Override
@@ -56,8 +56,8 @@ sealed interface Includes {
 
   /// The source lies in or below `folder`.
   ///
-  /// @param file the including file, as its reports call it
-  /// @param open the files being read, outermost first, as the file system knows them
+  /// @param file the name of the including file in messages
+  /// @param open the real paths of the files that are being read, outermost first
   record Within(Path folder, Path file, List<Path> open) implements Includes {
 
     @Override
@@ -68,11 +68,11 @@ sealed interface Includes {
       Path real = realPath(path, asNamed);
       requireWithin(folder, real, asNamed);
       if (!Files.isRegularFile(real)) {
-        throw new InvalidRecordException("$INCLUDE of %s, which is no file".formatted(asNamed));
+        throw new InvalidRecordException("$INCLUDE of %s, which is not a file".formatted(asNamed));
       }
       if (open.contains(real) || open.size() > MAX_DEPTH) {
         throw new InvalidRecordException(
-            "$INCLUDE of %s goes in a circle or deeper than %d files"
+            "$INCLUDE of %s forms a cycle or is nested more than %d files deep"
                 .formatted(asNamed, MAX_DEPTH));
       }
       List<Path> deeper = new ArrayList<>(open);

@@ -8,8 +8,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.util.Optional;
 
-/// What names without a final dot end in: a name, or nothing yet, when only absolute names can be
-/// read.
+/// The origin, which is appended to names without a final dot. While it is unknown, only absolute
+/// names can be read.
 sealed interface Origin {
 
   /// The owner that `name` stands for.
@@ -22,23 +22,23 @@ sealed interface Origin {
 
   Rdata rdata(RecordType type, String text);
 
-  /// What names end in once the SOA has said at `apex` which zone this is.
+  /// The origin after an SOA record has shown that the zone is `apex`.
   default Origin atSoa(DomainName apex) {
     return new Known(apex);
   }
 
-  /// The zone that the caller takes the file for.
+  /// The zone that the caller expects in the file.
   default Optional<DomainName> wanted() {
     return Optional.empty();
   }
 
-  /// The name that `text` means as the zone's own, if its final dot has been forgotten: it would be
-  /// another zone's otherwise.
+  /// Returns the zone's name if `text` appears to be that name with its final dot forgotten.
+  /// Appending the origin would make it the name of another zone.
   default Optional<DomainName> wholeName(String text) {
     return isDotless(text) ? Optional.of(DomainName.of(text)) : Optional.empty();
   }
 
-  /// Names end in `name`.
+  /// The origin is `name`.
   record Known(DomainName name, String suffix) implements Origin {
 
     Known(DomainName name) {
@@ -74,7 +74,7 @@ sealed interface Origin {
     }
   }
 
-  /// Names end in a name that the file has not confirmed yet.
+  /// The origin is only a guess, which the owner of the SOA overrides.
   record Assumed(Known known) implements Origin {
 
     @Override
@@ -93,8 +93,8 @@ sealed interface Origin {
     }
   }
 
-  /// The file writes no final dots: a name of several labels is whole, and others end in the
-  /// zone's.
+  /// The file writes no final dots at all. A name with several labels is taken as absolute, and a
+  /// single label as relative to the zone.
   record Dotless(Known zone) implements Origin {
 
     @Override
@@ -111,7 +111,7 @@ sealed interface Origin {
       return isDotless(text) ? DomainName.of(text) : zone.resolve(text);
     }
 
-    /// Where rdata has a name, it is mostly the last word.
+    /// Decides by the last word, because that is where most types have their name.
     @Override
     public Rdata rdata(RecordType type, String text) {
       boolean whole = isDotless(text.substring(text.lastIndexOf(' ') + 1));
@@ -119,7 +119,7 @@ sealed interface Origin {
     }
   }
 
-  /// Neither the caller nor the file has said yet what names end in.
+  /// Neither the caller nor the file has given an origin yet.
   record Unknown() implements Origin {
 
     private static final DomainName ANY_OTHER_THAN_ROOT = DomainName.of("origin.invalid.");
@@ -132,7 +132,7 @@ sealed interface Origin {
       return DomainName.of(text);
     }
 
-    /// Rdata that depends on the origin has a name without final dot in it.
+    /// Rejects relative names, which it detects by parsing with two different origins.
     @Override
     public Rdata rdata(RecordType type, String text) {
       Rdata rdata = RdataText.parse(type, text, DomainName.ROOT);

@@ -14,7 +14,7 @@ public final class OutOfHeapException extends RuntimeException {
 
   /// Why a file cannot be used, and what to do.
   public static String reason() {
-    return "it holds more than there is memory for, %d MiB; split it, or set HOLDFAST_JAVA_OPTIONS=-Xmx2g or more"
+    return "it does not fit into the heap of %d MiB; split it, or set HOLDFAST_JAVA_OPTIONS=-Xmx2g or more"
         .formatted(Runtime.getRuntime().maxMemory() / MEBIBYTE);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The records of one owner name as they come in, by type.
+/// Collects the records of one owner name by type.
 final class OwnerRecords {
 
   /// SIG, KEY and NXT.
@@ -55,10 +55,11 @@ final class OwnerRecords {
     return Optional.empty();
   }
 
-  /// Adds a set. KEY, SIG and NXT, which were allowed beside a CNAME (RFC 2535), are left out
-  /// there.
+  /// Adds a set. The obsolete types KEY, SIG and NXT were allowed beside a CNAME (RFC 2535), so
+  /// they are left out there with a remark instead of an error.
   ///
-  /// @throws InvalidRecordException if the set cannot stand beside those that are there
+  /// @throws InvalidRecordException if the set conflicts with a CNAME, or is a CNAME beside other
+  ///   sets
   void add(CollectedSet set, Remarks remarks) {
     if (set.type().equals(RecordType.CNAME)) {
       sets.removeIf(other -> isLeftOutBesideCname(other, remarks));
@@ -89,8 +90,8 @@ final class OwnerRecords {
         && !other.equals(RecordType.NSEC);
   }
 
-  /// The store keeps all signatures of a name as one set. It gets the least of their TTLs; each
-  /// signature has its own in its rdata.
+  /// The store keeps all signatures of a name as one set, which gets the lowest of their TTLs. Each
+  /// signature still has its original TTL in its data.
   RecordSets toRecordSets() {
     List<RecordSet> made = new ArrayList<>(sets.size());
     List<Rdata> signatures = new ArrayList<>();

@@ -9,27 +9,28 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A record's parts behind its owner: TTL and class, both optional and in either order, then type
-/// and rdata (RFC 1035, section 5.1).
+/// The parts of a record after its owner: the TTL and the class, both optional and in either order,
+/// and then the type and the data (RFC 1035, section 5.1).
 ///
-/// @param ttlIsBeyond whether the TTL is too great and has become 0
+/// @param ttlIsBeyond whether the written TTL is above 2^31 - 1, and therefore counts as 0
 record RecordLine(OptionalInt ttlSeconds, boolean ttlIsBeyond, RecordType type, String rdata) {
 
   private static final Pattern OTHER_CLASS =
       Pattern.compile("CH|CHAOS|CS|HS|HESIOD|ANY|NONE|CLASS[0-9]+");
 
-  /// When the DNS server of Windows last saw a record that a client made: `[AGE:3634093]`.
+  /// The time stamp that the DNS server of Windows adds to dynamic records, such as
+  /// `[AGE:3634093]`.
   private static final String AGE = "[AGE:";
 
-  /// The class that `cli53` writes for what only Route 53 has.
+  /// The class that `cli53` writes for records that exist only in Route 53.
   private static final String AWS = "AWS";
 
-  /// How the DNS server of Windows refers questions to WINS.
+  /// The pseudo-types with which the DNS server of Windows refers queries to WINS.
   private static final Set<String> WINS = Set.of("WINS", "WINS-R", "WINSR", "NBSTAT");
 
   private static final Set<String> ALIASES = Set.of("ALIAS", "ANAME");
 
-  /// @throws SkippedRecordException if it is no record of the DNS and does no harm
+  /// @throws SkippedRecordException for a vendor's pseudo-record that can be left out
   static RecordLine parse(Words words) {
     OptionalInt ttlSeconds = OptionalInt.empty();
     boolean ttlIsBeyond = false;
@@ -68,7 +69,7 @@ record RecordLine(OptionalInt ttlSeconds, boolean ttlIsBeyond, RecordType type, 
       }
       if (ALIASES.contains(upper)) {
         throw new InvalidRecordException(
-            "%s is a provider's own and no record of the DNS; write the A and AAAA records that it leads to, or below the zone's name a CNAME"
+            "%s exists only at some DNS providers; write the A and AAAA records that it leads to, or below the zone's name a CNAME"
                 .formatted(word));
       }
       if (!classSeen && OTHER_CLASS.matcher(upper).matches()) {

@@ -13,7 +13,7 @@ import java.util.Set;
 /// counted.
 final class Remarks {
 
-  /// Remarks of one kind that are kept.
+  /// How many remarks of one kind are kept.
   static final int LIMIT = 100;
 
   private static final class Kind {
@@ -25,7 +25,7 @@ final class Remarks {
   private final Map<String, Kind> kinds = new HashMap<>();
   private final Set<String> once = new HashSet<>();
 
-  /// Adds a remark of the kind that `format` stands for.
+  /// Adds a remark. Remarks with the same `format` are of the same kind.
   void add(Place place, String format, Object... values) {
     Kind kind = kinds.computeIfAbsent(format, _ -> new Kind());
     kind.total++;
@@ -35,7 +35,7 @@ final class Remarks {
     }
   }
 
-  /// Adds a remark that is true of the whole file and needs no second place.
+  /// Adds a remark that concerns the whole file, unless the file has it already.
   void addOnce(Place place, String text) {
     if (once.add(place.file() + text)) {
       kept.add(new Problem(place, text));

@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// When the first record set of a signed zone has no valid signature any more.
+/// The time at which the first record set of a signed zone loses its last valid signature.
 ///
-/// @param owner of that record set
-/// @param signed when its last signature was made
+/// @param owner the owner of that record set
+/// @param signed the start of that signature's validity
 public record SignatureEnd(DomainName owner, Instant signed, Instant expires) {
 
   /// Octets before the two times in a signature (RFC 4034, section 3.1).
   private static final int TIMES = 8;
 
-  /// Signers replace a signature before less than a tenth of its time is left.
+  /// A signer normally renews a signature before only a tenth of its validity is left.
   private static final int TENTH = 10;
 
   /// Empty if the zone has no signatures.
@@ -56,7 +56,8 @@ public record SignatureEnd(DomainName owner, Instant signed, Instant expires) {
     return Instant.ofEpochSecond(Integer.toUnsignedLong(seconds));
   }
 
-  /// What an operator should know at `now`; empty if the signatures are valid for long enough.
+  /// A warning if the signature has expired at `now`, or has less than a tenth of its validity
+  /// left.
   public Optional<String> warning(Instant now) {
     String next = "Sign the zone again.";
     if (!now.isBefore(expires)) {

@@ -9,7 +9,7 @@ import dev.holdfast.zone.Soa;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// The rdata of an SOA as text, each field with its name in what is said about it.
+/// Parses the data of an SOA record, with messages that name the field at fault.
 ///
 /// @param serial 0 to 4294967295
 record SoaText(
@@ -29,7 +29,7 @@ record SoaText(
   private static final Pattern MAIL_ADDRESS =
       Pattern.compile("([^@\\\\]+)@([^@\\\\]+\\.[^@\\\\]+)");
 
-  /// @param remarks receives what is read otherwise than it is written
+  /// @param remarks receives a remark for each value that is not used as it is written
   static SoaText parse(String text, Origin origin, Consumer<String> remarks) {
     if (text.startsWith("\\#")) {
       return parse(
@@ -50,7 +50,8 @@ record SoaText(
     return soa;
   }
 
-  /// Without one, the serial would be taken for it, and another field be reported missing.
+  /// Detects a missing mailbox. Otherwise the serial would be read as the mailbox, and the error
+  /// would name the wrong field.
   private static void requireMailbox(String text) {
     Words words = new Words(text);
     words.take("the SOA's primary name server");
@@ -65,8 +66,8 @@ record SoaText(
         ttlSeconds, primary, mailbox, refreshSeconds, retrySeconds, expireSeconds, minimumSeconds);
   }
 
-  /// A mail address is taken for what it means: its name has a dot where the address has an `@`,
-  /// and dots before that are escaped (RFC 1035, section 8).
+  /// Also accepts a mail address, and converts it to a name: the `@` becomes a dot, and the dots
+  /// before it are escaped (RFC 1035, section 8).
   private static DomainName mailbox(String text, Origin origin, Consumer<String> remarks) {
     var address = MAIL_ADDRESS.matcher(text);
     if (!address.matches()) {

@@ -5,11 +5,12 @@ import dev.holdfast.record.InvalidRecordException;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/// The TTLs of records that have none of their own, as BIND finds them: `$TTL` (RFC 2308, section
-/// 4), else the TTL stated last (RFC 1035, section 5.1). An SOA that comes before either makes its
-/// minimum the default.
+/// Finds the TTL for records that have none, as BIND does. It is that of `$TTL` (RFC 2308, section
+/// 4), or else the last TTL that was stated (RFC 1035, section 5.1). If an SOA comes before either,
+/// its minimum becomes the default.
 ///
-/// A file and all that it includes share one: what an included file states holds behind it too.
+/// A file and all its included files share one instance, so a TTL in an included file still applies
+/// after the `$INCLUDE`.
 final class Ttls {
 
   private static final Pattern SECONDS = Pattern.compile("[0-9]{10}");
@@ -18,9 +19,9 @@ final class Ttls {
   private OptionalInt byDefault = OptionalInt.empty();
   private OptionalInt last = OptionalInt.empty();
 
-  /// The TTL written in `text`. One that has the top bit of its 32 is 0 (RFC 2181, section 8).
+  /// Parses a TTL. A value with the highest of its 32 bits set counts as 0 (RFC 2181, section 8).
   ///
-  /// @throws InvalidRecordException if it is no time or does not fit into 32 bits
+  /// @throws InvalidRecordException if it is not a duration, or does not fit into 32 bits
   static int parse(String text) {
     return isNegative(text) ? 0 : TtlText.parse(text);
   }
@@ -65,7 +66,8 @@ final class Ttls {
     return last.getAsInt();
   }
 
-  /// Says that the record just read got the TTL of its set, which is stated last from then on.
+  /// Notes that the record just read got the TTL of its set, which then counts as the last one
+  /// stated.
   void adopt(int ttlSeconds) {
     last = OptionalInt.of(ttlSeconds);
   }

@@ -3,7 +3,7 @@ package dev.holdfast.dns.zonefile;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.record.InvalidRecordException;
 
-/// Takes an entry's words off its front, one by one. A quoted string is one word.
+/// Splits an entry into words, from front to back. A quoted string is one word.
 final class Words {
 
   private final String text;
@@ -22,7 +22,7 @@ final class Words {
     return text.substring(next, wordEnd());
   }
 
-  /// Takes the next word; `meaning` says what is missing if there is none.
+  /// Consumes the next word. If there is none, the error says that `meaning` is missing.
   String take(String meaning) {
     if (isEmpty()) {
       throw new InvalidRecordException(meaning + " is missing");
@@ -43,7 +43,8 @@ final class Words {
   /// @throws InvalidRecordException if words are left
   void end() {
     if (!isEmpty()) {
-      throw new InvalidRecordException("'%s' is too much".formatted(Excerpt.of(rest())));
+      throw new InvalidRecordException(
+          "'%s' is not expected at the end".formatted(Excerpt.of(rest())));
     }
   }
 

@@ -6,6 +6,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Soa;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,10 +28,11 @@ final class ZoneCollector {
 
   private final OwnerRun run = new OwnerRun();
 
-  /// The addresses of a name server between the records of its zone, which they do not interrupt.
+  /// The run of a name server's addresses that follow the NS records that name it. As in BIND, they
+  /// do not interrupt the run of the NS records' owner.
   private final OwnerRun glue = new OwnerRun();
 
-  /// @param wanted the zone that the caller takes the file for: of several, this one counts
+  /// @param wanted the zone that the caller expects. If the file has several, this one is used
   ZoneCollector(Optional<DomainName> wanted, Problems problems, Remarks remarks) {
     this.wanted = wanted;
     this.problems = problems;
@@ -54,19 +57,19 @@ final class ZoneCollector {
 
   /// Reserves this many records for a directive.
   ///
-  /// @throws InvalidRecordException if those before it leave no room for them
+  /// @throws InvalidRecordException if the zone's directives would make too many records together
   void attemptGenerated(long records) {
     if (generated + records > GenerateDirective.MAX_RECORDS) {
       throw new InvalidRecordException(
-          "$GENERATE makes %d records, %d were made before, and a zone takes %d; write them out"
+          "$GENERATE makes %d records, %d were made before, and the limit for a zone is %d; write them out"
               .formatted(records, generated, GenerateDirective.MAX_RECORDS));
     }
     generated += records;
   }
 
-  /// Takes the SOA, which may come again at the end, as in a zone transfer.
+  /// Adds the SOA. It may be repeated at the end of the file, as in a zone transfer.
   ///
-  /// @throws InvalidRecordException if it is another one
+  /// @throws InvalidRecordException if it differs from an earlier SOA
   void addSoa(Place place, DomainName owner, SoaText text, int ttlSeconds) {
     Apex next = new Apex(place, owner, text.soa(ttlSeconds), text.serial());
     if (apex.isEmpty()) {
@@ -77,7 +80,7 @@ final class ZoneCollector {
       if (first.serial() != text.serial()
           || !first.soa().equals(text.soa(first.soa().ttlSeconds()))) {
         throw new InvalidRecordException(
-            "a second SOA; the first stands at " + first.place() + " and a zone has one");
+            "a second SOA; the first is at " + first.place() + ", and a zone may have only one");
       }
     } else {
       chooseZone(apex.get(), next);
@@ -94,7 +97,7 @@ final class ZoneCollector {
       remarks.add(next.place(), "the zone %s is left out", next.name());
     } else {
       throw new InvalidRecordException(
-          "here starts a second zone, %s, behind %s at %s; import one at a time with --origin, or make each a file"
+          "a second zone, %s, starts here, after %s at %s; import one at a time with --origin, or put each in its own file"
               .formatted(next.name(), first.name(), first.place()));
     }
   }
@@ -105,10 +108,10 @@ final class ZoneCollector {
     glue.end();
   }
 
-  /// Takes a record, or leaves it out with a remark if it has no place in the zone.
+  /// Adds a record, or leaves it out with a remark if it is outside the zone.
   ///
   /// @return the TTL that it gets, which is that of its set
-  /// @throws InvalidRecordException if it cannot stand beside what its owner has already
+  /// @throws InvalidRecordException if it conflicts with other records of its owner
   int add(Place place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
     if (isOutside(place, name)) {
       endOwner();
@@ -138,7 +141,7 @@ final class ZoneCollector {
     return next;
   }
 
-  /// As [#add], for a record that a directive makes, between those of an owner or not.
+  /// Like [#add], for a record of `$GENERATE`. Such a record does not interrupt a run.
   void addGenerated(Place place, DomainName name, RecordType type, int ttlSeconds, Rdata rdata) {
     if (isOutside(place, name)) {
       return;
@@ -164,7 +167,7 @@ final class ZoneCollector {
     remarks.add(place, "%s lies outside the zone %s and is left out", name, apex.name());
   }
 
-  /// The zone, as far as no problem was found.
+  /// Returns the zone, or empty if a problem was found.
   Optional<ZoneFile> finish(String file) {
     if (apex.isEmpty()) {
       if (!soaAttempted && owners.isEmpty() && problems.isEmpty()) {
@@ -185,7 +188,8 @@ final class ZoneCollector {
     return Optional.of(toZoneFile(apex.get()));
   }
 
-  /// What comes behind the SOA is judged as it comes.
+  /// Drops the records before the SOA that are outside the zone. Later records are checked when
+  /// they are added.
   private void leaveOutWhatLiesOutside(Apex apex) {
     owners
         .entrySet()
@@ -213,5 +217,48 @@ final class ZoneCollector {
       endpoints.put(first.getKey(), first.getValue().toRecordSets());
     }
     return new ZoneFile(apex.name(), apex.soa(), apex.serial(), endpoints, remarks.toList());
+  }
+
+  /// A run of consecutive records with the same owner. The TTL of a set depends on whether its
+  /// records are in one run.
+  private static final class OwnerRun {
+
+    private Optional<DomainName> owner = Optional.empty();
+    private OwnerRecords records = new OwnerRecords();
+    private final List<CollectedSet> sets = new ArrayList<>();
+
+    void start(DomainName owner, OwnerRecords records) {
+      this.owner = Optional.of(owner);
+      this.records = records;
+      sets.clear();
+    }
+
+    void end() {
+      owner = Optional.empty();
+      sets.clear();
+    }
+
+    boolean isOf(DomainName name) {
+      return owner.isPresent() && owner.get().equals(name);
+    }
+
+    OwnerRecords records() {
+      return records;
+    }
+
+    /// Notes that `set` gets a record, and returns whether that is its first in this run.
+    boolean begins(CollectedSet set) {
+      return !sets.contains(set) && sets.add(set);
+    }
+
+    /// Whether `name` is that of a name server in this run.
+    boolean namesServer(DomainName name) {
+      for (CollectedSet set : sets) {
+        if (set.type().equals(RecordType.NS)) {
+          return set.names(name);
+        }
+      }
+      return false;
+    }
   }
 }

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The content of a zone file. Files have no weights, so they are lost when a zone is written. Two
-/// are equal if their zones are; remarks do not count.
+/// The content of a zone file. Two instances are equal if their zones are, whatever their remarks.
+/// Weights are lost when the zone is written, because zone files cannot express them.
 ///
 /// @param apex the owner of its SOA
 /// @param serial the SOA's serial as written, 0 to 4294967295
@@ -38,7 +38,7 @@ public record ZoneFile(
     this(apex, soa, serial, endpoints, List.of());
   }
 
-  /// What a file written from `zone` says: all that it answers now.
+  /// The current contents of `zone`, without its retired endpoints.
   public static ZoneFile of(Zone zone) {
     SortedMap<DomainName, RecordSets> endpoints = new TreeMap<>();
     zone.endpoints()

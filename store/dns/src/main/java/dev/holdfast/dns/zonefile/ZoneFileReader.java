@@ -16,7 +16,7 @@ public final class ZoneFileReader {
 
   private ZoneFileReader() {}
 
-  /// The zone in `file`, which says with `$ORIGIN` or final dots what its names are.
+  /// Reads the zone in `file`, which must use `$ORIGIN` or absolute names.
   ///
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
@@ -24,7 +24,7 @@ public final class ZoneFileReader {
     return read(file, new Origin.Unknown(), Optional.empty(), _ -> {});
   }
 
-  /// The zone in `file`, whose names without final dot end in `origin` until it says otherwise.
+  /// Reads the zone in `file`, with `origin` as the initial origin.
   ///
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
@@ -32,8 +32,8 @@ public final class ZoneFileReader {
     return read(file, new Origin.Known(origin), Optional.empty(), _ -> {});
   }
 
-  /// The zone in `file`, which may leave its name to the file's: names without final dot end in
-  /// `fallback` until `$ORIGIN` or the owner of the SOA says otherwise.
+  /// Reads the zone in `file`, with `fallback` as the origin until `$ORIGIN` or the owner of the
+  /// SOA gives another.
   ///
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
@@ -41,8 +41,8 @@ public final class ZoneFileReader {
     return read(file, new Origin.Assumed(new Origin.Known(fallback)), Optional.empty(), _ -> {});
   }
 
-  /// As [#read(Path, DomainName)], for a plan of `zone`: the file needs no SOA, because that of the
-  /// zone stays.
+  /// Like [#read(Path, DomainName)], but for a plan of `zone`. The file needs no SOA, because a
+  /// plan does not change it.
   ///
   /// @param included receives each file that `$INCLUDE` reads
   /// @throws InvalidZoneFileException if a line of it is bad
@@ -52,8 +52,7 @@ public final class ZoneFileReader {
     return read(file, new Origin.Known(zone), Optional.of(zone), included);
   }
 
-  /// The zone in `in`, called `name` in what is said about it. It cannot include files, as it lies
-  /// in no folder.
+  /// Reads the zone in `in`, which messages call `name`. A stream cannot include files.
   ///
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
@@ -92,7 +91,7 @@ public final class ZoneFileReader {
     }
   }
 
-  /// @throws InvalidRecordException if the file is no text
+  /// @throws InvalidRecordException if the file is not text
   static Reader characters(InputStream in) throws IOException {
     return new FileText(new HeapWatch(in));
   }

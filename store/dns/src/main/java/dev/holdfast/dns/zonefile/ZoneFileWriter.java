@@ -13,8 +13,9 @@ import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.util.Map;
 
-/// Writes zone files in canonical order, one record a line, each line whole: name, TTL, class, type
-/// and rdata. Two versions of a zone therefore differ, line by line, in what changed.
+/// Writes zone files in canonical order, with one complete record on each line: name, TTL, class,
+/// type and data. A line-by-line comparison of two versions therefore shows exactly what has
+/// changed.
 ///
 /// A zone file has no weights, and a server that loads one answers with all its addresses. So a
 /// weighted set is written without the addresses of weight 0, and a comment above it lists all
@@ -31,7 +32,7 @@ public final class ZoneFileWriter {
     this.out = out;
   }
 
-  /// Writes what [ZoneFileReader] reads back as equal to `zone`, but for weights.
+  /// Writes `zone` so that [ZoneFileReader] reads the same zone back, except for weights.
   public static void write(ZoneFile zone, Appendable out) throws IOException {
     ZoneFileWriter writer = new ZoneFileWriter(zone.apex(), out);
     writer.head(zone.soa(), zone.serial());
@@ -40,7 +41,7 @@ public final class ZoneFileWriter {
     }
   }
 
-  /// Writes all that `zone` answers now, without holding it a second time.
+  /// Writes the current contents of `zone` without copying them first.
   public static void write(Zone zone, Appendable out) throws IOException {
     ZoneFileWriter writer = new ZoneFileWriter(zone.name(), out);
     writer.head(zone.soa(), zone.serial().value());

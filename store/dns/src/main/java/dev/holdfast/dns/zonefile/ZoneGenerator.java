@@ -11,7 +11,7 @@ import java.util.Random;
 /// @param apex the zone's name
 /// @param endpoints how many endpoints there are beside the apex and its name servers
 /// @param addresses how many A and how many AAAA records each endpoint has, 1 to 255
-/// @param seed what the addresses are drawn from
+/// @param seed the seed for the random addresses
 public record ZoneGenerator(DomainName apex, int endpoints, int addresses, long seed) {
 
   private static final int TTL_SECONDS = 60;

@@ -21,17 +21,18 @@ final class ZoneReview {
   private final TreeMap<DomainName, OwnerRecords> owners;
   private final Remarks remarks;
 
-  /// The owner of the delegation or DNAME that hides the names looked at, and if it is the former,
-  /// its name servers.
+  /// The owner of the delegation or DNAME that hides the names under review. For a delegation,
+  /// `delegation` has its NS set.
   private Optional<DomainName> above = Optional.empty();
 
   private Optional<CollectedSet> delegation = Optional.empty();
 
-  /// Addresses below a delegation that its own name servers do not have; other delegations may need
-  /// them.
+  /// Addresses below a delegation that do not belong to its own name servers. They may still be
+  /// glue for another delegation.
   private final SortedMap<DomainName, Place> strayAddresses = new TreeMap<>();
 
-  /// Name servers that need no second look, for most serve many zones.
+  /// The name servers that are known to have an address. Most serve many delegations, and need only
+  /// one check.
   private final Set<Rdata> reachable = new HashSet<>();
 
   ZoneReview(DomainName apex, TreeMap<DomainName, OwnerRecords> owners, Remarks remarks) {
@@ -50,7 +51,7 @@ final class ZoneReview {
         above = Optional.empty();
       }
       if (above.isEmpty()) {
-        look(owner, records);
+        review(owner, records);
       } else if (delegation.isPresent()) {
         remarkOnHidden(owner, records, above.get(), delegation.get());
       } else {
@@ -64,7 +65,7 @@ final class ZoneReview {
     remarkOnStrayAddresses();
   }
 
-  private void look(DomainName owner, OwnerRecords records) {
+  private void review(DomainName owner, OwnerRecords records) {
     Optional<CollectedSet> nameServers = records.find(RecordType.NS);
     nameServers.ifPresent(set -> checkAddresses(owner, set));
     delegation = owner.equals(apex) ? Optional.empty() : nameServers;
@@ -85,7 +86,8 @@ final class ZoneReview {
                 apex));
   }
 
-  /// `www.example.com` without its final dot is `www.example.com.example.com.`
+  /// Finds names that lack their final dot: `www.example.com` becomes
+  /// `www.example.com.example.com.`
   private void remarkOnNamesTwice() {
     if (apex.isRoot()) {
       return;
@@ -128,7 +130,7 @@ final class ZoneReview {
     }
   }
 
-  /// Where the name of another host stands in rdata of `type`; -1 if there is none.
+  /// The offset of the target name in a record of `type`, or -1 if it has none.
   private static int targetOffset(RecordType type) {
     return switch (type.code()) {
       case 2, 5, 12, 39 -> 0;
@@ -138,7 +140,8 @@ final class ZoneReview {
     };
   }
 
-  /// What a delegation at `cut` hides of its own name and those below: all but the way on.
+  /// Adds remarks on the records at `owner` that the delegation at `cut` hides. Only the delegation
+  /// itself and its glue are answered.
   private void remarkOnHidden(
       DomainName owner, OwnerRecords records, DomainName cut, CollectedSet delegation) {
     boolean atCut = owner.equals(cut);
@@ -213,7 +216,8 @@ final class ZoneReview {
     }
   }
 
-  /// Whether another delegation than that of `zone` leads to the addresses of `server`.
+  /// Whether `server` is below a delegation other than that of `zone`, so that its addresses are
+  /// found elsewhere.
   private boolean isElsewhere(DomainName server, DomainName zone) {
     for (int labels = server.labelCount(); labels > apex.labelCount(); labels--) {
       DomainName above = server.ancestor(labels);

@@ -169,20 +169,20 @@ class RdataTextTest {
       quoteCharacter = '`',
       textBlock =
           """
-          A     | 192.0.2.256           | '192.0.2.256' is no IPv4 address; one is four numbers
+          A     | 192.0.2.256           | '192.0.2.256' is not an IPv4 address; write four numbers
           A     | 2001:db8::1           | '2001:db8::1' is an IPv6 address; AAAA records have those
-          A     | 192.0.2.1 192.0.2.2   | '192.0.2.2' is too much
+          A     | 192.0.2.1 192.0.2.2   | '192.0.2.2' is not expected
           A     | ``                    | the value is missing
-          A     | \\# 3 c00002           | no data of the type: the octets end too early
+          A     | \\# 3 c00002           | not valid for the type: the octets end too early
           A     | \\# 4 c00002           | announces 4 octets and has 6
           AAAA  | 192.0.2.1             | '192.0.2.1' is an IPv4 address; A records have those
-          AAAA  | 2001:db8:::1          | '2001:db8:::1' is no IPv6 address
-          MX    | mail.example.         | preference 'mail.example.' is no number in 0..65535
+          AAAA  | 2001:db8:::1          | '2001:db8:::1' is not an IPv6 address
+          MX    | mail.example.         | preference 'mail.example.' is not a number in 0..65535
           MX    | 10                    | the mail server is missing
-          MX    | 70000 mail.example.   | preference '70000' is no number in 0..65535
-          MX    | -1 mail.example.      | preference '-1' is no number in 0..65535
+          MX    | 70000 mail.example.   | preference '70000' is not a number in 0..65535
+          MX    | -1 mail.example.      | preference '-1' is not a number in 0..65535
           MX    | 10 a..example.        | name 'a..example.': it has an empty label, number 2
-          SRV   | 1 2 x host.example.   | port 'x' is no number in 0..65535
+          SRV   | 1 2 x host.example.   | port 'x' is not a number in 0..65535
           TXT   | v=DKIM1; k=rsa        | what follows ';' would be taken for a comment
           TXT   | "open                 | a quote is opened and not closed
           TXT   | "a\\300b"              | the escape '\\300' is not three digits in 000..255
@@ -198,27 +198,27 @@ class RdataTextTest {
           CAA   | 0 is-sue ca.example   | tag 'is-sue' is not made of letters and digits
           DS    | 1 8 2 abcd            | the digest has 2 octets; one of type 2 has 32
           DS    | 1 8 2 abc             | the digest has an odd number of hexadecimal digits, 3
-          DS    | 1 NOSUCH 2 ab         | algorithm 'NOSUCH' is no number in 0..255
+          DS    | 1 NOSUCH 2 ab         | algorithm 'NOSUCH' is not a number in 0..255
           SSHFP | 1 1 xyz               | the fingerprint 'xyz' is not hexadecimal
           TLSA  | 3 1 1                 | the data is missing
           TLSA  | 3 1 1 0               | the data has an odd number of hexadecimal digits, 1
           DNSKEY | 257 3 13 0           | the public key '0' is not Base64
           DNSKEY | 257 3 13 A?          | the public key 'A?' is not Base64
-          RRSIG | A 8 2 60 20301331000000 1 1 e. AAAA | expiration '20301331000000' is no time
+          RRSIG | A 8 2 60 20301331000000 1 1 e. AAAA | expiration '20301331000000' is not a duration
           CSYNC | 1 3 A NOSUCH          | record type 'NOSUCH' is unknown
           EUI48 | 00-00-5e-00-53        | identifier '00-00-5e-00-53' is not like 00-00-5e-00-53-2a
           APL   | 192.0.2.0/24          | range '192.0.2.0/24' is not like 1:192.0.2.0/24
-          APL   | 1:192.0.2.0/33        | prefix length '33' is no number in 0..32
-          LOC   | 91 N 5 E 0            | latitude '91' is no number in 0..90
+          APL   | 1:192.0.2.0/33        | prefix length '33' is not a number in 0..32
+          LOC   | 91 N 5 E 0            | latitude '91' is not a number in 0..90
           LOC   | 52 5 E 0              | latitude ends in 'E'; write N or S there
           LOC   | 52 N 5 E              | the altitude is missing
           AMTRELAY | 10 0 0 a.example.  | relay 'a.example.' has type 0, which is none; write '.'
-          HTTPS | 1 . port=abc          | parameter port: value 'abc' is no number in 0..65535
+          HTTPS | 1 . port=abc          | parameter port: value 'abc' is not a number in 0..65535
           HTTPS | 1 . mandatory=port    | mandatory names port, which is missing
           HTTPS | 1 . port=1 port=2     | parameter 'port' is there twice
           HTTPS | 1 . alpn=h2,,h3       | parameter alpn: an item of the list is empty
           HTTPS | 1 . no-default-alpn   | no-default-alpn leaves no protocol; add alpn=...
-          HTTPS | 1 . ipv4hint          | parameter ipv4hint: '' is no IPv4 address
+          HTTPS | 1 . ipv4hint          | parameter ipv4hint: '' is not an IPv4 address
           HTTPS | 1 . prot=1            | parameter 'prot' is unknown; write its number as key123
           A     | \\# four c0000201       | the number of octets
           A     | \\# 4 c000020g         | not hexadecimal

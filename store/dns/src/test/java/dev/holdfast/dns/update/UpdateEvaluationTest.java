@@ -208,7 +208,7 @@ class UpdateEvaluationTest {
             UpdateText.text(
                 UpdateEvaluation.evaluate(
                     ZONES, UpdateText.message("example.org.", "add a.example.org. 60 TXT x"))))
-        .isEqualTo("NOTAUTH example.org. is no zone of this store");
+        .isEqualTo("NOTAUTH example.org. is not a zone of this store");
   }
 
   @Test

@@ -229,7 +229,7 @@ class ZoneFileExportsTest {
     assertThat(ZoneFileReader.read(write(text), DomainName.of("example.org.")).endpoints())
         .containsOnlyKeys(DomainName.of("example.org."), DomainName.of("ns1.example.org."));
     assertThatThrownBy(() -> read(text))
-        .hasMessageContaining(":12: here starts a second zone, example.org., behind example.com.");
+        .hasMessageContaining(":12: a second zone, example.org., starts here, after example.com.");
   }
 
   /// Spreadsheets and scripts write whole names without their final dots.

@@ -113,7 +113,7 @@ class ZoneFileIncludeTest {
             "main.zone:3: $INCLUDE of " + folder.resolve("nowhere.zone") + ": no such file")
         .hasMessageContaining("main.zone:4: $INCLUDE of")
         .hasMessageContaining(
-            "circle.zone:1: $INCLUDE of " + folder.resolve("main.zone") + " goes in a circle")
+            "circle.zone:1: $INCLUDE of " + folder.resolve("main.zone") + " forms a cycle")
         .hasMessageContaining("main.zone:6: the file of $INCLUDE is missing");
   }
 

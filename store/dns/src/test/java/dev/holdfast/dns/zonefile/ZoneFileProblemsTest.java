@@ -22,19 +22,19 @@ class ZoneFileProblemsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          www 60 A 300.1.2.3                          | 3 | A value '300.1.2.3': '300.1.2.3' is no IPv4 address
+          www 60 A 300.1.2.3                          | 3 | A value '300.1.2.3': '300.1.2.3' is not an IPv4 address
           www 60 A                                    | 3 | A value '': the value is missing
           www 60                                      | 3 | the record's type is missing
           www 60 NOSUCH 1                             | 3 | record type 'NOSUCH' is unknown
           www 60 60 A 192.0.2.1                       | 3 | record type '60' is unknown
           www 60 CH TXT "a"                           | 3 | class CH is not served here
           www 4294967296 A 192.0.2.1                  | 3 | the TTL: time 4294967296 is not in 0..2147483647 seconds
-          www 1h30 A 192.0.2.1                        | 3 | the TTL: '1h30' is no time
-          www 60 CNAME a~www 60 CNAME b               | 4 | a second CNAME; the first stands at test.zone:3
+          www 1h30 A 192.0.2.1                        | 3 | the TTL: '1h30' is not a duration
+          www 60 CNAME a~www 60 CNAME b               | 4 | a second CNAME; the first is at test.zone:3
           www 60 A 192.0.2.1~www 60 CNAME a           | 4 | CNAME beside the A at test.zone:3; a CNAME stands alone
           www 60 CNAME a~www 60 A 192.0.2.1           | 4 | A beside the CNAME at test.zone:3; a CNAME stands alone
           @ 60 CNAME a                                | 3 | CNAME beside the NS at test.zone:2
-          @ 60 SOA a b 1 2 3 4 5                      | 3 | a second SOA; the first stands at test.zone:1
+          @ 60 SOA a b 1 2 3 4 5                      | 3 | a second SOA; the first is at test.zone:1
           a..b 60 A 192.0.2.1                         | 3 | empty label
           a\\256 60 A 192.0.2.1                       | 3 | the escape '\\256' is not three digits in 000..255
           a\\25 60 A 192.0.2.1                        | 3 | the escape '\\25' is not three digits in 000..255
@@ -49,25 +49,25 @@ class ZoneFileProblemsTest {
           www 60 TXT "open~next 60 A 192.0.2.1        | 3 | a quote is opened and not closed on its line
           www 60 A ( 192.0.2.1                        | 3 | the parenthesis opened on line 3 is not closed
           www 60 A 192.0.2.1 )                        | 3 | a parenthesis is closed that was not opened
-          www 60 TXT a\\                               | 3 | a backslash stands at the end of the line
-          @ 60 ALIAS a                                | 3 | ALIAS is a provider's own and no record of the DNS; write the A and AAAA records
-          x 60 SOA a b 1 2 3 4 5                      | 3 | here starts a second zone, x.example.com., behind example.com. at test.zone:1
+          www 60 TXT a\\                               | 3 | the line ends in a backslash
+          @ 60 ALIAS a                                | 3 | ALIAS exists only at some DNS providers; write the A and AAAA records
+          x 60 SOA a b 1 2 3 4 5                      | 3 | a second zone, x.example.com., starts here, after example.com. at test.zone:1
           www 60 TXT "open”                           | 3 | a quote is opened and closed by a typographic one; write " on both sides
           $NOSUCH 1                                   | 3 | no directive '$NOSUCH'
           $TTL                                        | 3 | the time of $TTL is missing
-          $TTL 1 2                                    | 3 | '2' is too much
-          $TTL soon                                   | 3 | 'soon' is no time
+          $TTL 1 2                                    | 3 | '2' is not expected
+          $TTL soon                                   | 3 | 'soon' is not a duration
           $ORIGIN                                     | 3 | the name of $ORIGIN is missing
-          $ORIGIN a b                                 | 3 | 'b' is too much
+          $ORIGIN a b                                 | 3 | 'b' is not expected
           $INCLUDE other.zone                         | 3 | $INCLUDE works only in a file
           $GENERATE 5-1 a$ A 192.0.2.$                | 3 | the range '5-1' holds no numbers
-          $GENERATE x a$ A 192.0.2.$                  | 3 | 'x' is no range
+          $GENERATE x a$ A 192.0.2.$                  | 3 | 'x' is not a range
           $GENERATE 1-2/0 a$ A 192.0.2.$              | 3 | the range '1-2/0' holds no numbers
           $GENERATE 0-4294967295 a$ A 192.0.2.1       | 3 | makes more than 1000000 records
-          $GENERATE 1-9 a$ A 192.0.2.1~$GENERATE 1-1000000 b$ A 192.0.2.1 | 4 | 9 were made before, and a zone takes 1000000
-          $GENERATE 254-256 a$ A 192.0.2.$            | 3 | '192.0.2.256' is no IPv4 address
+          $GENERATE 1-9 a$ A 192.0.2.1~$GENERATE 1-1000000 b$ A 192.0.2.1 | 4 | 9 were made before, and the limit for a zone is 1000000
+          $GENERATE 254-256 a$ A 192.0.2.$            | 3 | '192.0.2.256' is not an IPv4 address
           $GENERATE 1-2 a$ A                          | 3 | the rdata pattern of $GENERATE is missing
-          $GENERATE 1-2 a$ SOA a b 1 2 3 4 5          | 3 | $GENERATE makes no SOA
+          $GENERATE 1-2 a$ SOA a b 1 2 3 4 5          | 3 | $GENERATE cannot make an SOA
           $GENERATE 1-2 a${0,128} A 192.0.2.$         | 3 | the width 128 is greater than 127
           $GENERATE 1-2147483648/2147483647 a$ A 192.0.2.$ | 3 | goes beyond 2147483647
           $GENERATE 1-2 a$                            | 3 | the record's type is missing
@@ -116,10 +116,10 @@ class ZoneFileProblemsTest {
           """
           ns1 hostmaster 1 2 3 4               | the SOA's minimum is missing
           ns1 1 2 3 4 5                        | the SOA's mailbox is missing; write it before the serial, such as hostmaster
-          ns1 hostmaster 1 2 3 4 5 6           | '6' is too much
+          ns1 hostmaster 1 2 3 4 5 6           | '6' is not expected
           ns1 hostmaster 4294967296 2 3 4 5    | the SOA's serial '4294967296' is not a number in 0..4294967295
           ns1 hostmaster one 2 3 4 5           | the SOA's serial 'one'
-          ns1 hostmaster 1 2 x 4 5             | the SOA's retry: 'x' is no time
+          ns1 hostmaster 1 2 x 4 5             | the SOA's retry: 'x' is not a duration
           """)
   void aBadSoaIsReportedByItsField(String rdata, String reason) {
     List<Problem> problems = problemsOf("@ 60 SOA " + rdata + "\n@ 60 NS ns1\n");

@@ -33,7 +33,7 @@ class ZoneFileRemarksTest {
           b 60 AWS ALIAS A www $self false~a 60 A 192.0.2.1 | a 60 A 192.0.2.1 | 3 | 'ALIAS A www $self false' is left out: only Route 53 has such records
           k 60 KEY 0 3 8 AAAA~k 60 CNAME a        | k 60 CNAME a        | 3 | KEY beside a CNAME is left out
           a 60 IN A 192.0.2.1 ; AWS routing="WEIGHTED" weight=1 | a 60 A 192.0.2.1 | 3 | the routing policy of AWS is not kept
-          a\u00a060 A 192.0.2.1                   | a 60 A 192.0.2.1    | 3 | a no-break space or the like is taken for a blank
+          a\u00a060 A 192.0.2.1                   | a 60 A 192.0.2.1    | 3 | a no-break space or a similar character is read as a space
           a 60 A 192.0.2.1\u200b                  | a 60 A 192.0.2.1    | 3 | an invisible character is left out
           a 60 TXT “v=spf1 -all”                  | a 60 TXT "v=spf1 -all" | 3 | typographic quotes are taken for plain ones
           a 60 TXT "v=spf1\u00a0-all"             | a 60 TXT "v=spf1\\194\\160-all" | 3 | there is a no-break space between the quotes
