@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Takes over a zone that a target serves already, and hands it back.
+/// Takes over a zone that a target already serves, and releases it again.
 public final class Adoption {
 
   private final HoldfastClient client;
@@ -31,7 +31,8 @@ public final class Adoption {
     this.store = new StoreReader(client, target, zone);
   }
 
-  /// What [#adopt] would change: `live` is what the target holds, `planned` what the store has.
+  /// Shows what [#adopt] would change. In the result, `live` is what the target holds, and
+  /// `planned` is what the store has.
   public DiffPlanResponse compare() {
     DiffPlanResponse.Builder result = DiffPlanResponse.newBuilder();
     TargetZone held = target.read(zone);
@@ -85,28 +86,29 @@ public final class Adoption {
   /// Marks the zone as Holdfast's and writes all that the store has in it. Names that only the
   /// target has stay as they are.
   ///
-  /// @throws TargetException if the target refuses, or a guard does at the top of the zone
+  /// @throws TargetException if the target refuses, or a guard refuses the change at the zone's
+  ///   apex
   public TargetPass.Summary adopt() {
     target.requireFence(zone);
     TargetZone held = target.read(zone);
     if (!held.isAdopted()) {
-      writeTop(held);
+      writeApex(held);
     }
     TargetPass.Summary rest = TargetPass.ofAdoption(client, target, zone).run();
     return new TargetPass.Summary(rest.written() + (held.isAdopted() ? 0 : 1), rest.notices());
   }
 
-  private void writeTop(TargetZone held) {
-    Difference top =
+  private void writeApex(TargetZone held) {
+    Difference apex =
         Difference.between(held, store.readAfter(held)).stream()
             .filter(difference -> difference.owner().equals(zone))
             .findFirst()
             .orElseThrow();
     for (Refusal refusal :
-        TargetGuard.ofPerson(client, store).refusals(held, List.of(top)).values()) {
+        TargetGuard.ofPerson(client, store).refusals(held, List.of(apex)).values()) {
       throw TargetException.refused(target.toString(), zone, refusal.getMessage());
     }
-    Target.Result result = target.write(zone, List.of(top.change()));
+    Target.Result result = target.write(zone, List.of(apex.change()));
     for (String cause : result.refused().values()) {
       throw TargetException.refused(target.toString(), zone, cause);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// An endpoint that a target does not hold as the store does.
+/// An endpoint that differs between a target and the store.
 ///
 /// @param target what the target holds
 /// @param store what is live in the store, read after the target
@@ -17,15 +17,15 @@ record Difference(DomainName owner, Kind kind, Endpoint target, Endpoint store) 
     /// The store has a newer generation.
     BEHIND,
 
-    /// The generation is the store's and the records are not: they were changed by hand.
+    /// The generations are equal but the records differ, so the target was edited by hand.
     EDITED,
 
     /// The target has a newer generation than the store. It stays as it is.
     AHEAD
   }
 
-  /// All differences, in canonical order of names. Names without a marker that the store does not
-  /// have are not Holdfast's.
+  /// All differences, in canonical order of names. A name that only the target has, and that has no
+  /// generation there, does not belong to Holdfast and is ignored.
   static List<Difference> between(TargetZone target, TargetZone store) {
     TreeSet<DomainName> owners = new TreeSet<>(store.endpoints().keySet());
     target

@@ -8,7 +8,7 @@ import dev.holdfast.record.RecordType;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Which records a target is to hold, and their text.
+/// Selects the records that Holdfast manages at a target, and prints records for messages.
 final class DnsRecords {
 
   /// RRSIG, NSEC, DNSKEY, NSEC3, NSEC3PARAM, CDS, CDNSKEY, ZONEMD and BIND's record of its signing:
@@ -33,8 +33,8 @@ final class DnsRecords {
             .collect(Collectors.joining(", "));
   }
 
-  /// What of `contents` a target is to hold at `owner`: the SOA and the name servers at the top of
-  /// a zone belong to the target, and so do signatures.
+  /// The part of `contents` that a target must hold at `owner`. The target itself manages the SOA
+  /// and the name servers at the apex, and all DNSSEC records.
   static RecordSets managed(DomainName owner, DomainName zone, RecordSets contents) {
     return RecordSets.of(
         contents.asList().stream()
@@ -42,8 +42,8 @@ final class DnsRecords {
             .toList());
   }
 
-  static boolean isManaged(int type, boolean top) {
+  static boolean isManaged(int type, boolean atApex) {
     return !SIGNING.contains(type)
-        && !(top && (type == RecordType.SOA.code() || type == RecordType.NS.code()));
+        && !(atApex && (type == RecordType.SOA.code() || type == RecordType.NS.code()));
   }
 }

@@ -2,23 +2,36 @@ package dev.holdfast.agents.outside;
 
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.message.DnsjavaRecords;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
@@ -32,7 +45,8 @@ public final class DnsUpdateTarget implements Target {
   /// How long the server may take for one message.
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /// dnsjava assigns answers by message id, and all resolvers share a connection to one server.
+  /// The source of message ids. They must be unique in this process, because dnsjava matches
+  /// answers by id, and all its resolvers share one connection to a server.
   private static final AtomicInteger IDS = new AtomicInteger();
 
   private final String name;
@@ -48,7 +62,7 @@ public final class DnsUpdateTarget implements Target {
     this.resolver = new SimpleResolver(server);
     resolver.setTCP(true);
     resolver.setTSIGKey(key.tsig());
-    // The last message under way waits for the answers to all others.
+    // The last message that is sent may have to wait for the answers to all others under way.
     resolver.setTimeout(TIMEOUT.multipliedBy(DnsUpdateWrite.UNDER_WAY));
   }
 
@@ -63,8 +77,8 @@ public final class DnsUpdateTarget implements Target {
     return RecordSets.of(contents.asList().stream().map(RecordSet::flattened).toList());
   }
 
-  /// Sends an update whose prerequisite does not hold, and which would change nothing if the server
-  /// carried it out all the same.
+  /// Sends an update with a prerequisite that cannot hold. The update would change nothing even if
+  /// the server wrongly carried it out.
   @Override
   public void requireFence(DomainName zone) {
     Update probe = new Update(DnsjavaRecords.name(zone));
@@ -136,7 +150,7 @@ public final class DnsUpdateTarget implements Target {
     return result;
   }
 
-  /// Deletes the first markers, without which nobody writes, and then the others.
+  /// Deletes the root markers first, because no enactor writes without them, and then all others.
   @Override
   public boolean release(TargetZone held) {
     DomainName zone = held.name();
@@ -199,5 +213,199 @@ public final class DnsUpdateTarget implements Target {
   @Override
   public String toString() {
     return "%s (%s)".formatted(name, HostAndPort.of(server));
+  }
+
+  /// Writes changes to one zone of a DNS server in several messages. It sends the next message
+  /// without waiting for the previous answer, so the server is never idle, and Knot applies all
+  /// messages that have arrived in one step. No two messages under way compare the same marker.
+  private static final class DnsUpdateWrite {
+
+    /// How many messages may wait for their answers. Knot applies them together, and before version
+    /// 3.2.9 it crashes if they update 5 000 record sets in total.
+    static final int UNDER_WAY = 4_000 / UpdateMessage.RECORD_SETS;
+
+    private final DnsUpdateTarget target;
+    private final Markers markers;
+    private final Deque<List<TargetChange>> waiting = new ArrayDeque<>();
+    private final Queue<Sent> underWay = new ArrayDeque<>();
+    private final Set<DomainName> compared = new HashSet<>();
+    private final List<TargetChange> written = new ArrayList<>();
+    private final Map<DomainName, String> refused = new TreeMap<>();
+    private boolean overtaken;
+
+    /// A batch whose answer is still to come.
+    private record Sent(
+        List<TargetChange> batch, List<MarkerChange> markers, CompletionStage<Message> answer) {}
+
+    /// @param markers the zone's markers as they were read; they are updated with each write
+    DnsUpdateWrite(DnsUpdateTarget target, Markers markers) {
+      this.target = target;
+      this.markers = markers;
+    }
+
+    Target.Result write(List<TargetChange> changes) {
+      waiting.addAll(UpdateMessage.batches(markers, changes, refused));
+      while (!underWay.isEmpty() || (!waiting.isEmpty() && !overtaken)) {
+        if (overtaken || waiting.isEmpty() || underWay.size() == UNDER_WAY || !sendNext()) {
+          finish(underWay.remove());
+        }
+      }
+      return new Target.Result(written, overtaken, refused);
+    }
+
+    /// Sends the next batch, or divides it if it is too long.
+    ///
+    /// @return false if the answer to another message has to come first
+    private boolean sendNext() {
+      List<TargetChange> batch = waiting.element();
+      List<MarkerChange> changes = markers.changes(batch);
+      if (changes.stream().anyMatch(change -> compared.contains(change.marker()))) {
+        return false;
+      }
+      waiting.remove();
+      if (!markers.isCurrent(batch)) {
+        overtaken = true;
+      } else if (batch.size() > 1 && UpdateMessage.isTooLong(markers.zone(), batch, changes)) {
+        divide(batch);
+      } else {
+        changes.forEach(change -> compared.add(change.marker()));
+        underWay.add(
+            new Sent(
+                batch, changes, target.send(UpdateMessage.of(markers.zone(), batch, changes))));
+      }
+      return true;
+    }
+
+    /// Waits for the answer to a batch. If the server refuses the batch, each half is sent on its
+    /// own, so that one unacceptable endpoint does not hold up the others.
+    private void finish(Sent sent) {
+      sent.markers().forEach(change -> compared.remove(change.marker()));
+      List<TargetChange> batch = sent.batch();
+      try {
+        if (target.isOvertaken(markers.zone(), sent.answer())) {
+          overtaken = true;
+        } else {
+          markers.apply(sent.markers());
+          written.addAll(batch);
+        }
+      } catch (TargetException refusal) {
+        if (refusal.isUnreachable()) {
+          throw refusal;
+        }
+        target.requireFence(markers.zone());
+        if (batch.size() > 1) {
+          divide(batch);
+        } else {
+          TargetChange change = batch.getFirst();
+          refused.put(change.owner(), RefusedRecords.cause(change, refusal.cause()));
+        }
+      }
+    }
+
+    private void divide(List<TargetChange> batch) {
+      int half = batch.size() / 2;
+      waiting.addFirst(batch.subList(half, batch.size()));
+      waiting.addFirst(batch.subList(0, half));
+    }
+  }
+
+  /// Guesses why a server refuses the records of one endpoint while it accepts others. The answer
+  /// to an update has only a code, and the reason is in the server's log. So this class checks the
+  /// rules of BIND's default configuration.
+  private static final class RefusedRecords {
+
+    /// BIND's `max-records-per-type`.
+    private static final int RECORDS = 100;
+
+    private static final Set<Integer> OF_HOSTS = Set.of(1, 15, 28);
+
+    /// NS, MX and SRV, whose data ends with the name of a host.
+    private static final Set<Integer> WITH_HOSTS = Set.of(2, 15, 33);
+
+    private static final Pattern HOST =
+        Pattern.compile("(\\*\\.)?([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)*|\\.");
+
+    private RefusedRecords() {}
+
+    /// @param answer the meaning of the server's answer
+    static String cause(TargetChange change, String answer) {
+      RecordSets next = change.contents().orElse(RecordSets.NONE);
+      return tooMany(next).or(() -> noHost(change.owner(), next)).orElse(answer);
+    }
+
+    private static Optional<String> tooMany(RecordSets next) {
+      return next.asList().stream()
+          .filter(set -> set.rdata().size() > RECORDS)
+          .findFirst()
+          .map(set ->
+              "the server refused its %d %s records. BIND takes %d unless 'max-records-per-type' is higher."
+                  .formatted(set.rdata().size(), TypeText.print(set.type()), RECORDS));
+    }
+
+    private static Optional<String> noHost(DomainName owner, RecordSets next) {
+      return next.asList().stream()
+          .flatMap(set -> hosts(owner, set))
+          .filter(name -> !HOST.matcher(name).matches())
+          .findFirst()
+          .map(
+              """
+              the server refused it, and %s is not a host name. BIND accepts such a name with \
+              'check-names ignore;' in the zone.\
+              """
+                  ::formatted);
+    }
+
+    private static Stream<String> hosts(DomainName owner, RecordSet set) {
+      RecordType type = set.type();
+      Stream<String> owners =
+          OF_HOSTS.contains(type.code()) ? Stream.of(owner.toString()) : Stream.empty();
+      return WITH_HOSTS.contains(type.code())
+          ? Stream.concat(
+              owners,
+              set.rdata().stream()
+                  .map(rdata -> RdataText.print(type, rdata).replaceFirst(".* ", "")))
+          : owners;
+    }
+  }
+
+  /// Interprets a server's answer to an update.
+  private static final class UpdateAnswer {
+
+    private UpdateAnswer() {}
+
+    /// Whether a prerequisite did not hold, so that nothing was changed.
+    static boolean isOvertaken(Message answer) {
+      return switch (answer.getRcode()) {
+        case Rcode.NXRRSET, Rcode.YXRRSET, Rcode.NXDOMAIN, Rcode.YXDOMAIN -> true;
+        default -> false;
+      };
+    }
+
+    /// The reason why the update failed, with the next step. Empty if it was carried out or
+    /// overtaken.
+    static Optional<String> problem(Message answer, TsigKey key) {
+      return key.rejection(answer).or(() -> refusal(answer, key));
+    }
+
+    private static Optional<String> refusal(Message answer, TsigKey key) {
+      return switch (answer.getRcode()) {
+        case Rcode.REFUSED ->
+            Optional.of(
+                (answer.isVerified()
+                        ? "the server has the key %s and refused the update (REFUSED). Let the key change all types at all names of the zone, those below _holdfast too."
+                        : "the server refused the update (REFUSED). Allow updates for the key %s, and compare its secret and the clocks.")
+                    .formatted(key.name()));
+        case Rcode.NOTAUTH ->
+            Optional.of("the server does not serve this zone as a primary (NOTAUTH).");
+        case Rcode.NOTIMP -> Optional.of("the server does not support dynamic updates (NOTIMP).");
+        case Rcode.NOERROR -> key.missingSignature(answer);
+        default ->
+            isOvertaken(answer)
+                ? key.missingSignature(answer)
+                : Optional.of(
+                    "the server did not carry out the update (%s)."
+                        .formatted(Rcode.string(answer.getRcode())));
+      };
+    }
   }
 }

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/// The marker of a single endpoint, as earlier versions of Holdfast write it: for `api.eu.example.`
-/// in `example.` it is `api.eu._holdfast.example. TXT "generation=17 check=1f5c2a90"`. This version
-/// only reads it, and moves its generation to [Markers].
+/// The marker of a single endpoint, in the format of earlier releases. For `api.eu.example.` in the
+/// zone `example.`, it is `api.eu._holdfast.example. TXT "generation=17 check=1f5c2a90"`. This
+/// release only reads such markers, and moves their generations to [Markers].
 final class EndpointMarker {
 
   private static final byte[] LABEL = "\11_holdfast".getBytes(StandardCharsets.US_ASCII);
@@ -34,12 +34,12 @@ final class EndpointMarker {
     }
   }
 
-  /// The marker of the zone's top. All markers of a zone are at or below it.
+  /// The marker of the zone's apex. All markers of the zone are at or below it.
   static DomainName root(DomainName zone) {
     return of(zone, zone).orElseThrow();
   }
 
-  /// The endpoint whose marker `name` is.
+  /// The endpoint that the marker `name` belongs to.
   static DomainName endpoint(DomainName name, DomainName zone) {
     byte[] wire = name.toWire();
     int relative = wire.length - zone.wireLength() - LABEL.length;
@@ -58,7 +58,7 @@ final class EndpointMarker {
     return MarkerText.recordSet(text(owner, generation));
   }
 
-  /// The generation in a marker; 0 if Holdfast did not write it like this.
+  /// The generation in a marker, or 0 if the marker is not exactly as Holdfast writes it.
   static long generation(DomainName owner, RecordSet marker) {
     return Optional.of(TEXT.matcher(MarkerText.text(marker)))
         .filter(Matcher::matches)

@@ -12,8 +12,8 @@ import software.amazon.awssdk.services.route53.model.ListHostedZonesByNameRespon
 import software.amazon.awssdk.services.route53.model.RRType;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
 
-/// Finds the IDs of hosted zones. An account may have several of one name, and only the delegation
-/// says which of them is used.
+/// Finds the IDs of hosted zones. An account may have several hosted zones with the same name. Only
+/// the delegation shows which one is in use, so the operator has to choose.
 final class HostedZones {
 
   private final String target;
@@ -28,7 +28,7 @@ final class HostedZones {
     this.chosen = chosen;
   }
 
-  /// @throws TargetException if there is no such zone, or it has to be chosen
+  /// @throws TargetException if the account has no such zone, or several and none is chosen
   String id(DomainName zone) {
     return found.computeIfAbsent(zone, this::find);
   }

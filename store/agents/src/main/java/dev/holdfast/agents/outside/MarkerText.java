@@ -44,7 +44,7 @@ final class MarkerText {
         .collect(Collectors.joining("; "));
   }
 
-  /// The generations in a marker; none if Holdfast did not write it like this.
+  /// The generations in a marker. It has none if it is not exactly as Holdfast writes it.
   static SortedMap<DomainName, Long> generations(
       DomainName marker, DomainName zone, RecordSet held) {
     String[] text = text(held).split(" ", 2);

@@ -17,33 +17,37 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/// The markers of a zone at a target: TXT records with the generations of all endpoints. One marker
-/// has those of many, so that a write costs few record sets beside the endpoints' own.
+/// The markers of a zone at a target: TXT records that hold the generations of all endpoints. One
+/// marker holds the generations of many endpoints, so a write changes few records besides the
+/// endpoints' own.
 ///
-/// The first marker is `_holdfast._holdfast.example.` When its text is full, four others take over,
-/// `0._holdfast._holdfast.example.` to `3`, and so on. The digits begin the hash of each name that
-/// a marker has. So an endpoint has one place at a time, and enactors that write it compare the
-/// same marker. One that was divided stays, without names, so that a late enactor cannot create it
-/// again.
+/// The markers form a tree, whose root is `_holdfast._holdfast.example.` When the text of a marker
+/// is full, it is divided into four: `0._holdfast._holdfast.example.` to
+/// `3._holdfast._holdfast.example.`, then `00` to `03`, and so on. An endpoint belongs to the
+/// marker whose digits are a prefix of the hash of its name. So each endpoint is in exactly one
+/// marker, and all enactors that write it compare the same one. A divided marker remains, without
+/// names, so that a late enactor cannot create it again.
 ///
-/// No endpoint can have these names: the store's names below `_holdfast.example.` are not written.
+/// Markers cannot collide with endpoints, because names at or below `_holdfast.example.` in the
+/// store are never written to a target.
 ///
-/// @param groups by the digits in the marker's name
+/// @param groups the markers by the digits in their names
 record Markers(DomainName zone, NavigableMap<String, Group> groups) {
 
   static final int TTL = 60;
 
-  /// Characters of names and generations in one marker. A change of one endpoint sends them twice.
+  /// The most characters in one marker. A change of one endpoint sends the whole marker twice, once
+  /// to compare it and once to replace it.
   private static final int CHARACTERS = 1_000;
 
-  /// Digits of a hash.
+  /// The number of base-4 digits in a hash.
   private static final int DIGITS = 16;
 
   private static final Pattern LABEL = Pattern.compile("([0-3]{1,16})\\.");
 
   /// One marker as a target has it.
   ///
-  /// @param generations by owner; none after an edit by hand, or if the marker was divided
+  /// @param generations by owner; empty if the marker was divided or edited by hand
   record Group(RecordSet held, SortedMap<DomainName, Long> generations) {}
 
   /// A marker that was divided.
@@ -54,7 +58,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return new Markers(zone, new TreeMap<>());
   }
 
-  /// The name of the first marker.
+  /// The name of the root marker.
   static DomainName root(DomainName zone) {
     DomainName markers = EndpointMarker.root(zone);
     return EndpointMarker.of(markers, zone).orElseThrow();
@@ -76,7 +80,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return groups.keySet().stream().map(this::name).toList();
   }
 
-  /// The digits in the name of a marker; empty if it is none.
+  /// The digits in the name of a marker, or empty if the name is not that of a marker.
   private Optional<String> digits(DomainName marker) {
     DomainName root = root(zone);
     if (!marker.isBelow(root)) {
@@ -88,7 +92,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
         .map(found -> found.group(1));
   }
 
-  /// Whether there is the first marker. Enactors write nothing without it.
+  /// Whether the root marker exists. Enactors write nothing without it.
   boolean isPresent() {
     return groups.containsKey("");
   }
@@ -102,8 +106,8 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return groups.getOrDefault(place(owner), DIVIDED).generations().getOrDefault(owner, 0L);
   }
 
-  /// An endpoint as the target holds it. Its generation may be in both kinds of markers, after an
-  /// earlier version has adopted the zone again.
+  /// An endpoint as the target holds it. If an earlier release has adopted the zone again, both
+  /// kinds of marker have a generation for it, and the higher one counts.
   Endpoint endpoint(DomainName owner, RecordSets contents, Optional<RecordSet> ownMarker) {
     long own = ownMarker.map(marker -> EndpointMarker.generation(owner, marker)).orElse(0L);
     return new Endpoint(Math.max(own, generation(owner)), contents, ownMarker);
@@ -113,7 +117,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return digits(marker).map(groups::get).map(Group::held);
   }
 
-  /// Notes what the target has as a marker.
+  /// Records the content that the target has for `marker`.
   ///
   /// @return the endpoints whose generations are, or were, in it
   Collection<DomainName> put(DomainName marker, Optional<RecordSet> held) {
@@ -136,7 +140,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return owners;
   }
 
-  /// The digits of a name, of which its marker has the first.
+  /// The hash of a name in base 4. The digits of its marker are a prefix of it.
   static String hash(DomainName owner) {
     CRC32 hash = new CRC32();
     hash.update(owner.toWire());
@@ -147,7 +151,7 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return new String(digits);
   }
 
-  /// The digits of the marker that has an endpoint, or would have it.
+  /// The digits of the marker that `owner` belongs to, whether or not that marker exists.
   String place(DomainName owner) {
     String hash = hash(owner);
     String nearest = groups.floorKey(hash);
@@ -161,14 +165,14 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return hash.substring(0, digits);
   }
 
-  /// Judged by the markers that took over, which an edit of this one leaves.
+  /// Whether a marker has children. Its own text does not decide, because it may have been edited.
   private boolean isDivided(String digits) {
     String next = groups.higherKey(digits);
     return next != null && next.startsWith(digits);
   }
 
-  /// Whether these markers are the ones that the changes were decided on. Only a change of the
-  /// zone's top adopts the zone.
+  /// Whether these markers are still the ones on which the changes were based. Without the root
+  /// marker, only a change of the apex may be written, which adopts the zone.
   boolean isCurrent(List<TargetChange> changes) {
     return (isPresent() || changes.stream().anyMatch(change -> change.owner().equals(zone)))
         && changes.stream().allMatch(this::isCurrent);
@@ -179,8 +183,8 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     return endpoint(change.owner(), held.contents(), held.ownMarker()).equals(held);
   }
 
-  /// What a write of endpoints compares and replaces. Where the first marker is missing, it is
-  /// created.
+  /// The marker comparisons and replacements that must accompany a write of `batch`. A missing root
+  /// marker is created.
   List<MarkerChange> changes(List<TargetChange> batch) {
     SortedMap<String, SortedMap<DomainName, Long>> places = new TreeMap<>();
     if (!isPresent() && !isDivided("")) {
@@ -236,8 +240,8 @@ record Markers(DomainName zone, NavigableMap<String, Group> groups) {
     parts.forEach((part, some) -> write(part, some, changes));
   }
 
-  /// Compares a divided marker before one of its parts is created: in a zone that was restored from
-  /// an old copy, it may have the names itself.
+  /// Compares a divided marker when one of its children is created. If the zone was restored from
+  /// an old copy, that marker may hold the names itself again.
   private MarkerChange same(String divided) {
     return change(divided, groups.getOrDefault(divided, DIVIDED));
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 
-/// The changes that a target has refused. The same change is tried again after growing pauses only,
-/// because finding a refused change among others takes several requests.
+/// The changes that a target has refused. The same change is retried only after a growing pause,
+/// because isolating a refused change in a batch takes several requests.
 final class RefusedChanges {
 
   private static final Duration FIRST = Duration.ofMinutes(1);
@@ -26,7 +26,8 @@ final class RefusedChanges {
     this.nanoTime = nanoTime;
   }
 
-  /// The causes for those of `changes` that are not to be tried yet, by owner.
+  /// For those of `changes` that must not be retried yet, returns the cause of their refusal by
+  /// owner.
   Map<DomainName, String> of(List<TargetChange> changes) {
     Map<DomainName, String> waiting = new HashMap<>();
     for (TargetChange change : changes) {
@@ -40,7 +41,8 @@ final class RefusedChanges {
     return waiting;
   }
 
-  /// A line for each cause: a full zone, for example, refuses thousands of endpoints.
+  /// Returns one line for each cause, because a full zone, for example, refuses thousands of
+  /// endpoints.
   ///
   /// @param causes by owner
   static List<String> lines(SortedMap<DomainName, String> causes) {
@@ -57,9 +59,9 @@ final class RefusedChanges {
     return lines;
   }
 
-  /// Notes the result of a try.
+  /// Records the result of an attempt.
   ///
-  /// @param causes of those that were refused, by owner
+  /// @param causes the cause for each change that was refused, by owner
   void add(List<TargetChange> tried, Map<DomainName, String> causes) {
     for (TargetChange change : tried) {
       Refused before = byOwner.remove(change.owner());

@@ -9,7 +9,7 @@ final class RequestRate {
 
   private static final double LEAST_PER_SECOND = 0.2;
 
-  /// The time, and waiting for it.
+  /// The clock and the way to wait, which tests replace.
   interface Clock {
 
     Clock SYSTEM =
@@ -36,7 +36,7 @@ final class RequestRate {
   private double tokens;
   private long last;
 
-  /// @param most requests a second, and at once after a pause
+  /// @param most the highest rate in requests a second, and the largest burst after a pause
   RequestRate(double most, Clock clock) {
     this.most = most;
     this.clock = clock;

@@ -19,7 +19,7 @@ public final class Route53Connection {
 
   private Route53Connection() {}
 
-  /// @param endpoint of a service that is not Amazon's
+  /// @param endpoint the address of a compatible service other than Amazon's
   public static Route53Client open(AwsCredentialsProvider credentials, Optional<URI> endpoint) {
     return open(credentials, endpoint, region(), UrlConnectionHttpClient.builder());
   }
@@ -40,8 +40,8 @@ public final class Route53Connection {
     return builder.build();
   }
 
-  /// Any region leads to the Route 53 of its partition: China and GovCloud have their own. It is
-  /// taken from AWS_REGION or the profile, and never asked of a metadata service.
+  /// Route 53 is global, but the region selects the partition: China and GovCloud have their own.
+  /// The region comes from AWS_REGION or the profile, and never from a metadata service.
   private static Region region() {
     try {
       return new AwsRegionProviderChain(

@@ -18,7 +18,7 @@ final class Route53Propagation {
 
   private static final Logger log = LoggerFactory.getLogger(Route53Propagation.class);
 
-  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   private static final Duration AFTER_A_FAILURE = Duration.ofMinutes(1);
 
   private record Sent(String id, List<TargetChange> changes, long nanos) {}
@@ -35,10 +35,10 @@ final class Route53Propagation {
     this.clock = clock;
   }
 
-  /// @param id under which Route 53 gives the status of the batch
+  /// @param id the ID under which Route 53 reports the batch's status
   void add(String id, List<TargetChange> batch) {
     if (sent.isEmpty()) {
-      next = clock.nanos() + BETWEEN_QUESTIONS.toNanos();
+      next = clock.nanos() + POLL_INTERVAL.toNanos();
     }
     sent.add(new Sent(id.replaceFirst("^/change/", ""), List.copyOf(batch), clock.nanos()));
   }
@@ -49,7 +49,8 @@ final class Route53Propagation {
     return owners;
   }
 
-  /// Asks for the oldest batch first, and for the next ones only if name servers have it.
+  /// Returns the batches that have reached all name servers. It polls the oldest batch first, and
+  /// the next one only if that has arrived.
   List<Served> served() {
     List<Served> served = new ArrayList<>();
     while (!sent.isEmpty() && clock.nanos() - next >= 0) {
@@ -71,7 +72,7 @@ final class Route53Propagation {
       if (status == ChangeStatus.INSYNC) {
         return true;
       }
-      next = clock.nanos() + BETWEEN_QUESTIONS.toNanos();
+      next = clock.nanos() + POLL_INTERVAL.toNanos();
     } catch (TargetException trouble) {
       next = clock.nanos() + AFTER_A_FAILURE.toNanos();
       if (!trouble.isUnreachable()) {

@@ -19,16 +19,16 @@ import software.amazon.awssdk.services.route53.model.RRType;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
-/// Record sets as Route 53 has them, and back. A weighted set is there a set for each value, with
-/// the value as its identifier.
+/// Converts record sets to and from Route 53's form. There, a weighted set becomes one record set
+/// for each value, with the value as its identifier.
 final class Route53Records {
 
-  /// The greatest weight there.
+  /// The greatest weight that Route 53 accepts.
   private static final int MAX_WEIGHT = 255;
 
   private Route53Records() {}
 
-  /// `contents` with weights as Route 53 can hold them: scaled, and above 0 where they were.
+  /// Scales the weights of `contents` to Route 53's range. A weight above 0 stays above 0.
   static RecordSets expressible(RecordSets contents) {
     return RecordSets.of(contents.asList().stream().map(Route53Records::scaled).toList());
   }

@@ -69,7 +69,8 @@ final class Route53Service {
         || refusal.statusCode() >= SERVER_ERROR;
   }
 
-  /// The service's own words, which are the same for the same fault: no number of the request.
+  /// The service's message without the request id, so that the same fault always gives the same
+  /// text.
   private static String reason(Route53Exception refusal) {
     if (refusal instanceof InvalidChangeBatchException invalid && !invalid.messages().isEmpty()) {
       return String.join(" ", invalid.messages());

@@ -17,10 +17,10 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 /// the new ones; Route 53 carries out all of it or nothing.
 public final class Route53Target implements Target {
 
-  /// Of an account, for all its programs together.
+  /// Route 53's limit for one account, which all its programs share.
   private static final double REQUESTS_PER_SECOND = 5;
 
-  /// Each has at most 1 000 characters, and quotes.
+  /// How many markers one request deletes. Each has up to 1 000 characters, plus quotes.
   private static final int MARKERS_A_REQUEST = 25;
 
   private final String name;
@@ -30,7 +30,7 @@ public final class Route53Target implements Target {
   private final Map<DomainName, Route53Zone> zones = new HashMap<>();
   private final Map<DomainName, Route53Propagation> propagations = new HashMap<>();
 
-  /// @param ids of the hosted zones that were chosen, where an account has several of one name
+  /// @param ids the IDs of the chosen hosted zones, if the account has several with one name
   public Route53Target(String name, Route53Client client, Map<DomainName, String> ids) {
     this(name, client, ids, RequestRate.Clock.SYSTEM);
   }
@@ -54,7 +54,7 @@ public final class Route53Target implements Target {
     return Route53Records.expressible(contents);
   }
 
-  /// Deletes a marker that does not exist.
+  /// Tries to delete a marker that does not exist, which the service must refuse.
   @Override
   public void requireFence(DomainName zone) {
     DomainName probe = EndpointMarker.of(DomainName.of("_probe." + zone), zone).orElseThrow();
@@ -101,7 +101,8 @@ public final class Route53Target implements Target {
     return sets;
   }
 
-  /// Reads nothing unless a batch was refused: a batch with an outdated copy changes nothing.
+  /// Returns the local copy, unless a batch was overtaken. An outdated copy is safe, because Route
+  /// 53 refuses any batch that is based on it.
   @Override
   public TargetZone refresh(TargetZone earlier) {
     Route53Zone read = zones.get(earlier.name());
@@ -123,7 +124,7 @@ public final class Route53Target implements Target {
     return new Route53Write(service, name, zone, propagation(name));
   }
 
-  /// Deletes the first markers, without which nobody writes, and then the others.
+  /// Deletes the root markers first, because no enactor writes without them, and then all others.
   @Override
   public boolean release(TargetZone held) {
     Route53Zone read = zones.remove(held.name());

@@ -4,14 +4,14 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.util.function.IntFunction;
 
-/// Names and values as Route 53 writes them. An octet is there `\052`, with octal digits; in zone
-/// files, and so in the rest of Holdfast, it is `\042`.
+/// Converts names and values to and from Route 53's text form. Route 53 escapes an octet with octal
+/// digits (`\052`), while zone files and the rest of Holdfast use decimal ones (`\042`).
 final class Route53Text {
 
   private Route53Text() {}
 
-  /// Route 53 returns all but letters, digits, `-` and `_` escaped, and accepts the same. A
-  /// wildcard is a plain `*`, as its documentation asks.
+  /// Escapes everything but letters, digits, `-` and `_`, as Route 53 does in its responses. A
+  /// wildcard is a plain `*`, as its documentation requires.
   static String name(DomainName name) {
     byte[] wire = name.toWire();
     StringBuilder text = new StringBuilder();
@@ -55,8 +55,8 @@ final class Route53Text {
     return "\\%03o".formatted(octet);
   }
 
-  /// Writes the escapes of `text`, whose digits are to the base `radix`, with `escape`. In strings,
-  /// `\"` and `\\` are the same on both sides; a name has digits there too.
+  /// Rewrites the escapes of `text`, whose digits are in base `radix`, with `escape`. Inside
+  /// quotes, `\"` and `\\` are the same in both forms. In a name, they become numeric escapes.
   private static String escaped(String text, int radix, IntFunction<String> escape) {
     StringBuilder result = new StringBuilder(text.length());
     boolean quoted = false;
@@ -87,6 +87,6 @@ final class Route53Text {
     } catch (NumberFormatException _) {
       // Refused below.
     }
-    throw new InvalidRecordException("the escape '\\%s' is no octet".formatted(digits));
+    throw new InvalidRecordException("the escape '\\%s' is not an octet".formatted(digits));
   }
 }

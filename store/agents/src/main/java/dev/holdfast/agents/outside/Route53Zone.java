@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 /// 53 returned it, because a deletion must repeat it exactly.
 final class Route53Zone {
 
-  /// Limit of a value.
+  /// Route 53's limit on the length of a value.
   private static final int CHARACTERS = 4_000;
 
   private final DomainName name;
@@ -116,8 +116,8 @@ final class Route53Zone {
             "a value has %d characters; Route 53 takes at most %d.".formatted(length, CHARACTERS));
   }
 
-  /// Deletes what the name has and creates what it is to have. Sets that stay are in neither: the
-  /// documentation does not say whether a batch may delete and create the same.
+  /// The deletions and creations that give the name its new contents. Unchanged sets are left out,
+  /// because the documentation does not say whether a batch may delete and create the same set.
   List<Change> changes(TargetChange change) {
     if (change.contents().isEmpty()) {
       return List.of();
@@ -157,7 +157,7 @@ final class Route53Zone {
     return changes;
   }
 
-  /// Compares the first marker, which is there as long as the zone is adopted.
+  /// Compares the root marker, which exists as long as the zone is adopted.
   List<Change> requireAdoption() {
     DomainName first = Markers.root(name);
     return sets.getOrDefault(first, List.of()).stream()

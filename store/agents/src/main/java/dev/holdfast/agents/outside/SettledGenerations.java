@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// Generations that a target has held long enough for its name servers to answer with them.
+/// Tracks which generations a target has held for long enough that its name servers answer with
+/// them.
 final class SettledGenerations {
 
-  /// Within this time, as Amazon writes, changes usually reach all name servers of Route 53.
+  /// According to Amazon, changes usually reach all name servers of Route 53 within this time.
   private static final Duration USUAL = Duration.ofSeconds(60);
 
   private record Seen(long generation, long nanos) {}

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Reads what is live in a zone of the store, as a target is to hold it.
+/// Reads the live contents of a zone from the store, in the form that a target must hold.
 final class StoreReader {
 
   private final HoldfastClient client;
@@ -43,8 +43,8 @@ final class StoreReader {
 
   /// The whole zone.
   ///
-  /// @param held what the target held before this call: a writer that compares in this order cannot
-  ///   take an older state of the store for a newer one
+  /// @param held the target's zone, which must have been read before this call. In that order, the
+  ///   store's state is never older than what another enactor has written to the target
   TargetZone readAfter(TargetZone held) {
     SortedMap<DomainName, Endpoint> endpoints = new TreeMap<>();
     ExportZoneRequest request = ExportZoneRequest.newBuilder().setName(zoneName).build();
@@ -62,8 +62,9 @@ final class StoreReader {
     return new TargetZone(zone, endpoints, 0);
   }
 
-  /// Some endpoints of the zone, as a watch has sent them. It reads again those that the target has
-  /// newer or with other records, and those without records: their zone may have been deleted.
+  /// The endpoints that a watch has reported as `changed`. An endpoint is read from the store again
+  /// if the report may be outdated: if the target has a newer generation, or other records for the
+  /// same one, or if the report has no records, because the zone may have been deleted.
   TargetZone readAfter(TargetZone held, Map<DomainName, LiveEndpoint> changed) {
     SortedMap<DomainName, Endpoint> endpoints = new TreeMap<>();
     changed.forEach((owner, sent) -> add(owner, sent, endpoints));
@@ -82,8 +83,8 @@ final class StoreReader {
         && (sent.generation() > held.generation() || sent.equals(held));
   }
 
-  /// Several calls run at a time: with thousands of names the nodes and this process take turns
-  /// otherwise.
+  /// Reads with several calls in parallel. With thousands of names, the nodes and this process
+  /// would otherwise wait for each other in turn.
   private void read(List<DomainName> owners, SortedMap<DomainName, Endpoint> endpoints) {
     int calls = Math.ceilDiv(owners.size(), Limits.NAMES_PER_CALL);
     IntStream.range(0, calls)

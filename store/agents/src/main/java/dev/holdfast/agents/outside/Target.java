@@ -9,34 +9,32 @@ import java.util.Set;
 
 /// A DNS server or service that is not Holdfast.
 ///
-/// All methods throw [TargetException] where the target refuses, does not answer, or does not serve
-/// the zone; nothing was changed then, except by other batches of the same call.
+/// All methods throw [TargetException] if the target refuses, does not answer, or does not serve
+/// the zone. Other batches of the same call may have been written by then.
 public interface Target {
 
   /// The name under which the store lists it.
   String name();
 
-  /// The contents that the target holds for `contents` of the store. They can differ in weights.
+  /// Converts `contents` from the store to what the target can hold. Only weights may change.
   RecordSets expressible(RecordSets contents);
 
-  /// Checks that the target compares and swaps, without changing anything.
+  /// Checks, without changing anything, that the target supports an atomic compare-and-swap.
   ///
   /// @throws TargetException if it does not: a late writer could then move it backwards
   void requireFence(DomainName zone);
 
-  /// All that the zone holds now, with the markers.
+  /// Reads the whole zone, with its markers.
   TargetZone read(DomainName zone);
 
-  /// The same, where possible by reading only what has changed.
-  ///
-  /// @param earlier what was read before
+  /// Like [#read], but reads only the changes since `earlier` where that is possible.
   TargetZone refresh(TargetZone earlier);
 
   /// Writes in batches, each atomic. A batch is written only if each marker in it is still the one
   /// that was read.
   Result write(DomainName zone, List<TargetChange> changes);
 
-  /// Removes all markers; the records stay. No enactor writes from there on.
+  /// Removes all markers and leaves the records. No enactor writes to the zone afterwards.
   ///
   /// @param held the zone with its markers
   /// @return false if markers have changed meanwhile, and some may be left
@@ -60,7 +58,7 @@ public interface Target {
 
   /// Changes of one batch.
   ///
-  /// @param delay from the batch until all name servers had it
+  /// @param delay the time from sending the batch until all name servers had it
   record Served(List<TargetChange> changes, Duration delay) {}
 
   /// The result of [#write].
@@ -68,6 +66,7 @@ public interface Target {
   /// @param written the changes that the target has carried out
   /// @param overtaken whether a marker had changed, so that its batch, and perhaps others, were not
   ///   written; the next step is to read again
-  /// @param refused why the target cannot hold some endpoints, by owner; they were left out
+  /// @param refused the endpoints that were left out because the target cannot hold them, each with
+  ///   the reason
   record Result(List<TargetChange> written, boolean overtaken, Map<DomainName, String> refused) {}
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param held what the target held when it was read; its marker must still be the same
 /// @param generation the generation that its marker has afterwards
-/// @param contents all it holds afterwards; empty to leave its records as they are
+/// @param contents the endpoint's whole new contents; empty to leave its records as they are
 public record TargetChange(
     DomainName owner, Endpoint held, long generation, Optional<RecordSets> contents) {
 

@@ -19,11 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps zones of a target as they are in the store: writes what has changed in the store, and
-/// regularly compares whole zones, to find edits by hand.
+/// Keeps zones of a target equal to those in the store. It writes each change of the store, and
+/// regularly compares whole zones to find edits by hand.
 public final class TargetEnactor {
 
   private static final Logger log = LoggerFactory.getLogger(TargetEnactor.class);
@@ -34,8 +35,8 @@ public final class TargetEnactor {
   /// No change waits longer than this for others.
   private static final Duration LONGEST_COLLECTION = Duration.ofMillis(200);
 
-  /// Between questions whether name servers have a change.
-  private static final Duration QUESTIONS = Duration.ofSeconds(5);
+  /// How often to ask whether a change has reached the target's name servers.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final HoldfastClient client;
   private final Target target;
@@ -60,8 +61,8 @@ public final class TargetEnactor {
 
   /// Works until its thread is interrupted.
   ///
-  /// @throws TargetException if at the start the target does not compare and swap, refuses, or a
-  ///   zone is not adopted
+  /// @throws TargetException if, at the start, the target lacks compare-and-swap or refuses access,
+  ///   or a zone is not adopted
   public void run() throws InterruptedException {
     for (DomainName zone : passes.keySet()) {
       while (!isStarted(zone)) {
@@ -116,7 +117,8 @@ public final class TargetEnactor {
       long untilCheck = Math.max(1, nextCheck - System.nanoTime());
       long wait =
           due.zones().isEmpty() ? untilCheck : Math.min(untilCheck, backoff.next().toNanos());
-      collect(watch, Duration.ofNanos(underWay ? Math.min(wait, QUESTIONS.toNanos()) : wait), due);
+      collect(
+          watch, Duration.ofNanos(underWay ? Math.min(wait, POLL_INTERVAL.toNanos()) : wait), due);
       if (System.nanoTime() >= nextCheck) {
         due.addAll();
         nextCheck = System.nanoTime() + recheck.toNanos();
@@ -155,9 +157,9 @@ public final class TargetEnactor {
     }
   }
 
-  /// A notice is logged once, and again only if it was gone in between.
+  /// Logs each notice once, and again only if it has disappeared in between.
   ///
-  /// @param kept earlier notices that this pass did not judge anew
+  /// @param kept earlier notices that this pass has not checked again
   private void log(DomainName zone, TargetPass.Summary summary, Set<String> kept) {
     if (summary.written() > 0) {
       log.info("{}: {} was updated, endpoints written: {}", target, zone, summary.written());
@@ -185,6 +187,55 @@ public final class TargetEnactor {
       Optional<WatchRecordSetsResponse> next = watch.next(PAUSE);
       due.add(next);
       found = next.isPresent();
+    }
+  }
+
+  /// The endpoints and whole zones that the enactor has to compare next.
+  private static final class DueChanges {
+
+    private final Map<String, DomainName> zones = new HashMap<>();
+    private final Set<DomainName> whole = new TreeSet<>();
+    private final Map<DomainName, Map<DomainName, LiveEndpoint>> changed = new TreeMap<>();
+
+    /// @param zones the zones that the enactor writes; changes in others are ignored
+    DueChanges(Set<DomainName> zones) {
+      zones.forEach(zone -> this.zones.put(zone.toString(), zone));
+    }
+
+    void addAll() {
+      whole.addAll(zones.values());
+    }
+
+    /// @return whether there was a change in one of the zones
+    boolean add(Optional<WatchRecordSetsResponse> event) {
+      boolean found = false;
+      for (LiveEndpoint endpoint :
+          event.map(WatchRecordSetsResponse::getEndpointsList).orElse(List.of())) {
+        DomainName zone = zones.get(endpoint.getZone());
+        if (zone != null) {
+          changed
+              .computeIfAbsent(zone, _ -> new HashMap<>())
+              .put(DomainName.ofEndpoint(endpoint.getName()).plain(), endpoint);
+          found = true;
+        }
+      }
+      return found;
+    }
+
+    List<DomainName> zones() {
+      Set<DomainName> due = new TreeSet<>(whole);
+      due.addAll(changed.keySet());
+      return List.copyOf(due);
+    }
+
+    /// The endpoints to compare, as the watch last reported them. Empty if the whole zone is due.
+    Optional<Map<DomainName, LiveEndpoint>> changed(DomainName zone) {
+      return whole.contains(zone) ? Optional.empty() : Optional.ofNullable(changed.get(zone));
+    }
+
+    void remove(DomainName zone) {
+      whole.remove(zone);
+      changed.remove(zone);
     }
   }
 }

@@ -10,23 +10,31 @@ import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.GetHistoryRequest;
+import dev.holdfast.v1.GuardsSet;
+import dev.holdfast.v1.ListGuardsRequest;
 import dev.holdfast.v1.Refusal;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/// The rules for changes at a target: no way back to an older generation, and the guards against
-/// the loss of records. The store has judged its own records only; a target can hold others, after
-/// a change by hand or before its adoption.
+/// The rules for changes at a target: no return to an older generation, and the guards against
+/// losing records. The store has applied the guards only to changes of its own records. A target
+/// can hold other records, after an edit by hand or before its adoption, so they are applied again
+/// here.
 final class TargetGuard {
 
-  /// The others judge new records alone, and the store has done so.
+  /// The guards that compare old and new records. The others look only at the new records, which
+  /// the store has already checked.
   private static final List<Guard> OF_ENDPOINTS =
       List.of(new NeverEmpty(), new MinAddresses(), new MaxRemoval(), new Velocity());
 
@@ -53,7 +61,7 @@ final class TargetGuard {
     this.limits = new GuardLimits(client, store.zone());
   }
 
-  /// The differences that must stay, by owner.
+  /// The refusals for those differences that must not be written, by owner.
   Map<DomainName, Refusal> refusals(TargetZone held, List<Difference> differences) {
     Map<DomainName, Refusal> refusals = new TreeMap<>();
     for (Difference difference : differences) {
@@ -165,8 +173,8 @@ final class TargetGuard {
         : ReachableAddresses.direct(contents);
   }
 
-  /// Whether the store itself held what the target does, and so judged each step from there to what
-  /// is live.
+  /// Whether the target's records were once live in the store. If so, the store has already applied
+  /// the guards to each step from there to the current records.
   private boolean wasLive(Difference difference) {
     DomainName owner = difference.owner();
     GetHistoryRequest request = GetHistoryRequest.newBuilder().setName(owner.toString()).build();
@@ -184,5 +192,58 @@ final class TargetGuard {
             granted.getExpiresAt().getSeconds() > now
                 && granted.getRulesList().contains(rule)
                 && granted.getEndpointsList().contains(place.toString()));
+  }
+
+  /// The guard settings of a zone in the store, reduced to those that apply to a target's records.
+  /// They are read once, when they are first needed.
+  private static final class GuardLimits {
+
+    private final HoldfastClient client;
+    private final DomainName zone;
+    private final Map<String, GuardSettings> settings = new HashMap<>();
+    private boolean loaded;
+
+    GuardLimits(HoldfastClient client, DomainName zone) {
+      this.client = client;
+      this.zone = zone;
+    }
+
+    GuardSettings at(DomainName endpoint) {
+      if (!loaded) {
+        client
+            .guards()
+            .list(ListGuardsRequest.newBuilder().setZone(zone.toString()).build())
+            .forEach(set -> settings.put(set.getEndpoint(), settings(set)));
+        loaded = true;
+      }
+      if (settings.isEmpty()) {
+        return GuardSettings.NONE;
+      }
+      return settings
+          .getOrDefault(endpoint.toString(), GuardSettings.NONE)
+          .within(settings.getOrDefault("", GuardSettings.NONE));
+    }
+
+    private static GuardSettings settings(GuardsSet set) {
+      dev.holdfast.v1.GuardSettings message = set.getSettings();
+      return new GuardSettings(
+          optional(message.hasMinAddresses(), message.getMinAddresses()),
+          optional(message.hasMaxRemovalPercent(), message.getMaxRemovalPercent()),
+          Optional.of(message)
+              .filter(dev.holdfast.v1.GuardSettings::hasVelocity)
+              .map(given -> given.getVelocity())
+              .map(limit ->
+                  new VelocityLimit(
+                      limit.getPercent(), Duration.ofSeconds(limit.getWindow().getSeconds()))),
+          optional(
+              message.hasMaxEndpointsChangedPercent(), message.getMaxEndpointsChangedPercent()),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    private static OptionalInt optional(boolean set, int value) {
+      return set ? OptionalInt.of(value) : OptionalInt.empty();
+    }
   }
 }

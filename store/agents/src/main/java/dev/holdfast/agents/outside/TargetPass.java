@@ -19,7 +19,7 @@ public final class TargetPass {
   /// More than one round is needed only while others write too.
   static final int ROUNDS = 5;
 
-  /// After so many rounds the whole zone is read again, in case the copy is wrong.
+  /// After this many rounds the whole zone is read again, in case the local copy is wrong.
   private static final int ROUNDS_WITH_COPY = 2;
 
   private final Target target;
@@ -58,7 +58,7 @@ public final class TargetPass {
   /// The result of a pass.
   ///
   /// @param written how many endpoints were written
-  /// @param notices edits by hand, and endpoints that still differ with the reason: a line each
+  /// @param notices one line for each edit by hand, and for each reason why endpoints still differ
   public record Summary(int written, List<String> notices) {}
 
   /// @throws TargetException if the target does not answer, or the zone is not adopted
@@ -74,10 +74,10 @@ public final class TargetPass {
     return run(Optional.empty());
   }
 
-  /// Does the same only at endpoints that have changed in the store, and reads of the target only
-  /// what has changed there.
+  /// Like [#run()], but only for the endpoints that have changed in the store. Of the target, it
+  /// reads only what has changed there.
   ///
-  /// @param changed by owner, as a watch has sent them
+  /// @param changed the endpoints by owner, as a watch has reported them
   public Summary run(Map<DomainName, LiveEndpoint> changed) {
     return run(Optional.of(changed));
   }
@@ -141,7 +141,8 @@ public final class TargetPass {
     return held.hasOwnMarkers() ? moveMarkers(held, round) : held;
   }
 
-  /// Replaces the markers that an earlier version has written. Its enactors stop writing then.
+  /// Replaces the markers that an earlier release has written, which stops its enactors from
+  /// writing.
   private TargetZone moveMarkers(TargetZone held, int round) {
     List<TargetChange> moves = new ArrayList<>();
     held.endpoints()

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Claims plans for a target and reports what it holds, so that clean-up keeps those plans and
-/// `holdfast target show` lists them. Direct changes and roll-backs are no sealed plans; the store
-/// takes no reports of them.
+/// Claims plans for a target and reports which ones it holds, so that clean-up keeps those plans
+/// and `holdfast target show` lists them. The generations of direct changes and roll-backs are not
+/// reported, because they are not sealed plans.
 final class TargetReports {
 
   private static final Logger log = LoggerFactory.getLogger(TargetReports.class);
@@ -124,7 +124,8 @@ final class TargetReports {
     }
   }
 
-  /// The client does not wait for room in the store if a request brings its own id.
+  /// Gives the request an id of its own, so that the client does not retry it if the store
+  /// throttles it.
   private static RequestHeader header(String why) {
     return RequestHeader.newBuilder()
         .setRequestId(UUID.randomUUID().toString())
@@ -162,13 +163,13 @@ final class TargetReports {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /// Clean-up can delete a plan at any time, and claims and reports have limits. Neither is a
-  /// reason to keep a change from the target.
+  /// Runs `call`, and only logs a refusal. Clean-up can delete a plan at any time, and claims and
+  /// reports have limits, but neither may keep a change from the target.
   private static void unlessRefused(Runnable call) {
     try {
       call.run();
     } catch (RefusedException | ThrottledException | OverLimitException refused) {
-      log.info("The store did not take a claim or a report. {}", refused.getMessage());
+      log.info("The store refused a claim or a report. {}", refused.getMessage());
     }
   }
 }

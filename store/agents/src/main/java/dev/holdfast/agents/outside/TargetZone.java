@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// @param foreign by owner, the types that a target has in a form that Holdfast does not write,
 ///   such as an alias, with the reason. They stay as they are, and are not among the endpoints'
 ///   contents
-/// @param markers none for the store
+/// @param markers empty for a zone of the store
 public record TargetZone(
     DomainName name,
     SortedMap<DomainName, Endpoint> endpoints,
@@ -55,8 +55,8 @@ public record TargetZone(
     return endpoints.getOrDefault(owner, NOTHING);
   }
 
-  /// Whether the target's zone is written by Holdfast. The marker of an earlier version for the
-  /// zone's top says so too.
+  /// Whether Holdfast writes this zone at the target. An earlier release's marker for the apex
+  /// counts too.
   public boolean isAdopted() {
     return markers.isPresent() || at(name).ownMarker().isPresent();
   }
@@ -101,7 +101,7 @@ public record TargetZone(
     return new Endpoint(live.generation(), contents);
   }
 
-  /// The record sets of `store` that Holdfast cannot write here, a line each.
+  /// One line for each record set of `store` that Holdfast cannot write to this zone.
   List<String> unwritable(TargetZone store) {
     List<String> lines = new ArrayList<>();
     foreign.forEach((owner, types) ->

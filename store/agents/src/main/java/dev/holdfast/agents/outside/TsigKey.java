@@ -19,14 +19,14 @@ public record TsigKey(String name, TSIG tsig) {
   private static final Pattern LINE =
       Pattern.compile("(?m)^\\s*(hmac-[A-Za-z0-9-]+):([^:\\s]+):([A-Za-z0-9+/=]+)\\s*$");
 
-  /// As [#LINE], which `keymgr` writes as a comment above the same key in Knot's own form.
+  /// The start of the comment in which `keymgr` prints the key in the form of [#LINE].
   private static final Pattern COMMENT = Pattern.compile("(?m)^#\\s*(?=hmac-)");
 
   /// @throws IllegalArgumentException if the file holds no key, or one of a weak algorithm
   public static TsigKey read(Path file) throws IOException {
     String text = TextFile.read(file);
-    String said = TextFile.withoutComments(text);
-    Matcher bind = BIND.matcher(said);
+    String uncommented = TextFile.withoutComments(text);
+    Matcher bind = BIND.matcher(uncommented);
     if (bind.find()) {
       String name = bind.group(1);
       return key(
@@ -35,7 +35,7 @@ public record TsigKey(String name, TSIG tsig) {
           name,
           statement(file, name, "secret", bind.group(2)));
     }
-    return line(file, said)
+    return line(file, uncommented)
         .or(() -> line(file, COMMENT.matcher(text).replaceAll("")))
         .orElseThrow(() ->
             new IllegalArgumentException(
@@ -43,7 +43,7 @@ public record TsigKey(String name, TSIG tsig) {
                     .formatted(file)));
   }
 
-  /// The value of a statement of BIND's `key`, which may stand in any order.
+  /// The value of one statement inside BIND's `key` block, whose statements may come in any order.
   private static String statement(Path file, String key, String name, String statements) {
     Matcher found =
         Pattern.compile("(?:^|[;\\s])" + name + "\\s+\"?([^\";\\s]+)\"?\\s*(;|$)")

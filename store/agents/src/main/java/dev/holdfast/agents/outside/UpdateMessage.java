@@ -23,27 +23,29 @@ import org.xbill.DNS.Update;
 /// carries out all of it or nothing.
 final class UpdateMessage {
 
-  /// Octets of changes: 64 KiB is the limit of a DNS message, with room for the zone and the TSIG.
+  /// The octets for changes in one message. A DNS message is limited to 64 KiB, and the rest is for
+  /// the zone and the TSIG record.
   static final int OCTETS = 64_000;
 
-  /// Of them, what the marker of a single endpoint may take.
+  /// The part of [#OCTETS] that is reserved for markers.
   private static final int MARKER_OCTETS = 6_000;
 
-  /// Record sets at the names of one message. The time that BIND takes grows faster than their
-  /// number.
+  /// How many record sets one message changes. The time that BIND needs grows faster than linearly
+  /// with their number.
   static final int RECORD_SETS = 250;
 
-  /// Octets of a record beside its data and the start of its name: a reference to the rest of the
-  /// name, type, class, TTL and length.
+  /// The octets of a record besides its data and the first labels of its name: a pointer to the
+  /// zone's name, the type, the class, the TTL and the length.
   private static final int FIXED_OCTETS = 12;
 
-  /// Octets of a marker's records beside their data: it is compared, deleted and created.
+  /// The octets for one marker besides its data. It takes three records: to compare, delete and add
+  /// it.
   private static final int MARKER_RECORDS = 3 * (FIXED_OCTETS + 17);
 
   private UpdateMessage() {}
 
-  /// A message for the changes. It requires that the zone is still adopted, and by this version:
-  /// enactors of an earlier one do not compare the same markers.
+  /// Builds the message for the changes. Its prerequisites require that the zone is still adopted,
+  /// and that no earlier release has adopted it again, because its enactors compare other markers.
   static Update of(DomainName zone, List<TargetChange> changes, List<MarkerChange> markers) {
     Update update = new Update(DnsjavaRecords.name(zone));
     if (markers.stream().noneMatch(one -> one.marker().equals(Markers.root(zone)))) {
@@ -61,10 +63,10 @@ final class UpdateMessage {
     return update;
   }
 
-  /// Distributes the changes over messages. Those with the same marker are in one, if it has room:
-  /// two messages with the same marker cannot be under way together.
+  /// Distributes the changes over messages. Changes with the same marker share a message if they
+  /// fit, because two messages with the same marker cannot be under way together.
   ///
-  /// @param refused receives those that fit into none, with the reason
+  /// @param refused receives the changes that fit into no message, with the reason
   static List<List<TargetChange>> batches(
       Markers markers, List<TargetChange> changes, Map<DomainName, String> refused) {
     List<List<TargetChange>> batches = new ArrayList<>();
@@ -96,29 +98,30 @@ final class UpdateMessage {
     return Math.max(1, Math.max(change.held().contents().size(), next(change).size()));
   }
 
-  /// What the changes of a group have in common.
-  private record Turn(int turn, String marker) {}
+  /// The key of a group of changes: their phase in the order of writing, and their marker.
+  private record GroupKey(int phase, String marker) {}
 
-  /// The changes by marker. Names below a DNAME go before it comes, and come after it has gone. The
-  /// top comes before the others, because its marker says that the zone is adopted.
+  /// Groups the changes by marker, in the order in which they must be written. Names below a DNAME
+  /// are removed before it is added, and added after it is removed. In each phase the apex comes
+  /// first, because writing it adopts the zone.
   static Collection<List<TargetChange>> groups(Markers markers, List<TargetChange> changes) {
-    SortedMap<Turn, List<TargetChange>> groups =
-        new TreeMap<>(Comparator.comparingInt(Turn::turn).thenComparing(Turn::marker));
+    SortedMap<GroupKey, List<TargetChange>> groups =
+        new TreeMap<>(Comparator.comparingInt(GroupKey::phase).thenComparing(GroupKey::marker));
     for (TargetChange change : changes) {
       DomainName owner = change.owner();
-      int turn = 2 * turn(change) + (owner.equals(markers.zone()) ? 0 : 1);
+      int phase = 2 * phase(change) + (owner.equals(markers.zone()) ? 0 : 1);
       groups
-          .computeIfAbsent(new Turn(turn, markers.place(owner)), _ -> new ArrayList<>())
+          .computeIfAbsent(new GroupKey(phase, markers.place(owner)), _ -> new ArrayList<>())
           .add(change);
     }
-    // Where a marker is about to be divided, those that will share one are neighbours.
+    // A marker this full will be divided. Sorting by hash keeps the names of each child together.
     groups.values().stream()
         .filter(group -> group.size() > RECORD_SETS)
         .forEach(group -> group.sort(Comparator.comparing(change -> Markers.hash(change.owner()))));
     return groups.values();
   }
 
-  private static int turn(TargetChange change) {
+  private static int phase(TargetChange change) {
     if (next(change).has(RecordType.DNAME)) {
       return 2;
     }
@@ -134,8 +137,8 @@ final class UpdateMessage {
         && octets + changes.stream().mapToInt(change -> octets(zone, change)).sum() > OCTETS;
   }
 
-  /// An upper limit of the octets that a change takes beside its markers. The zone's name is at the
-  /// start of the message, so a name that ends with it refers to it.
+  /// An upper bound on the octets of a change, without its markers. Names are compressed with a
+  /// pointer to the zone's name at the start of the message.
   private static int octets(DomainName zone, TargetChange change) {
     int record = change.owner().wireLength() - zone.wireLength() + FIXED_OCTETS;
     int octets = replaced(change).size() * record;

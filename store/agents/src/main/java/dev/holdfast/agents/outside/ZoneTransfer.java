@@ -19,8 +19,8 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.ZoneTransferIn.ZoneTransferHandler;
 
-/// Collects the records of a zone transfer, whole (AXFR) or of the changes to an earlier copy
-/// (IXFR), and separates the markers from the rest.
+/// Collects the records of a zone transfer, which has either the whole zone (AXFR) or the changes
+/// to an earlier copy (IXFR), and separates the markers from the other records.
 final class ZoneTransfer implements ZoneTransferHandler {
 
   private final DomainName zone;
@@ -29,8 +29,8 @@ final class ZoneTransfer implements ZoneTransferHandler {
   private final Map<DomainName, Records> changed = new HashMap<>();
   private final Map<DomainName, List<Record>> changedMarkers = new HashMap<>();
 
-  /// The work that waits for the end of the transfer, because Knot ends a transfer whose receiver
-  /// pauses for 0.5 s.
+  /// Processing is deferred to the end of the transfer, because Knot aborts a transfer whose
+  /// receiver pauses for 0.5 s.
   private final List<Runnable> received = new ArrayList<>();
 
   private TargetZone earlier;

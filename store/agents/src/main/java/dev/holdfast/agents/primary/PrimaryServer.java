@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
@@ -21,6 +23,7 @@ import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
+import org.xbill.DNS.ZoneTransferIn.ZoneTransferHandler;
 
 /// The primary server of a zone.
 ///
@@ -138,5 +141,64 @@ public record PrimaryServer(InetSocketAddress address, Optional<TsigKey> key) {
   @Override
   public String toString() {
     return HostAndPort.of(address);
+  }
+
+  /// Collects the records of a zone transfer: all of the zone (AXFR), or the changes to an earlier
+  /// version (IXFR).
+  private static final class TransferReader implements ZoneTransferHandler {
+
+    private SortedSet<String> records;
+    private SOARecord soa;
+    private boolean deleting;
+    private boolean consistent = true;
+
+    private TransferReader(SortedSet<String> records, SOARecord soa) {
+      this.records = records;
+      this.soa = soa;
+    }
+
+    static TransferReader whole(SOARecord soa) {
+      return new TransferReader(new TreeSet<>(), soa);
+    }
+
+    static TransferReader since(TransferredZone earlier) {
+      return new TransferReader(new TreeSet<>(earlier.records()), earlier.soa());
+    }
+
+    /// Also called where a server answers a request for the changes with the whole zone.
+    @Override
+    public void startAXFR() {
+      records = new TreeSet<>();
+    }
+
+    @Override
+    public void startIXFR() {}
+
+    @Override
+    public void startIXFRDeletes(Record before) {
+      deleting = true;
+    }
+
+    @Override
+    public void startIXFRAdds(Record after) {
+      deleting = false;
+      soa = (SOARecord) after;
+    }
+
+    @Override
+    public void handleRecord(Record record) {
+      if (record instanceof SOARecord version) {
+        soa = deleting ? soa : version;
+      } else if (deleting) {
+        consistent &= records.remove(TransferredZone.line(record));
+      } else {
+        records.add(TransferredZone.line(record));
+      }
+    }
+
+    /// The zone after the transfer; empty if the changes do not fit the earlier version.
+    Optional<TransferredZone> result() {
+      return consistent ? Optional.of(new TransferredZone(soa, records)) : Optional.empty();
+    }
   }
 }
