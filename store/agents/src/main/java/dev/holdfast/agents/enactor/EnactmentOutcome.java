@@ -13,19 +13,21 @@ public sealed interface EnactmentOutcome {
 
   /// The call was refused as a whole; all endpoints stayed as they were.
   ///
-  /// @param refusals those in the response, which may be fewer than `totalCount`
-  /// @param revision of the store at the decision; 0 if a node refused the call before the log
+  /// @param refusals the refusals in the response, which may be fewer than `totalCount`
+  /// @param revision the store's revision at the decision, or 0 if a node refused the call before
+  ///   it entered the log
   record Refused(List<Refusal> refusals, int totalCount, long revision)
       implements EnactmentOutcome {}
 
-  /// Whether it was refused, and fewer endpoints in one call might pass.
-  default boolean isForNumber() {
+  /// Whether the call was refused only because it changes too many endpoints, so that a smaller one
+  /// might pass.
+  default boolean isTooManyEndpoints() {
     return this instanceof Refused refused
         && refused.refusals().stream().allMatch(one -> one.getRule().equals(TOO_MANY));
   }
 
-  /// The zones for whose limit on changed endpoints the call was refused.
-  default List<String> crowdedZones() {
+  /// The zones whose limit on changed endpoints the call exceeds.
+  default List<String> zonesOverLimit() {
     return this instanceof Refused refused
         ? refused.refusals().stream()
             .filter(one -> one.getRule().equals(TOO_MANY))
@@ -40,6 +42,6 @@ public sealed interface EnactmentOutcome {
         && refused.refusals().stream().anyMatch(one -> one.getRule().equals(Rule.STALE_GENERATION));
   }
 
-  /// The guard that judges how many of a zone's endpoints one change touches.
+  /// The guard that limits how many of a zone's endpoints one change may touch.
   String TOO_MANY = "max-endpoints-changed";
 }

@@ -7,17 +7,19 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.Watch;
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a pass whenever a plan has been sealed, after an unfreeze, a change of guards or a new
-/// override for enactors, and at intervals: an endpoint may have become due because its zone was
-/// created or an alarm has ended.
+/// Runs a pass whenever a plan is sealed, an endpoint is unfrozen, a guard changes, or an override
+/// for enactors is granted. It also runs one at intervals, because an endpoint may become writable
+/// without such an event, for example when its zone is created or an alarm ends.
 ///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
 /// and nothing else.
@@ -32,17 +34,18 @@ public final class Enactor {
   private final StoredPlans plans;
   private final EnactorPass pass;
   private final Backoff backoff = new Backoff();
-  private long walked;
+  private long newestProcessed;
   private long completedNanos;
 
-  public Enactor(HoldfastClient client, EnactorOptions options, StepHook pace) {
+  public Enactor(HoldfastClient client, EnactorOptions options, StepHook hook) {
     this.client = client;
     this.options = options;
     this.plans = new StoredPlans(client);
-    this.pass = new EnactorPass(plans, options, pace, Enactor::shuffle);
+    this.pass = new EnactorPass(plans, options, hook, Enactor::shuffle);
   }
 
-  /// Fewer slices are written as fast by one enactor.
+  /// Gives each enactor its own order of slices, so that several enactors share the work on a large
+  /// plan. A plan with few slices is written just as fast by one enactor.
   private static void shuffle(List<List<String>> slices) {
     if (slices.size() > FEW_SLICES) {
       Collections.shuffle(slices);
@@ -63,21 +66,22 @@ public final class Enactor {
                     .setCurrentFirst(true)
                     .setWithRuleChanges(true)
                     .build())) {
-      work(new PlanNews(watch));
+      work(new PlanEvents(watch));
     } catch (HistoryGoneException _) {
-      // What was missed shows in the plans that are sealed now.
-    } catch (HoldfastException trouble) {
-      backOff(trouble);
+      // The next watch begins with all sealed plans, so no missed event matters.
+    } catch (HoldfastException failure) {
+      backOff(failure);
     }
   }
 
-  private void work(PlanNews news) throws InterruptedException {
-    boolean done = tryPass(news, true);
-    while (!news.isOver()) {
+  private void work(PlanEvents events) throws InterruptedException {
+    boolean done = tryPass(events, true);
+    while (!events.isClosed()) {
       Duration longest = done ? untilRecheck() : backoff.next();
-      boolean isNew = news.await(longest);
+      boolean isNew = events.await(longest);
       done =
-          tryPass(news, news.takeRulesChanged() || !done || !isNew || untilRecheck().isNegative());
+          tryPass(
+              events, events.takeRulesChanged() || !done || !isNew || untilRecheck().isNegative());
     }
   }
 
@@ -85,30 +89,106 @@ public final class Enactor {
     return options.recheck().minusNanos(System.nanoTime() - completedNanos);
   }
 
-  /// @param complete whether to look at all plans, and not only at new ones
-  private boolean tryPass(PlanNews news, boolean complete) throws InterruptedException {
+  /// Runs one pass, and returns false if it failed.
+  ///
+  /// @param complete whether to examine all plans, and not only new ones
+  private boolean tryPass(PlanEvents events, boolean complete) throws InterruptedException {
     try {
       if (complete) {
         plans.readConfirmed();
-        walked = pass.run(walked, news::hasArrived);
+        newestProcessed = pass.run(newestProcessed, events::hasNewPlan);
         completedNanos = System.nanoTime();
       } else {
-        plans.readFrom(news.revision());
-        walked = pass.runNew(walked, news::hasArrived);
+        plans.readFrom(events.revision());
+        newestProcessed = pass.runNew(newestProcessed, events::hasNewPlan);
       }
       backoff.reset();
       return true;
-    } catch (HoldfastException trouble) {
+    } catch (HoldfastException failure) {
       Interruption.check();
-      log.warn("The pass failed; the next one continues it. {}", trouble.getMessage());
+      log.warn("The pass failed; the next one continues it. {}", failure.getMessage());
       return false;
     }
   }
 
-  private void backOff(HoldfastException trouble) throws InterruptedException {
+  private void backOff(HoldfastException failure) throws InterruptedException {
     Interruption.check();
-    Duration pause = backoff.next(trouble.retryAfter());
-    log.warn("Cannot watch plans; next try in {} ms. {}", pause.toMillis(), trouble.getMessage());
+    Duration pause = backoff.next(failure.retryAfter());
+    log.warn("Cannot watch plans; next try in {} ms. {}", pause.toMillis(), failure.getMessage());
     Thread.sleep(pause);
+  }
+
+  /// Reads the watch of plans, and remembers whether a plan has been sealed or a rule has changed
+  /// since the last [#await].
+  private static final class PlanEvents {
+
+    private static final Duration MOMENT = Duration.ofMillis(1);
+
+    private final Watch<WatchPlansResponse> watch;
+    private boolean planSealed;
+    private boolean rulesChanged;
+    private long revision;
+
+    PlanEvents(Watch<WatchPlansResponse> watch) {
+      this.watch = watch;
+    }
+
+    /// The revision of the last event that was read.
+    long revision() {
+      return revision;
+    }
+
+    boolean isClosed() {
+      return watch.isClosed();
+    }
+
+    /// Whether a plan has been sealed. The result stays true until the next [#await].
+    boolean hasNewPlan() {
+      try {
+        takeAll();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+      return planSealed;
+    }
+
+    /// Waits until a plan is sealed or a rule changes, but at most for `longest`, and returns
+    /// whether a plan was sealed. Plans that were sealed during a pass are reported together.
+    boolean await(Duration longest) throws InterruptedException {
+      long until = System.nanoTime() + longest.toNanos();
+      while (!planSealed && !rulesChanged && !watch.isClosed() && System.nanoTime() < until) {
+        take(watch.next(Duration.ofNanos(Math.max(1, until - System.nanoTime()))));
+      }
+      takeAll();
+      boolean result = planSealed;
+      planSealed = false;
+      return result;
+    }
+
+    /// Whether freezes, guards or overrides have changed since this was last called.
+    boolean takeRulesChanged() {
+      boolean changed = rulesChanged;
+      rulesChanged = false;
+      return changed;
+    }
+
+    private void takeAll() throws InterruptedException {
+      while (take(watch.next(MOMENT))) {}
+    }
+
+    private boolean take(Optional<WatchPlansResponse> event) {
+      event.ifPresent(response -> revision = response.getRevision());
+      rulesChanged |= event.filter(WatchPlansResponse::getRulesChanged).isPresent();
+      planSealed |=
+          event.stream()
+              .flatMap(response -> response.getEventsList().stream())
+              .anyMatch(PlanEvents::isSealed);
+      return event.isPresent();
+    }
+
+    private static boolean isSealed(PlanEvent event) {
+      return event.getKind() == PlanEvent.Kind.KIND_SEALED
+          || event.getKind() == PlanEvent.Kind.KIND_CURRENT;
+    }
   }
 }

@@ -5,14 +5,13 @@ import java.time.Duration;
 
 /// The options of an enactor.
 ///
-/// @param atomic whether a plan goes live whole or not at all; otherwise each endpoint is on its
-///   own
-/// @param sliceSize endpoints written by one call, where they are on their own
-/// @param keepPlans how many of the newest sealed plans clean-up is asked to keep, whatever their
-///   use
-/// @param recheck how often it looks for what is left to do when nothing happens
-/// @param split whether a slice that touches too many of its zone's endpoints is tried in halves,
-///   down to single endpoints; otherwise it waits for an override
+/// @param atomic whether a plan goes live as a whole or not at all. Otherwise each endpoint
+///   succeeds or is refused on its own
+/// @param sliceSize how many endpoints one call writes, unless the enactor is atomic
+/// @param keepPlans how many of the newest sealed plans clean-up keeps, even if they are not in use
+/// @param recheck how often the enactor checks for remaining work while no event arrives
+/// @param split whether a slice that changes too many of its zone's endpoints is retried in halves,
+///   down to single endpoints. Otherwise it waits for an override
 public record EnactorOptions(
     boolean atomic, int sliceSize, int keepPlans, Duration recheck, boolean split) {
 

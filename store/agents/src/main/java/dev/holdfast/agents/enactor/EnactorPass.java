@@ -3,35 +3,48 @@ package dev.holdfast.agents.enactor;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.ThrottledException;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.CleanUpResponse;
+import dev.holdfast.v1.EnactPlanResponse;
+import dev.holdfast.v1.Refusal;
+import dev.holdfast.v1.Verdict;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes sealed plans live: the newest first, then older ones at endpoints that no newer plan names
-/// and where they are not live yet. Afterwards every endpoint has the newest sealed plan that names
-/// it, or a refusal has been logged. Then it requests a clean-up if there may be something to
-/// clean.
+/// Makes sealed plans live. A pass begins with the newest plan, and continues with older plans at
+/// the endpoints that no newer plan names. Afterwards, every endpoint has the newest sealed plan
+/// that names it, or a refusal has been logged. Finally the pass requests a clean-up if there may
+/// be plans to delete.
 ///
-/// An atomic enactor writes what is left of each plan in one step. It writes a fail-over endpoint
-/// by endpoint all the same, so that one refused name does not keep dead backends at others.
+/// An atomic enactor writes the remaining endpoints of each plan in one step. A fail-over is the
+/// exception: it is always written endpoint by endpoint, so that one refused name does not keep
+/// dead backends in the answers of others.
 ///
-/// A plan that the enactor may not read or that the store has no room for holds up no other plan. A
-/// pass that fails half-way needs no repair; the next one completes it. Enactors share a plan: each
-/// writes its slices in another order, and leaves out those that are live by then.
+/// A plan that the enactor may not read, or that exceeds a limit of the store, holds up no other
+/// plan. A pass that fails half-way needs no repair, because the next one completes it. Several
+/// enactors can share a plan: each writes the slices in a different order, and skips those that are
+/// live already.
 public final class EnactorPass {
 
   private static final Logger log = LoggerFactory.getLogger(EnactorPass.class);
 
   private final SealedPlans plans;
   private final EnactorOptions options;
-  private final StepHook pace;
+  private final StepHook hook;
   private final Consumer<List<List<String>>> order;
   private final LoggedRefusals logged = new LoggedRefusals();
   private final RefusedWrites refusals = new RefusedWrites();
@@ -39,11 +52,11 @@ public final class EnactorPass {
   /// The plans that are partly written, by generation.
   private final Map<Long, SlicedPlan> begun = new HashMap<>();
 
-  /// What waited for each plan.
+  /// For each plan, the endpoints that waited for it when they were last read.
   private final Map<Long, WaitingEndpoints> waiting = new HashMap<>();
 
-  /// The plans that have been walked in full since all were looked at.
-  private final Set<Long> walked = new HashSet<>();
+  /// The plans that have been processed completely since the last call of [#run].
+  private final Set<Long> processed = new HashSet<>();
 
   /// The plans of which every endpoint has been written or refused once.
   private final Set<Long> tried = new HashSet<>();
@@ -51,50 +64,50 @@ public final class EnactorPass {
   /// The endpoints of the plans whose atomic write was refused.
   private final Map<Long, Set<String>> refusedTogether = new HashMap<>();
 
-  /// The plans whose last walk ended with an error.
+  /// The plans whose last processing ended with an error.
   private final Set<Long> failed = new HashSet<>();
 
   private boolean mayCleanUp = true;
 
-  /// Whether plans have been walked since the last clean-up.
+  /// Whether a new plan has been processed since the last clean-up.
   private boolean hasWorked;
 
-  public EnactorPass(SealedPlans plans, EnactorOptions options, StepHook pace) {
-    this(plans, options, pace, _ -> {});
+  public EnactorPass(SealedPlans plans, EnactorOptions options, StepHook hook) {
+    this(plans, options, hook, _ -> {});
   }
 
   /// @param order puts the slices of a plan into the order in which this enactor writes them
   EnactorPass(
       SealedPlans plans,
       EnactorOptions options,
-      StepHook pace,
+      StepHook hook,
       Consumer<List<List<String>>> order) {
     this.plans = plans;
     this.options = options;
-    this.pace = pace;
+    this.hook = hook;
     this.order = order;
   }
 
-  /// Looks at all plans.
+  /// Processes all sealed plans.
   ///
-  /// @param last the newest plan that an earlier pass has walked in full
-  /// @return the newest plan walked, or `last` if none is sealed
+  /// @param last the newest generation that an earlier pass has processed completely
+  /// @return the newest generation that is now processed, or `last` if no plan is sealed
   public long run(long last) throws InterruptedException {
     return run(last, () -> false);
   }
 
-  /// Looks at all plans, but ends early for another plan as [#runNew] does, which then continues.
-  long run(long last, BooleanSupplier news) throws InterruptedException {
-    walked.clear();
+  /// Processes all sealed plans, but stops early for a new plan, as [#runNew] does.
+  long run(long last, BooleanSupplier hasNewPlan) throws InterruptedException {
+    processed.clear();
     waiting.clear();
-    return runNew(last, news);
+    return runNew(last, hasNewPlan);
   }
 
-  /// Looks at the plans that no pass has walked yet.
+  /// Processes the plans that no pass has completed yet.
   ///
-  /// @param news whether another plan has been sealed. The pass then ends early; the next one
-  ///   begins with that plan, and continues the others afterwards
-  long runNew(long last, BooleanSupplier news) throws InterruptedException {
+  /// @param hasNewPlan whether another plan has been sealed. The pass then stops early. The next
+  ///   pass begins with that plan, and continues the others afterwards
+  long runNew(long last, BooleanSupplier hasNewPlan) throws InterruptedException {
     List<Long> generations = plans.newestFirst();
     if (generations.isEmpty()) {
       return last;
@@ -103,25 +116,25 @@ public final class EnactorPass {
     boolean progressed = false;
     for (int i = 0; i < generations.size(); i++) {
       long generation = generations.get(i);
-      if (!walked.contains(generation)) {
+      if (!processed.contains(generation)) {
         boolean isRetry = tried.contains(generation) || failed.contains(generation);
-        if (progressed && isRetry && news.getAsBoolean()) {
+        if (progressed && isRetry && hasNewPlan.getAsBoolean()) {
           return last;
         }
-        if (!bringForward(generations.subList(0, i), generation, news)) {
+        if (!process(generations.subList(0, i), generation, hasNewPlan)) {
           return last;
         }
-        walked.add(generation);
+        processed.add(generation);
         progressed = true;
       }
     }
     long newest = generations.getFirst();
     hasWorked |= newest > last;
-    if (hasWorked && !news.getAsBoolean()) {
+    if (hasWorked && !hasNewPlan.getAsBoolean()) {
       cleanUp(newest);
       hasWorked = false;
     }
-    pace.reached(new EnactorStep.PassDone(newest));
+    hook.reached(new EnactorStep.PassDone(newest));
     return Math.max(newest, last);
   }
 
@@ -129,28 +142,30 @@ public final class EnactorPass {
     logged.retain(generations);
     refusals.retain(generations);
     begun.keySet().retainAll(generations);
-    walked.retainAll(generations);
+    processed.retainAll(generations);
     tried.retainAll(generations);
     failed.retainAll(generations);
     refusedTogether.keySet().retainAll(generations);
     waiting.keySet().retainAll(generations);
   }
 
-  /// @param newer the plans newer than this one; what they name is theirs
-  /// @return whether it has walked the whole plan
-  private boolean bringForward(List<Long> newer, long generation, BooleanSupplier news)
+  /// Writes one plan, or continues it.
+  ///
+  /// @param newer the newer plans, whose endpoints this one must leave alone
+  /// @return false if it stopped early for a new plan
+  private boolean process(List<Long> newer, long generation, BooleanSupplier hasNewPlan)
       throws InterruptedException {
     boolean failedBefore = failed.remove(generation);
     try {
       if (begun.containsKey(generation)) {
         leaveTo(newer, begun.get(generation));
-        return writeSlices(newer, generation, news);
+        return writeSlices(newer, generation, hasNewPlan);
       }
-      return write(newer, generation, news);
+      return write(newer, generation, hasNewPlan);
     } catch (PlanGoneException gone) {
       log.info("Skipped plan {}: newer plans have replaced it. {}", generation, gone.getMessage());
       begun.remove(generation);
-      pace.reached(new EnactorStep.Overtaken(generation));
+      hook.reached(new EnactorStep.Overtaken(generation));
       return true;
     } catch (NotPermittedException | OverLimitException | ThrottledException refused) {
       if (!failedBefore) {
@@ -162,47 +177,48 @@ public final class EnactorPass {
     }
   }
 
-  private boolean write(List<Long> newer, long generation, BooleanSupplier news)
+  private boolean write(List<Long> newer, long generation, BooleanSupplier hasNewPlan)
       throws InterruptedException {
-    // What was refused is only tried again if the store would take it by now.
-    boolean again = tried.contains(generation);
+    // An endpoint that was refused is only sent again if a preview shows that it would pass.
+    boolean isRetry = tried.contains(generation);
     WaitingEndpoints read = waiting.get(generation);
     if (read == null || read.isComplete()) {
       read = new WaitingEndpoints(plans, generation);
       waiting.put(generation, read);
     }
-    if (!read.read(news)) {
+    if (!read.read(hasNewPlan)) {
       return false;
     }
     List<String> endpoints = List.copyOf(read.names());
     if (options.atomic()) {
       retryPlansThatShare(endpoints, generation);
     }
-    Set<String> theirs = endpoints.isEmpty() ? Set.of() : waiting(newer);
-    List<String> own = endpoints.stream().filter(endpoint -> !theirs.contains(endpoint)).toList();
+    Set<String> ofNewerPlans = endpoints.isEmpty() ? Set.of() : waiting(newer);
+    List<String> own =
+        endpoints.stream().filter(endpoint -> !ofNewerPlans.contains(endpoint)).toList();
     if (own.isEmpty()) {
       return true;
     }
     if (options.atomic() && !plans.isFailOver(generation)) {
-      return writeTogether(generation, own, again) || write(newer, generation, news);
+      return writeTogether(generation, own, isRetry) || write(newer, generation, hasNewPlan);
     }
     long newest = newer.isEmpty() ? generation : newer.getFirst();
-    SlicedPlan plan = new SlicedPlan(own, options.sliceSize(), newest, again, order);
-    pace.reached(new EnactorStep.TookPlan(generation, plan.endpoints()));
+    SlicedPlan plan = new SlicedPlan(own, options.sliceSize(), newest, isRetry, order);
+    hook.reached(new EnactorStep.TookPlan(generation, plan.endpoints()));
     begun.put(generation, plan);
-    return writeSlices(newer, generation, news);
+    return writeSlices(newer, generation, hasNewPlan);
   }
 
   /// An older plan that was refused as a whole may pass without the endpoints of a newer one.
   private void retryPlansThatShare(List<String> endpoints, long newer) {
     refusedTogether.forEach((older, names) -> {
       if (older < newer && endpoints.stream().anyMatch(names::contains)) {
-        walked.remove(older);
+        processed.remove(older);
       }
     });
   }
 
-  /// Leaves out what plans name that were sealed since this one was interrupted.
+  /// Removes the endpoints of plans that were sealed after this one was interrupted.
   private void leaveTo(List<Long> newer, SlicedPlan plan) {
     List<Long> since = newer.stream().filter(generation -> generation > plan.newest()).toList();
     if (!since.isEmpty()) {
@@ -210,8 +226,9 @@ public final class EnactorPass {
     }
   }
 
-  /// The endpoints of newer plans, which older plans leave alone. Live ones are left out, because
-  /// the fence protects them. So are those of plans that this enactor cannot read or write.
+  /// The endpoints that wait for these newer plans, and that older plans must leave alone.
+  /// Endpoints at which a newer plan is live need not be listed, because the fence protects them.
+  /// Plans that this enactor cannot read or write are ignored.
   private Set<String> waiting(List<Long> generations) {
     Set<String> endpoints = new HashSet<>();
     for (long generation : generations) {
@@ -230,74 +247,75 @@ public final class EnactorPass {
     return endpoints;
   }
 
-  private boolean writeSlices(List<Long> newer, long generation, BooleanSupplier news)
+  private boolean writeSlices(List<Long> newer, long generation, BooleanSupplier hasNewPlan)
       throws InterruptedException {
     SlicedPlan plan = begun.get(generation);
-    EnactmentLog verdicts = new EnactmentLog(generation, logged);
+    EnactmentLog planLog = new EnactmentLog(generation, logged);
     while (!plan.isDone()) {
       if (plan.slices() > 1 && plans.isLive(generation, plan.next().getLast())) {
         plan.skip();
       } else {
-        writeSlice(generation, plan, verdicts);
+        writeSlice(generation, plan, planLog);
       }
-      if (!plan.isDone() && news.getAsBoolean()) {
-        verdicts.sum();
+      if (!plan.isDone() && hasNewPlan.getAsBoolean()) {
+        planLog.logSummary();
         return false;
       }
     }
     begun.remove(generation);
     tried.add(generation);
-    verdicts.sum();
-    // An enactor with slices of another size may have written only a part of those left to it.
-    return !plan.hasSkipped() || write(newer, generation, news);
+    planLog.logSummary();
+    // A skipped slice may be incomplete, because the other enactor may use another slice size.
+    return !plan.hasSkipped() || write(newer, generation, hasNewPlan);
   }
 
-  private void writeSlice(long generation, SlicedPlan plan, EnactmentLog verdicts)
+  private void writeSlice(long generation, SlicedPlan plan, EnactmentLog planLog)
       throws InterruptedException {
     List<String> names = plan.next();
-    if (plan.isAgain()) {
+    if (plan.isRetry()) {
       SealedPlans.Due due = plans.due(generation, names);
       names = due.endpoints();
-      if (names.isEmpty() || refusals.stands(generation, names, due.revision())) {
+      if (names.isEmpty() || refusals.isStillRefused(generation, names, due.revision())) {
         plan.finish();
         return;
       }
     }
-    pace.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
-    EnactmentOutcome verdict = plans.enact(generation, names);
-    if (plan.separate(names, verdict.crowdedZones())) {
+    hook.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
+    EnactmentOutcome outcome = plans.enact(generation, names);
+    if (plan.separate(names, outcome.zonesOverLimit())) {
       return;
     }
-    if (options.split() && verdict.isForNumber() && names.size() > 1) {
+    if (options.split() && outcome.isTooManyEndpoints() && names.size() > 1) {
       plan.split();
     } else {
-      conclude(generation, plan.slice(), names, verdict, verdicts);
+      conclude(generation, plan.slice(), names, outcome, planLog);
       plan.finish();
     }
   }
 
   /// @return false if one of the endpoints was replaced after it was read, so that the plan has to
   ///   be read again
-  private boolean writeTogether(long generation, List<String> endpoints, boolean again)
+  private boolean writeTogether(long generation, List<String> endpoints, boolean isRetry)
       throws InterruptedException {
-    if (again) {
+    if (isRetry) {
       SealedPlans.Due due = plans.due(generation, endpoints);
-      if (due.endpoints().isEmpty() || refusals.stands(generation, endpoints, due.revision())) {
+      if (due.endpoints().isEmpty()
+          || refusals.isStillRefused(generation, endpoints, due.revision())) {
         return true;
       }
     }
-    pace.reached(new EnactorStep.TookPlan(generation, endpoints.size()));
-    pace.reached(new EnactorStep.BeforeWrite(generation, 1, 1));
-    EnactmentOutcome verdict = plans.enactTogether(generation, endpoints);
-    EnactmentLog verdicts = new EnactmentLog(generation, logged);
-    conclude(generation, 1, endpoints, verdict, verdicts);
-    verdicts.sum();
-    if (verdict instanceof EnactmentOutcome.Live) {
+    hook.reached(new EnactorStep.TookPlan(generation, endpoints.size()));
+    hook.reached(new EnactorStep.BeforeWrite(generation, 1, 1));
+    EnactmentOutcome outcome = plans.enactTogether(generation, endpoints);
+    EnactmentLog planLog = new EnactmentLog(generation, logged);
+    conclude(generation, 1, endpoints, outcome, planLog);
+    planLog.logSummary();
+    if (outcome instanceof EnactmentOutcome.Live) {
       refusedTogether.remove(generation);
     } else {
       Set<String> names = Set.copyOf(endpoints);
       boolean isRepeat = names.equals(refusedTogether.put(generation, names));
-      if (verdict.isOvertaken() && !isRepeat) {
+      if (outcome.isOvertaken() && !isRepeat) {
         return false;
       }
     }
@@ -309,16 +327,16 @@ public final class EnactorPass {
       long generation,
       int slice,
       List<String> endpoints,
-      EnactmentOutcome verdict,
-      EnactmentLog verdicts)
+      EnactmentOutcome outcome,
+      EnactmentLog planLog)
       throws InterruptedException {
-    switch (verdict) {
+    switch (outcome) {
       case EnactmentOutcome.Live live -> {
-        verdicts.add(live.response());
-        pace.reached(new EnactorStep.Wrote(generation, slice, live.response()));
+        planLog.add(live.response());
+        hook.reached(new EnactorStep.Wrote(generation, slice, live.response()));
       }
       case EnactmentOutcome.Refused refused -> {
-        verdicts.add(refused, endpoints.size());
+        planLog.add(refused, endpoints.size());
         refusals.note(generation, endpoints, refused.revision());
       }
     }
@@ -328,7 +346,7 @@ public final class EnactorPass {
     if (!mayCleanUp || !plans.mayNeedCleanUp(options.keepPlans())) {
       return;
     }
-    pace.reached(new EnactorStep.BeforeCleanUp(newest));
+    hook.reached(new EnactorStep.BeforeCleanUp(newest));
     try {
       CleanUpResponse response = plans.cleanUp(options.keepPlans());
       if (response.getCleanedGenerationsCount() > 0) {
@@ -339,6 +357,298 @@ public final class EnactorPass {
       log.info(
           "This enactor leaves clean-up to others and to the store's limits until it is restarted. {}",
           refused.getMessage());
+    }
+  }
+
+  /// Logs the result of enacting one plan: a line for each new refusal, and a summary.
+  private static final class EnactmentLog {
+
+    private static final Logger log = LoggerFactory.getLogger(EnactmentLog.class);
+
+    private final long generation;
+    private final LoggedRefusals logged;
+    private final Set<String> rulesBefore;
+    private final Map<String, Integer> refusalsByRule = new HashMap<>();
+    private boolean hasNewRefusals;
+    private long enacted;
+    private long alreadyLive;
+    private long refused;
+
+    EnactmentLog(long generation, LoggedRefusals logged) {
+      this.generation = generation;
+      this.logged = logged;
+      this.rulesBefore = logged.rules(generation);
+    }
+
+    void add(EnactPlanResponse response) {
+      enacted += response.getEnactedCount();
+      alreadyLive += response.getAlreadyLiveCount();
+      refused += response.getRefusedCount();
+      response.getVerdictsList().stream()
+          .map(Verdict::getRefusalsList)
+          .forEach(refusals -> refusals.forEach(this::log));
+    }
+
+    /// @param endpoints how many endpoints the refusal leaves unchanged
+    void add(EnactmentOutcome.Refused outcome, int endpoints) {
+      refused += endpoints;
+      outcome.refusals().forEach(this::log);
+    }
+
+    private void log(Refusal refusal) {
+      refusalsByRule.merge(refusal.getRule(), 1, Integer::sum);
+      if (logged.isNew(generation, refusal)) {
+        hasNewRefusals = true;
+        log.warn("Plan {} was refused: {}.", generation, refusal.getMessage());
+      }
+    }
+
+    void logSummary() {
+      refusalsByRule.forEach((rule, count) -> {
+        if (count > LoggedRefusals.LINES_PER_RULE && !rulesBefore.contains(rule)) {
+          log.warn(
+              "Plan {}: {} more refusals by {}.",
+              generation,
+              count - LoggedRefusals.LINES_PER_RULE,
+              rule);
+        }
+      });
+      if (hasNewRefusals || enacted > 0 || refused == 0 && alreadyLive > 0) {
+        log.info(
+            "Plan {} by endpoints: {} made live, {} live before, {} refused.",
+            generation,
+            enacted,
+            alreadyLive,
+            refused);
+      }
+    }
+  }
+
+  /// Remembers which refusals have been logged. Every pass meets the same freeze or guard again,
+  /// but logs it only once.
+  private static final class LoggedRefusals {
+
+    /// How many refusals are logged for one rule and one plan, so that a plan that is stale at 10
+    /// 000 endpoints does not fill the log.
+    static final int LINES_PER_RULE = 100;
+
+    private final Map<Long, Map<String, Set<String>>> subjects = new HashMap<>();
+
+    /// The rules with a logged refusal of this plan.
+    Set<String> rules(long generation) {
+      return Set.copyOf(subjects.getOrDefault(generation, Map.of()).keySet());
+    }
+
+    /// Whether to log this refusal: it is new, and its rule is below the limit of lines. Counts it
+    /// as logged.
+    boolean isNew(long generation, Refusal refusal) {
+      Set<String> logged =
+          subjects
+              .computeIfAbsent(generation, _ -> new HashMap<>())
+              .computeIfAbsent(refusal.getRule(), _ -> new HashSet<>());
+      return logged.size() < LINES_PER_RULE && logged.add(refusal.getSubject());
+    }
+
+    /// Forgets all plans but these.
+    void retain(Collection<Long> generations) {
+      subjects.keySet().retainAll(generations);
+    }
+  }
+
+  /// Remembers the writes that were refused as a whole. They would be refused again while the
+  /// store's revision is the same, and every attempt would add an entry to the audit log.
+  private static final class RefusedWrites {
+
+    private record Write(long generation, List<String> endpoints) {}
+
+    private final Map<Write, Long> revisions = new HashMap<>();
+
+    /// @param revision the store's revision at the refusal, or 0 if it is not known
+    void note(long generation, List<String> endpoints, long revision) {
+      if (revision > 0) {
+        revisions.put(new Write(generation, List.copyOf(endpoints)), revision);
+      }
+    }
+
+    /// Whether this write was refused at this revision. A refusal that expires with time needs no
+    /// special case: the endpoints that become due then form a different write.
+    boolean isStillRefused(long generation, List<String> endpoints, long revision) {
+      return revisions.getOrDefault(new Write(generation, endpoints), -1L) == revision;
+    }
+
+    /// Forgets all plans but these.
+    void retain(Collection<Long> generations) {
+      revisions.keySet().removeIf(write -> !generations.contains(write.generation()));
+    }
+  }
+
+  /// The endpoints of one plan that the enactor still has to write, in slices. It is kept between
+  /// passes, so a plan that a newer one has interrupted is continued without being read again.
+  private static final class SlicedPlan {
+
+    private final Deque<List<String>> remaining = new ArrayDeque<>();
+    private final boolean isRetry;
+    private int slice = 1;
+    private boolean skipped;
+
+    /// The newest plan whose endpoints have been left out.
+    private long newest;
+
+    /// @param isRetry whether some endpoints may have been refused before
+    /// @param order puts the slices into the order in which they are written
+    SlicedPlan(
+        List<String> endpoints,
+        int size,
+        long newest,
+        boolean isRetry,
+        Consumer<List<List<String>>> order) {
+      this.isRetry = isRetry;
+      List<List<String>> slices = new ArrayList<>();
+      for (int from = 0; from < endpoints.size(); from += size) {
+        slices.add(endpoints.subList(from, Math.min(endpoints.size(), from + size)));
+      }
+      order.accept(slices);
+      remaining.addAll(slices);
+      this.newest = newest;
+    }
+
+    boolean isRetry() {
+      return isRetry;
+    }
+
+    boolean isDone() {
+      return remaining.isEmpty();
+    }
+
+    int endpoints() {
+      return remaining.stream().mapToInt(List::size).sum();
+    }
+
+    /// The slice to write next. It stays the next one until [#finish] is called.
+    List<String> next() {
+      return remaining.getFirst();
+    }
+
+    /// The number of that slice, counted from 1.
+    int slice() {
+      return slice;
+    }
+
+    int slices() {
+      return slice - 1 + remaining.size();
+    }
+
+    void finish() {
+      remaining.removeFirst();
+      slice++;
+    }
+
+    /// Skips the next slice, because another enactor has written it.
+    void skip() {
+      finish();
+      skipped = true;
+    }
+
+    /// Whether some slices were left to other enactors.
+    boolean hasSkipped() {
+      return skipped;
+    }
+
+    /// Replaces the next slice by one for each of `zones` and one for the other endpoints, which is
+    /// written first. The guard of a zone then holds up no other zone.
+    ///
+    /// @param endpoints what is left to write of the next slice
+    /// @return false if that would be a single slice, and nothing was changed
+    boolean separate(List<String> endpoints, List<String> zones) {
+      if (zones.isEmpty()) {
+        return false;
+      }
+      Set<DomainName> apexes = zones.stream().map(DomainName::of).collect(Collectors.toSet());
+      Map<Optional<DomainName>, List<String>> parts = new LinkedHashMap<>();
+      parts.put(Optional.empty(), new ArrayList<>());
+      for (String endpoint : endpoints) {
+        Optional<DomainName> zone = Optional.of(DomainName.ofEndpoint(endpoint).plain());
+        while (zone.isPresent() && !apexes.contains(zone.get())) {
+          zone = zone.get().parent();
+        }
+        parts.computeIfAbsent(zone, _ -> new ArrayList<>()).add(endpoint);
+      }
+      List<List<String>> slices = parts.values().stream().filter(part -> !part.isEmpty()).toList();
+      if (slices.size() < 2) {
+        return false;
+      }
+      remaining.removeFirst();
+      slices.reversed().forEach(remaining::addFirst);
+      return true;
+    }
+
+    /// Cuts all remaining slices anew, to half the size of the next one.
+    void split() {
+      int size = Math.max(1, next().size() / 2);
+      List<String> all = remaining.stream().flatMap(Collection::stream).toList();
+      remaining.clear();
+      for (int from = 0; from < all.size(); from += size) {
+        remaining.add(all.subList(from, Math.min(all.size(), from + size)));
+      }
+    }
+
+    long newest() {
+      return newest;
+    }
+
+    /// Leaves `endpoints` to newer plans, of which `last` is the newest.
+    void leave(Set<String> endpoints, long last) {
+      List<List<String>> all = List.copyOf(remaining);
+      remaining.clear();
+      for (List<String> names : all) {
+        List<String> others = names.stream().filter(name -> !endpoints.contains(name)).toList();
+        if (!others.isEmpty()) {
+          remaining.add(others.size() == names.size() ? names : others);
+        }
+      }
+      newest = last;
+    }
+  }
+
+  /// The endpoints that waited for a plan when they were read. Their number can only shrink later.
+  private static final class WaitingEndpoints {
+
+    private final SealedPlans plans;
+    private final long generation;
+    private final List<String> names = new ArrayList<>();
+    private String next = "";
+    private boolean complete;
+
+    WaitingEndpoints(SealedPlans plans, long generation) {
+      this.plans = plans;
+      this.generation = generation;
+    }
+
+    boolean isComplete() {
+      return complete;
+    }
+
+    /// Continues reading, for at least one page. A large plan has hundreds of pages, and a small
+    /// new plan must not wait for all of them.
+    ///
+    /// @param hasNewPlan stops the reading early; the next call continues it
+    /// @return whether all have been read
+    boolean read(BooleanSupplier hasNewPlan) {
+      while (!complete) {
+        SealedPlans.Waiting page = plans.waiting(generation, next);
+        names.addAll(page.endpoints());
+        next = page.next();
+        complete = next.isEmpty();
+        if (!complete && hasNewPlan.getAsBoolean()) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    /// The names that have been read, in canonical order.
+    List<String> names() {
+      return names;
     }
   }
 }

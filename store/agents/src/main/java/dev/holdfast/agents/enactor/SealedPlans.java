@@ -3,8 +3,8 @@ package dev.holdfast.agents.enactor;
 import dev.holdfast.v1.CleanUpResponse;
 import java.util.List;
 
-/// The operations of the store that a pass uses. Every method but the first and the last throws
-/// [PlanGoneException] if clean-up has deleted the plan's contents.
+/// The operations of the store that a pass uses. The methods that read or enact a plan's contents
+/// throw [PlanGoneException] if clean-up has deleted them.
 public interface SealedPlans {
 
   /// The generations of the plans that are sealed now, newest first.
@@ -13,16 +13,16 @@ public interface SealedPlans {
   /// Whether a plan that [#newestFirst] has listed was made because the health of backends changed.
   boolean isFailOver(long generation);
 
-  /// One page of the endpoints that wait for the plan, in canonical order: each has something
-  /// older, or nothing.
+  /// One page of the endpoints that wait for the plan, in canonical order. An endpoint waits if an
+  /// older generation is live there, or none.
   ///
-  /// @param token from the page before; empty for the first one
+  /// @param token the token from the previous page; empty for the first page
   Waiting waiting(long generation, String token);
 
   /// @param next the token of the next page; empty if this is the last one
   record Waiting(List<String> endpoints, String next) {}
 
-  /// Whether the plan is known to be live at this endpoint. It may be so and not be known yet.
+  /// Whether the plan is known to be live at this endpoint. The answer may lag behind the store.
   default boolean isLive(long generation, String endpoint) {
     return false;
   }
@@ -31,17 +31,17 @@ public interface SealedPlans {
   /// there, and no rule refuses it.
   Due due(long generation, List<String> endpoints);
 
-  /// Whether clean-up may find something to do: more sealed plans than it is to keep, or an open
-  /// one that somebody may have given up.
+  /// Whether clean-up may find work: there are more than `keepNewest` sealed plans, or an open plan
+  /// that may have been given up.
   boolean mayNeedCleanUp(int keepNewest);
 
-  /// What is due, and when.
+  /// The result of [#due].
   ///
-  /// @param revision of the store for which this is true
+  /// @param revision the store's revision at which these endpoints were due
   record Due(List<String> endpoints, long revision) {}
 
-  /// Enacts the plan at each of these endpoints on its own. Refused as a whole where they are too
-  /// many of their zone's.
+  /// Enacts the plan at each of these endpoints independently. The call is refused as a whole if it
+  /// changes too many endpoints of one zone.
   EnactmentOutcome enact(long generation, List<String> endpoints);
 
   /// Enacts the plan at all of these endpoints or at none.

@@ -32,7 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// [SealedPlans] that calls a cluster. Used by one enactor, since it keeps the revision for reads.
+/// Implements [SealedPlans] with calls to a cluster. Each enactor needs its own instance, because
+/// it remembers the revision for reads.
 public final class StoredPlans implements SealedPlans {
 
   private final HoldfastClient client;
@@ -52,9 +53,9 @@ public final class StoredPlans implements SealedPlans {
     revision = 0;
   }
 
-  /// Reads locally from any node that has this revision and this enactor's later writes. That takes
-  /// one call where a confirmed read takes up to four. A stale answer can only cause delay, because
-  /// the store checks every write.
+  /// Makes later reads local, at any node that has this revision and this enactor's later writes.
+  /// That takes one call, where a confirmed read takes up to four. A stale answer can only cause
+  /// delay, because the store checks every write.
   void readFrom(long least) {
     revision = Math.max(revision, least);
   }
@@ -164,10 +165,11 @@ public final class StoredPlans implements SealedPlans {
             .addAllEndpoints(endpoints)
             .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
             .build();
-    return verdict(request);
+    return send(request);
   }
 
-  /// A call lists a limited number of names. Above that, the store selects the same endpoints.
+  /// A call can list only a limited number of names. For more, the request asks the store to select
+  /// the same endpoints itself.
   @Override
   public EnactmentOutcome enactTogether(long generation, List<String> endpoints) {
     boolean isWhole = endpoints.size() == sealed.get(generation).getEndpointCount();
@@ -182,10 +184,10 @@ public final class StoredPlans implements SealedPlans {
     } else {
       request.addAllEndpoints(endpoints);
     }
-    return verdict(request.build());
+    return send(request.build());
   }
 
-  private EnactmentOutcome verdict(EnactPlanRequest request) {
+  private EnactmentOutcome send(EnactPlanRequest request) {
     try {
       EnactPlanResponse response = unlessGone(() -> client.plans().enact(request));
       wrote(response.getHeader());
