@@ -259,7 +259,7 @@ class RecordCommandsIT {
     assertThat(LiveNodes.done("records", "list", "--min-revision", "1").out()).contains("test.");
     Cli early = LiveNodes.run("zone", "list", "--min-revision", "1000000000", "--timeout", "500ms");
     assertThat(early.exitCode()).isEqualTo(3);
-    assertThat(early.err()).contains("has come to revision ", "the read asks for 1000000000");
+    assertThat(early.err()).contains("has only reached revision ", "the read asks for 1000000000");
   }
 
   @Test

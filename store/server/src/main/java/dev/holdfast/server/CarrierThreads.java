@@ -5,16 +5,17 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 /// Sets how many virtual threads of a node run at once.
 ///
-/// Java runs one for each processor, until it blocks. On two processors, two calls that stage a
-/// plan or send a large change would then hold up all small calls and the replies of Raft. With
-/// more carrier threads, the operating system shares the processors among them.
+/// By default Java has one carrier thread for each processor, and a virtual thread keeps it until
+/// it blocks. On two processors, two calls that stage a plan or send a large change would then hold
+/// up all small calls and Raft's replies. With more carrier threads, the operating system shares
+/// the processors among them.
 final class CarrierThreads {
 
   static final int FEWEST = 8;
 
   private CarrierThreads() {}
 
-  /// A number that the user has set stays.
+  /// Raises the number of carrier threads, unless the user has set it.
   static void prepare() {
     if (System.getProperty("jdk.virtualThreadScheduler.parallelism") == null) {
       VirtualThreadSchedulerMXBean scheduler =

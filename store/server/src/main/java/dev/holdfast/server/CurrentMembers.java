@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The members as the cluster knows them. A cluster formed by an older version lacks the addresses
-/// where members take calls; this node's own file adds them.
+/// The current members of the cluster. A cluster that an older release has formed does not store
+/// the members' gRPC addresses, so this node's configuration fills them in.
 final class CurrentMembers implements Supplier<Configuration> {
 
   private final Members members;
@@ -26,7 +26,7 @@ final class CurrentMembers implements Supplier<Configuration> {
             .collect(Collectors.toMap(Member::id, Function.identity()));
   }
 
-  /// A configured member, for the replica.
+  /// Converts a configured member to the replica's form.
   static Member member(MemberConfig member) {
     return new Member(
         member.id(),

@@ -1,5 +1,6 @@
 package dev.holdfast.server;
 
+import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.server.call.UnreadableRequests;
 import dev.holdfast.server.config.NodeConfig;
@@ -9,21 +10,35 @@ import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The port that takes calls. They run on virtual threads, so services may wait.
+/// The gRPC port. Calls run on virtual threads, so services may block.
 final class GrpcPort implements AutoCloseable {
 
-  /// Four times the largest request. gRPC itself ends calls with larger messages, and its status
-  /// has no details, so requests just above the limit are received and then refused.
+  /// The largest message that gRPC accepts. It refuses a larger one itself, with a status that has
+  /// no details. So this limit is well above ours, and most oversized requests get our own refusal.
   private static final int INBOUND_OCTETS = 4 * Limits.REQUEST_OCTETS;
 
   private static final int METADATA_OCTETS = 16 << 10;
@@ -50,9 +65,9 @@ final class GrpcPort implements AutoCloseable {
 
   /// Takes calls at `address`.
   ///
-  /// @param credentials by which callers know this node, and it them
+  /// @param credentials how this node and its callers authenticate each other
   /// @param interceptors from the outermost to the innermost
-  /// @param connectionLimit connections open at a time; one client may have half of them
+  /// @param connectionLimit how many connections may be open; one client may have half of them
   static GrpcPort open(
       InetSocketAddress address,
       ServerCredentials credentials,
@@ -114,5 +129,87 @@ final class GrpcPort implements AutoCloseable {
     }
     threads.shutdownNow();
     connections.close();
+  }
+
+  /// Accepts the connections of the gRPC port and limits them, before TLS and gRPC see them.
+  private static final class GrpcConnections implements AutoCloseable {
+
+    private static final Duration HANDSHAKE = Duration.ofSeconds(10);
+
+    private final OpenConnections open;
+    private final EventLoopGroup acceptor = threads("grpc-acceptor", 1);
+    private final EventLoopGroup workers = threads("grpc", 0);
+
+    GrpcConnections(int total) {
+      this.open = new OpenConnections(total, (total + 1) / 2);
+    }
+
+    /// @param count 0 for Netty's default, which depends on the number of processors
+    private static EventLoopGroup threads(String name, int count) {
+      IoHandlerFactory sockets =
+          Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+      return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), sockets);
+    }
+
+    NettyServerBuilder serve(NettyServerBuilder port) {
+      return port.channelFactory(this::listener)
+          .bossEventLoopGroup(acceptor)
+          .workerEventLoopGroup(workers)
+          .handshakeTimeout(HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private ServerChannel listener() {
+      ServerChannel listener =
+          Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+      listener.pipeline().addLast(new Limit(open));
+      return listener;
+    }
+
+    @Override
+    public void close() {
+      acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      workers.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    private static final class Limit extends ChannelInboundHandlerAdapter {
+
+      private final OpenConnections open;
+
+      Limit(OpenConnections open) {
+        this.open = open;
+      }
+
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel connection = (Channel) accepted;
+        Optional<OpenConnections.Connection> place =
+            Optional.ofNullable((InetSocketAddress) connection.remoteAddress())
+                .flatMap(from -> open.add(from.getAddress(), connection::close));
+        if (place.isEmpty()) {
+          connection.unsafe().closeForcibly();
+          return;
+        }
+        connection.closeFuture().addListener(_ -> place.get().closed());
+        connection.pipeline().addFirst(new FirstOctets(place.get()));
+        context.fireChannelRead(accepted);
+      }
+    }
+
+    /// Marks a connection as busy once its client has sent anything.
+    private static final class FirstOctets extends ChannelInboundHandlerAdapter {
+
+      private final OpenConnections.Connection place;
+
+      FirstOctets(OpenConnections.Connection place) {
+        this.place = place;
+      }
+
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object octets) {
+        place.busy();
+        context.pipeline().remove(this);
+        context.fireChannelRead(octets);
+      }
+    }
   }
 }

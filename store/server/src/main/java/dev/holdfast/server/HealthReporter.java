@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports the node's state to gRPC's health service twice a second: the node as a whole serves as
-/// long as it runs, `linearizable` only while it is ready.
+/// Reports the node's state to gRPC's health service twice a second. The node as a whole is
+/// `SERVING` as long as it runs, and the service `linearizable` only while the node is ready.
 final class HealthReporter implements AutoCloseable {
 
   static final String LINEARIZABLE = "linearizable";
@@ -38,15 +38,15 @@ final class HealthReporter implements AutoCloseable {
 
   void begin() {
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
-    look();
+    update();
     thread.scheduleWithFixedDelay(
-        new RepeatedWork("checking readiness", this::look),
+        new RepeatedWork("checking readiness", this::update),
         INTERVAL_MILLIS,
         INTERVAL_MILLIS,
         TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void update() {
     try {
       readiness.look();
       List<String> now = readiness.obstacles();

@@ -1,7 +1,13 @@
 package dev.holdfast.server;
 
+import dev.holdfast.server.call.AccessInterceptor;
+import dev.holdfast.server.call.Authentication;
+import dev.holdfast.server.http.HttpCaller;
 import dev.holdfast.server.http.Page;
 import dev.holdfast.server.metrics.Metrics;
+import dev.holdfast.v1.ClusterServiceGrpc;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +28,7 @@ final class HttpPages {
         "/readyz/dns", _ -> dns(readiness.answersDns()));
   }
 
-  /// Without a leader the node is not ready, and answers DNS all the same.
+  /// A node without a leader is not ready, but still answers DNS. So DNS has a page of its own.
   private static Page dns(boolean answers) {
     return answers ? Page.text(200, "ready") : Page.text(503, "not ready");
   }
@@ -31,5 +37,47 @@ final class HttpPages {
     return obstacles.isEmpty()
         ? Page.text(200, "ready")
         : Page.text(503, known ? "not ready: " + String.join("; ", obstacles) : "not ready");
+  }
+
+  /// Decides which callers may see the metrics and the reasons why the node is not ready: those
+  /// that may read its status.
+  static final class PageAccess {
+
+    private static final String STATUS = ClusterServiceGrpc.getStatusMethod().getFullMethodName();
+
+    private static final Page UNKNOWN_CALLER =
+        Page.text(
+            401,
+            "This page is for callers with a role: show a client certificate, or a token as"
+                + " 'Authorization: Bearer TOKEN'");
+
+    private final Authentication authentication;
+    private final AccessInterceptor gate;
+
+    PageAccess(Authentication authentication, AccessInterceptor gate) {
+      this.authentication = authentication;
+      this.gate = gate;
+    }
+
+    /// The response for a caller that may not see a page; empty if it may.
+    Optional<Page> refusal(HttpCaller visitor) {
+      try {
+        gate.admit(
+            authentication.identify(
+                new Authentication.Shown(
+                    visitor.session(),
+                    visitor.from(),
+                    visitor.authorization(),
+                    Optional.empty(),
+                    false)),
+            STATUS);
+        return Optional.empty();
+      } catch (StatusRuntimeException refused) {
+        return Optional.of(
+            refused.getStatus().getCode() == Status.Code.PERMISSION_DENIED
+                ? Page.text(403, refused.getStatus().getDescription())
+                : UNKNOWN_CALLER);
+      }
+    }
   }
 }

@@ -18,8 +18,8 @@ final class NativeLibraries {
 
   private NativeLibraries() {}
 
-  /// Has Netty use the folder `native` in `data` where the temporary folder cannot hold programs. A
-  /// folder that the user has set stays.
+  /// Makes Netty use the folder `native` in `data` if programs cannot run from the temporary
+  /// folder, unless the user has set a folder.
   static void prepare(Path data) {
     if (holdsPrograms(Path.of(System.getProperty("java.io.tmpdir")))) {
       return;
@@ -33,7 +33,8 @@ final class NativeLibraries {
     }
   }
 
-  /// The system reports no file of a `noexec` mount as executable, whatever its permissions.
+  /// Whether programs can run from `folder`. On a `noexec` mount, the system reports no file as
+  /// executable, whatever its permissions.
   static boolean holdsPrograms(Path folder) {
     try {
       Path probe =

@@ -1,5 +1,12 @@
 package dev.holdfast.server;
 
+import dev.holdfast.replica.NodeStanding;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.server.DnsServer;
@@ -70,14 +77,14 @@ public final class Node implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-  /// Half of what the contract promises, so that a bookmark is never late.
+  /// Half of the interval that the API promises, so that a bookmark is never late.
   private static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(5);
 
-  /// An election takes one round of messages. The timeout is short because a cluster that stops as
-  /// a whole has no node left to elect.
+  /// A transfer of leadership takes one round of messages. The timeout is short, because when a
+  /// whole cluster stops, no node is left to take over.
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(1);
 
-  /// For each so many octets of heap, secondaries can fetch the change of one name.
+  /// The history for incremental zone transfers holds one changed name for this many bytes of heap.
   private static final int HEAP_OCTETS_PER_CHANGED_NAME = 1 << 13;
 
   private final NodeConfig config;
@@ -205,7 +212,7 @@ public final class Node implements AutoCloseable {
             nodeTls.openToAll(),
             shares.http(),
             new Pages(
-                new PageAccess(authentication, gate)::refusal,
+                new HttpPages.PageAccess(authentication, gate)::refusal,
                 HttpPages.of(metrics, readiness),
                 Map.of(
                     Console.PATH,
@@ -377,11 +384,76 @@ public final class Node implements AutoCloseable {
     closed.await();
   }
 
-  /// Hands over the lead, ends watches, answers the calls under way, and closes everything, DNS
-  /// late and the replica last.
+  /// Transfers the leadership, ends the watches, answers the calls under way, and closes all parts
+  /// in the reverse order of their start. So DNS is answered until shortly before the replica
+  /// closes.
   @Override
   public synchronized void close() {
     closing.close();
     closed.countDown();
+  }
+
+  /// Closes the started parts in reverse order. A part that fails to close does not stop the rest.
+  private static final class Closer implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(Closer.class);
+
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    <C extends AutoCloseable> C add(C closeable) {
+      started.push(closeable);
+      return closeable;
+    }
+
+    @Override
+    public void close() {
+      while (!started.isEmpty()) {
+        AutoCloseable last = started.pop();
+        try {
+          last.close();
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+        } catch (Exception failed) {
+          log.warn("{} could not be closed", last, failed);
+        }
+      }
+    }
+  }
+
+  /// Transfers the leadership before a leader stops, so that the other nodes need not wait for an
+  /// election timeout. The node still accepts calls meanwhile, and forwards changes.
+  private static final class LeadershipTransfer implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(LeadershipTransfer.class);
+
+    private final Replica replica;
+    private final Duration timeout;
+
+    /// @param timeout how long the transfer may take; the node stops afterwards in any case
+    LeadershipTransfer(Replica replica, Duration timeout) {
+      this.replica = replica;
+      this.timeout = timeout;
+    }
+
+    @Override
+    public void close() {
+      if (replica.standing().role() != NodeStanding.Role.LEADER
+          || replica.members().configuration().voters().size() < 2) {
+        return;
+      }
+      try {
+        String successor =
+            replica
+                .members()
+                .transfer(Optional.empty(), timeout)
+                .orTimeout(2 * timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        log.info("Transferred leadership to {} before stopping", successor);
+      } catch (CompletionException kept) {
+        log.info(
+            "Leadership was not transferred before stopping; the others will elect a leader: {}",
+            kept.getCause().getMessage());
+      }
+    }
   }
 }

@@ -15,18 +15,16 @@ import java.util.stream.Stream;
 
 /// Decides whether the node answers DNS and whether it is ready for reads and changes.
 ///
-/// A node is ready once it has applied everything that was acknowledged. It proves this once after
-/// the start and once after each loss of its leader.
+/// A node is ready once it has applied everything that was acknowledged. It confirms this with the
+/// leader once after its start, and once after each loss of its leader.
 ///
-/// DNS needs less: it answers from what the node holds, with or without a leader, until
-/// `dns.max_age`. Only a node that has just started holds its answers back, because its disk may be
-/// behind: until it has caught up, or has been without a leader for `dns.start_wait`. Where leaders
-/// come and go, for example because another node crashes again and again, it waits at most [#WAITS]
-/// times that without a leader in total.
+/// DNS needs less. It is answered from the node's state with or without a leader, until that state
+/// is older than `dns.max_age`. Only a node that has just started holds its answers back, because
+/// the data on its disk may be outdated. It waits until it has caught up, or until it has had no
+/// leader for `dns.start_wait`. If leaders come and go, for example because another node keeps
+/// crashing, it waits until its time without a leader adds up to [#WAITS] times that setting.
 public final class NodeReadiness {
 
-  /// How many times `dns.start_wait` a node that has just started is without a leader, in all, when
-  /// it answers DNS.
   private static final int WAITS = 4;
 
   private final Supplier<NodeStanding> standing;
@@ -48,7 +46,7 @@ public final class NodeReadiness {
   private volatile boolean answersDns;
   private volatile List<String> obstacles = List.of("the node is starting");
 
-  /// @param upToDate begins to prove that the node has applied everything
+  /// @param upToDate completes when the node has applied everything that was acknowledged before
   /// @param durable the state that DNS is answered from
   /// @param nanos the monotonic clock
   NodeReadiness(
@@ -66,7 +64,7 @@ public final class NodeReadiness {
         nanos);
   }
 
-  /// As above, with the two settings that it goes by.
+  /// Takes the two settings directly instead of from a configuration.
   public NodeReadiness(
       Supplier<NodeStanding> standing,
       Supplier<CompletableFuture<Applied>> upToDate,
@@ -84,7 +82,7 @@ public final class NodeReadiness {
     this.lookedNanos = ledNanos;
   }
 
-  /// Makes the node unready while `more` names obstacles.
+  /// Adds a further source of reasons why the node is not ready.
   NodeReadiness heeding(Supplier<List<String>> more) {
     others = more;
     return this;

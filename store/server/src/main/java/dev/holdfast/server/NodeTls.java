@@ -62,6 +62,7 @@ final class NodeTls implements AutoCloseable {
     return tls;
   }
 
+  /// For the Raft port.
   Optional<PortTls> betweenNodes() {
     return tls.map(own -> new PortTls(own.keyManager(), nodesOnly(own)));
   }
@@ -80,7 +81,7 @@ final class NodeTls implements AutoCloseable {
         .orElseGet(InsecureChannelCredentials::create);
   }
 
-  /// For calls of anyone.
+  /// For the gRPC port, which any caller may use.
   ServerCredentials ofCalls() {
     return tls.<ServerCredentials>map(own ->
             TlsServerCredentials.newBuilder()
@@ -91,7 +92,7 @@ final class NodeTls implements AutoCloseable {
         .orElseGet(InsecureServerCredentials::create);
   }
 
-  /// For pages and DNS.
+  /// For the HTTP port and for DNS over TLS.
   Optional<SSLContext> openToAll() {
     return tls.map(own -> {
       try {

@@ -7,23 +7,23 @@ import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How many connections each port may have open. Each takes one of the process's open files, and
-/// the log and snapshots need files at any time; a node that cannot open one has to stop.
+/// How many connections each port may have open. Each connection takes a file descriptor. The log
+/// and the snapshots need descriptors at any time, and a node that cannot open a file has to stop.
 ///
-/// @param grpc connections of the port for calls
-/// @param http connections of the port for pages
-/// @param dns connections over TCP, and as many over TLS
+/// @param grpc the connections of the gRPC port
+/// @param http the connections of the HTTP port
+/// @param dns the limits for DNS over TCP, which also apply to DNS over TLS
 record PortShares(int grpc, int http, ConnectionLimits dns) {
 
   private static final Logger log = LoggerFactory.getLogger(PortShares.class);
 
   private static final int HTTP = 256;
 
-  /// Files that stay for the node: its log, snapshots and libraries, the port between nodes, and
-  /// connections to others.
+  /// The descriptors that are reserved for the node itself: for its log, snapshots and libraries,
+  /// the Raft port, and its connections to other nodes.
   private static final int OWN_FILES = 512;
 
-  /// One file in this many stays free besides, for connections that are just being closed.
+  /// One eighth of all descriptors also stays free, for connections that are being closed.
   private static final int FREE_PART = 8;
 
   static PortShares of(NodeConfig config) {

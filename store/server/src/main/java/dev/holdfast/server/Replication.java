@@ -31,8 +31,8 @@ final class Replication {
     return new MemoryUse(heap.usedMebibytes() << 20, heap.maxMebibytes() << 20);
   }
 
-  /// Checked here because Ratis reports it in fifty lines, and after it has touched the data
-  /// folder.
+  /// Checks that the Raft port is free. Ratis would report a port in use with fifty lines of log,
+  /// and only after it has touched the data folder.
   private static void checkFree(HostPort raft) {
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);

@@ -243,7 +243,7 @@ class BadInputTest {
                             .build())),
         bad(
             "read.consistency",
-            "no consistency this node knows",
+            "not a consistency level that this node supports",
             node ->
                 node.zones()
                     .getZone(
@@ -253,7 +253,7 @@ class BadInputTest {
                             .build())),
         bad(
             "page.page_token",
-            "no token that a node gave",
+            "not a token that a node has returned",
             node ->
                 node.recordSets()
                     .listRecordSets(
@@ -280,7 +280,7 @@ class BadInputTest {
                             .build())),
         bad(
             "current_first",
-            "beside after_revision",
+            "together with after_revision",
             node ->
                 node.recordSets()
                     .watchRecordSets(

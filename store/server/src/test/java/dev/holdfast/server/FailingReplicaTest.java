@@ -194,7 +194,7 @@ class FailingReplicaTest {
                 one.node().zones().withDeadlineAfter(300, TimeUnit.MILLISECONDS).listZones(ahead));
 
     assertThat(thrown.getStatus().getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
-    assertThat(thrown).hasMessageContaining("Node n1 has come to revision");
+    assertThat(thrown).hasMessageContaining("Node n1 has only reached revision");
   }
 
   @Test

@@ -84,9 +84,9 @@ class BindRulesTest {
         .extracting(change -> change.owner().toString())
         .containsExactlyInAnyOrder("example.", "pool.example.", "_dmarc.example.");
     assertThat(result.refused().get(DomainName.of("a_b.example.")))
-        .contains("a_b.example. is no host name", "check-names");
+        .contains("a_b.example. is not a host name", "check-names");
     assertThat(result.refused().get(DomainName.of("mail.example.")))
-        .contains("mail_1.example. is no host name");
+        .contains("mail_1.example. is not a host name");
     assertThat(result.refused().get(DomainName.of("many.example.")))
         .contains("101 A records", "max-records-per-type");
   }

@@ -29,12 +29,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The requests of one connection, answered one after the other. No more is read meanwhile.
+/// Answers the requests of one connection, one after the other. It reads no further requests while
+/// it answers one.
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
 
-  /// How long a client may take for a whole request, the time before it included.
+  /// How long a client may take for a whole request, including the idle time before it.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
   private final HttpHandler handler;
@@ -45,7 +46,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private RequestBody body;
   private boolean answering;
 
-  /// What the client has sent behind the request that is being answered.
+  /// The data that the client has sent after the request that is being answered.
   private final Queue<HttpObject> held = new ArrayDeque<>();
 
   private Optional<Future<?>> timeout = Optional.empty();

@@ -81,7 +81,7 @@ public final class HttpExchange {
     send(new DefaultHttpContent(Unpooled.wrappedBuffer(part)));
   }
 
-  /// Ends the response. A request without one loses its connection.
+  /// Ends the response. If the handler has sent none, the connection is closed.
   void end() throws IOException {
     switch (state) {
       case UNANSWERED -> channel.close();

@@ -48,8 +48,8 @@ public final class HttpPort implements AutoCloseable {
     this.listener = listen(address);
   }
 
-  /// @param tls protects the port; absent where nothing does
-  /// @param connections open at a time; one client may have half of them
+  /// @param tls empty for plain HTTP
+  /// @param connections how many may be open; one client may have half of them
   public static HttpPort open(
       InetSocketAddress address, Optional<SSLContext> tls, int connections, HttpHandler handler) {
     return new HttpPort(address, tls, connections, handler);

@@ -8,9 +8,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests for a few pages, and hands on those for a folder.
+/// Answers requests for single pages, and passes requests for a folder to its handler.
 ///
-/// @param refusal the response for a caller that may see no more than anonymous callers do
+/// @param refusal returns the response for a caller who may not see details, and otherwise empty
 /// @param pages by path; each gets the refusal for its caller, if any
 /// @param folders by path; each answers every request at and below its path
 public record Pages(

@@ -19,7 +19,7 @@ final class RequestBody {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  /// Octets that the bodies of all connections hold together.
+  /// The limit on the bytes that the bodies of all connections hold together.
   static final class Quota {
 
     /// Bodies are held before their callers are known, so they get a small part of the heap.
@@ -66,7 +66,8 @@ final class RequestBody {
     excess = Optional.of(reason);
   }
 
-  /// Gives its room back. Called when its request has been answered or its connection has ended.
+  /// Returns the body's bytes to the quota. Called when the request has been answered or its
+  /// connection has ended.
   void release() {
     quota.held.addAndGet(-octets.size());
     octets = new ByteArrayOutputStream();

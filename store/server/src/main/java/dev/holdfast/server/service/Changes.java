@@ -51,14 +51,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Puts changes through the log and returns their outcomes. Changes reach the leader's instance
-/// only; other nodes pass them on.
+/// Submits changes to the replicated log, and returns their outcomes. Every service that changes
+/// the store goes through this class. It runs on the leader, because other nodes forward such
+/// calls.
+///
+/// [#answer] responds asynchronously, and serves the frequent writes of record sets. [#make] waits
+/// for the outcome. [#begin] submits a change and lets the caller wait later, so that several can
+/// be under way.
 final class Changes {
 
   private static final Duration RETRY_AFTER = Duration.ofMillis(200);
 
-  /// How far the clocks of two leaders may differ without harm: one leader's clock stamps the
-  /// replies, and another's decides whether they reach back far enough.
+  /// How far the clocks of two leaders may differ without harm. One leader's clock stamps the
+  /// stored replies, and another's decides whether they reach back to a request's first attempt.
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private final Replica replica;
@@ -69,7 +74,7 @@ final class Changes {
   private final Executor answering =
       new SerialExecutor(Executors.newVirtualThreadPerTaskExecutor());
 
-  /// @param limits of the zones' secondaries
+  /// @param limits checks changes against the limits of the zones' secondaries
   /// @param refusedRules receives the rule of every refusal
   Changes(
       Replica replica,
@@ -96,7 +101,7 @@ final class Changes {
 
   /// Puts `command`, made from `message`, through the log and waits for the outcome.
   ///
-  /// @param expected the outcome of this command when it is not refused
+  /// @param expected the type of the command's outcome if it is not refused
   <O extends Outcome> Accepted<O> make(Message message, Command command, Class<O> expected) {
     var header = message.getDescriptorForType().findFieldByName("header");
     return begin(request(message, (RequestHeader) message.getField(header), command), expected)
@@ -114,7 +119,7 @@ final class Changes {
     caller.onCompleted();
   }
 
-  /// `command` with its caller and the request id of `message`.
+  /// Wraps `command` in a request, with the caller and the request id.
   Request request(Message message, RequestHeader header, Command command) {
     Instant now = replica.clock().now();
     RequestKeys.triedFor(header, now)
@@ -123,8 +128,9 @@ final class Changes {
     return new Request(key(message, header, caller), caller, reason(header.getReason()), command);
   }
 
-  /// The key of a request; that of an older release if one has carried the request out, so that its
-  /// caller gets the outcome during an upgrade too.
+  /// The key by which the store recognizes a repeated request. If an older release has already
+  /// carried this request out, it is that release's form of the key, so that the caller gets the
+  /// stored outcome during an upgrade too.
   private Optional<Request.Key> key(Message message, RequestHeader header, String caller) {
     Optional<Request.Key> key = RequestKeys.of(message, header, caller);
     State now = replica.applied().state();
@@ -134,8 +140,8 @@ final class Changes {
         .or(() -> key);
   }
 
-  /// A request may have been carried out the first time, and its reply be forgotten since. To carry
-  /// it out now would put it over whatever came after.
+  /// Refuses a retry that is older than the store's memory of outcomes. The first attempt may have
+  /// been carried out, and carrying it out again could overwrite later changes.
   private void requireRemembered(String id, Duration triedFor, Instant now) {
     Instant firstSent = now.minus(triedFor).minus(CLOCKS_DIFFER);
     RequestTable requests = replica.applied().state().requests();
@@ -149,9 +155,9 @@ final class Changes {
     return begin(Request.of(CallerInterceptor.name(), command), expected).get();
   }
 
-  /// Puts a command that is harmless to repeat into the log, behind those begun before.
+  /// Submits a command that is harmless to repeat. It enters the log after those submitted before.
   ///
-  /// @return waits for the outcome, and throws if the command failed
+  /// @return a supplier that waits for the outcome, and throws if the command failed
   <O extends Outcome> Supplier<Accepted<O>> begin(Command command, Class<O> expected) {
     return begin(Request.of(CallerInterceptor.name(), command), expected);
   }
@@ -192,7 +198,8 @@ final class Changes {
         });
   }
 
-  /// How a plan is to name `owner` of the zone at `apex`: a zone within that one may answer for it.
+  /// The name under which a plan must list `owner` of the zone `apex`. If an inner zone answers for
+  /// that name, it is the outer side of the zone cut.
   DomainName nameIn(DomainName apex, DomainName owner) {
     State now = replica.applied().state();
     return now.hasZoneRules()
@@ -201,11 +208,11 @@ final class Changes {
         : owner;
   }
 
-  /// Puts `request` through the log and sends what `response` makes of the outcome. Returns before
-  /// that: small changes come in great numbers, and a waiting thread for each would cost as much as
-  /// all the rest.
+  /// Submits `request`, and later sends the result of `response` to the caller. It returns without
+  /// waiting, because small changes come in great numbers, and a waiting thread for each would cost
+  /// as much as all other work for them.
   ///
-  /// @param expected the outcome of its command when it is not refused
+  /// @param expected the type of the command's outcome if it is not refused
   <R, O extends Outcome> void answer(
       MethodDescriptor<?, R> method,
       StreamObserver<R> caller,
@@ -230,7 +237,7 @@ final class Changes {
             answering);
   }
 
-  /// A copy of a future has its failure from that, in a wrapping of its own.
+  /// Unwraps the failure of a dependent future.
   private static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
   }
@@ -239,7 +246,7 @@ final class Changes {
     return limits;
   }
 
-  /// Puts `request` on its way into the log, behind those begun before.
+  /// Submits `request`, and returns a supplier that waits for its outcome.
   <O extends Outcome> Supplier<Accepted<O>> begin(Request request, Class<O> expected) {
     judge(request);
     WaitLimit timeout = WaitLimit.ofThisCall();
@@ -266,8 +273,8 @@ final class Changes {
         .withWarnings(IgnoredRecords.warnings(request.command(), after));
   }
 
-  /// Keeps callers without a role from filling the log; the check that counts is the one in the log
-  /// entry.
+  /// Checks the caller's roles before the request enters the log, so that callers without a role
+  /// cannot fill it. The decisive check happens when the log entry is applied.
   void judge(Request request) {
     State now = replica.applied().state();
     Permissions.judge(now, request.caller(), request.command())
@@ -286,8 +293,9 @@ final class Changes {
         .toException();
   }
 
-  /// Whether the caller made this request before, and may read its outcome: that takes any role, as
-  /// for `GetOutcome`. The roles may have changed since, maybe by this very request.
+  /// Whether this repeats an earlier request whose outcome the caller may read. As for
+  /// `GetOutcome`, any role is enough. The caller's roles may have changed since, perhaps through
+  /// this very request.
   private static boolean mayRepeat(State now, Request request) {
     return request
             .key()

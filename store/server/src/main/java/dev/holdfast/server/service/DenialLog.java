@@ -13,7 +13,7 @@ final class DenialLog {
 
   private final LogLimit limit;
 
-  /// @param nanos since some moment
+  /// @param nanos a clock like [System#nanoTime]
   DenialLog(LongSupplier nanos) {
     this.limit = new LogLimit(nanos);
   }

@@ -6,8 +6,8 @@ import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.server.call.CallerInterceptor;
 
-/// Applies a command to the state of a read and drops the new state, so a preview follows the same
-/// rules as the change.
+/// Applies a command to the state of a read, and discards the new state. A preview thus follows
+/// exactly the same rules as the real change.
 final class DryRun {
 
   private DryRun() {}

@@ -29,14 +29,14 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
     }
   }
 
-  /// A place in the order, as a page's token names it.
+  /// A position in the listing, as a page token stores it.
   record Place(DomainName owner, DomainName zone) {
     static Place parse(String text) {
       String[] parts = text.split(" ", 2);
       return new Place(DomainName.of(parts[0]), DomainName.of(parts[parts.length - 1]));
     }
 
-    /// A name's text never holds a space that is not escaped.
+    /// A space can separate the two names, because a name's text has only escaped spaces.
     @Override
     public String toString() {
       return owner + " " + zone;
@@ -61,7 +61,7 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
 
   private EndpointListing() {}
 
-  /// @param after the place to go on after; absent to begin at the beginning
+  /// @param after the position to continue after; absent for the first page
   static EndpointListing of(State state, EndpointSelection selected, Optional<Place> after) {
     EndpointListing listing = new EndpointListing();
     for (Zone zone : state.zones().all()) {
@@ -91,7 +91,7 @@ final class EndpointListing implements Iterator<EndpointListing.Entry> {
         .iterator();
   }
 
-  /// Few names of many: each is looked up, rather than all the zone looked through.
+  /// Looks up each of a few names, which is cheaper than scanning the zone.
   private static Iterator<Map.Entry<DomainName, Endpoint>> named(
       Zone zone, Set<DomainName> names, Optional<DomainName> start, boolean inclusive) {
     TreeMap<DomainName, Endpoint> found = new TreeMap<>();

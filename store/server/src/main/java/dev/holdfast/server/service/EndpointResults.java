@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The result of an enactment for each endpoint: the outcome lists the refused ones, and the plan
-/// is live at all others.
+/// Builds the result of an enactment for each endpoint. The outcome lists only the refused
+/// endpoints; the plan is live at all others.
 final class EndpointResults {
 
   private EndpointResults() {}
 
-  /// @param revision of the enactment
-  /// @param after a state in which it has happened, or a later one
+  /// @param revision the revision of the enactment
+  /// @param after the state after the enactment, or a later one
   static List<Verdict> of(
       Command.EnactPlan command, Outcome.PlanEnacted outcome, long revision, State after) {
     Map<DomainName, List<Refusal>> refused = byEndpoint(outcome.refused());
@@ -73,9 +73,10 @@ final class EndpointResults {
         .build();
   }
 
-  /// The counts decide, unless there are some of both: then the endpoint's history has the revision
-  /// that made the plan live. It is dropped after many newer contents; by then the plan is no
-  /// longer live, and either result is right.
+  /// Whether this call made the plan live at `owner`, rather than an earlier one. The counts decide
+  /// if one of them is zero. Otherwise the endpoint's history has the revision at which the plan
+  /// went live. If the history has dropped that entry, the plan is no longer live, and either
+  /// result is right.
   private static boolean isByThisCall(
       DomainName owner, Outcome.PlanEnacted outcome, long revision, State after) {
     if (outcome.enacted() == 0 || outcome.alreadyLive() == 0) {

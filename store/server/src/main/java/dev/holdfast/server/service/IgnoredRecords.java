@@ -9,12 +9,13 @@ import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.util.List;
 
-/// Warns of records that a change left out, because the nodes make them for the zones they sign.
+/// Warns about records that a change left out, because the nodes make such records themselves for
+/// the zones that they sign.
 final class IgnoredRecords {
 
   private IgnoredRecords() {}
 
-  /// Enactors read no warnings, and their plans are large.
+  /// Enactments are not checked, because enactors do not read warnings and plans are large.
   static List<String> warnings(Command command, State after) {
     if (command instanceof Command.EnactPlan) {
       return List.of();

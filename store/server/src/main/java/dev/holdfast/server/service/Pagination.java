@@ -17,9 +17,9 @@ import java.util.function.Function;
 
 /// One page of a list that is in a fixed order.
 ///
-/// A token contains the key of the last entry, so entries added or removed between two pages
-/// neither repeat nor hide others, and a digest of the request, so that it is refused with another
-/// request.
+/// A page token contains the key of the previous page's last entry, so entries that are added or
+/// removed between pages neither repeat nor hide others. It also contains a digest of the request,
+/// so that it is refused with another request.
 ///
 /// @param after the key to continue after; absent on the first page
 record Pagination(int size, Optional<String> after, String request) {
@@ -55,7 +55,7 @@ record Pagination(int size, Optional<String> after, String request) {
     return Optional.of(text.substring(REQUEST_DIGITS));
   }
 
-  /// The key to go on after, as `parser` reads it; absent on the first page.
+  /// The key to continue after, converted by `parser`; absent on the first page.
   <K> Optional<K> afterAs(Function<String, K> parser) {
     try {
       return after.map(parser);
@@ -73,16 +73,17 @@ record Pagination(int size, Optional<String> after, String request) {
   }
 
   private static StatusRuntimeException noToken(Field field) {
-    return field.invalid("is no token that a node gave; leave it out for the first page");
+    return field.invalid(
+        "is not a token that a node has returned; leave it out for the first page");
   }
 
-  /// @param nextToken empty when these were the last
+  /// @param nextToken empty on the last page
   record Filled<M>(List<M> messages, String nextToken) {}
 
   /// Fills the page from `entries`, which begin after [#after].
   ///
-  /// @param key an entry's place in the order
-  /// @param message the entry as a message; absent to leave it out
+  /// @param key returns an entry's position in the order
+  /// @param message converts an entry, or returns empty to leave it out
   <T, M extends MessageLite> Filled<M> fill(
       Iterator<T> entries, Function<T, String> key, Function<T, Optional<M>> message) {
     List<M> messages = new ArrayList<>();

@@ -26,12 +26,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The state machine's judgement of a plan.
+/// The result of a trial enactment of a plan.
 ///
-/// @param whole the refusals of the change as a whole
-/// @param refused the refusals of each refused endpoint, less those that only the fence refuses
+/// @param whole the refusals that concern the change as a whole
+/// @param refused the refusals by endpoint, without the endpoints that only the fence refuses
 /// @param stale how many endpoints only the fence refuses
-/// @param endpoints the judged endpoints, with their contents in the plan
+/// @param endpoints the selected endpoints, with their contents in the plan
 /// @param alreadyLive at how many of them the plan is live
 record PlanDiff(
     ReadState moment,
@@ -47,7 +47,8 @@ record PlanDiff(
   private static final Set<String> OF_ENDPOINTS =
       Set.of(Rule.STALE_GENERATION, Rule.NO_SUCH_ZONE, Rule.FROZEN, Guards.CNAME_ALONE);
 
-  /// @param refusals of enacting the plan where `fence` lets it, none of them [#isOfRequest]
+  /// @param refusals the refusals of the trial at the endpoints that `fence` lets pass. None of
+  ///   them may be [#isOfRequest]
   static PlanDiff of(
       ReadState moment,
       Command.EnactPlan command,
@@ -74,7 +75,7 @@ record PlanDiff(
         ByteString.copyFrom(ReviewDigest.digest(moment.state(), plan, command.scope()).toBytes()));
   }
 
-  /// Whether the request makes no sense, so that there is nothing to compare.
+  /// Whether the refusal concerns the request itself, so that there is no diff to show.
   static boolean isOfRequest(Refusal refusal) {
     return !OF_ENDPOINTS.contains(refusal.rule()) && !Guards.LIFTABLE.contains(refusal.rule());
   }

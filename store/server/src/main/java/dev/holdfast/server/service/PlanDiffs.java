@@ -17,16 +17,16 @@ import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
 
-/// Shows what enacting a plan would do: the state machine enacts it on the current state, and the
-/// new state is dropped.
+/// Shows what enacting a plan would do. The state machine enacts the plan on the current state, and
+/// the new state is discarded.
 final class PlanDiffs {
 
   private final Reads reads;
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
 
-  /// The last comparison, so that further pages need not judge the whole plan again. A soft
-  /// reference, because it holds a whole state.
+  /// The last diff, so that further pages need no new trial of the whole plan. The reference is
+  /// soft, because the diff holds a whole state.
   private volatile SoftReference<PlanDiff> last = new SoftReference<>(null);
 
   PlanDiffs(Reads reads, ResponseHeaders headers, SecondaryLimits limits) {
@@ -86,9 +86,9 @@ final class PlanDiffs {
     Plan plan = PlanReads.find(state, command.generation());
     PlanFence fence = PlanFence.of(state, plan, command.scope());
     List<Refusal> refusals = DryRun.outcome(moment, fence.ofWaiting(command)).refusals();
-    List<Refusal> senseless = refusals.stream().filter(PlanDiff::isOfRequest).toList();
-    if (!senseless.isEmpty()) {
-      throw Refusals.failure(new Outcome.Refused(senseless), command, state, headers.of(moment))
+    List<Refusal> ofRequest = refusals.stream().filter(PlanDiff::isOfRequest).toList();
+    if (!ofRequest.isEmpty()) {
+      throw Refusals.failure(new Outcome.Refused(ofRequest), command, state, headers.of(moment))
           .toException();
     }
     return PlanDiff.of(moment, command, (Plan.Sealed) plan, fence, refusals);

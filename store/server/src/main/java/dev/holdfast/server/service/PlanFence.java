@@ -10,13 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The result of the fence for a whole plan. Most plans are old, and newer contents are live at
-/// their endpoints. Judging such a plan in full would create a refusal for each endpoint.
+/// Applies the fence to a whole plan ahead of a trial enactment. Most plans are old, and newer
+/// contents are live at their endpoints. A full trial of such a plan would create a refusal for
+/// each endpoint.
 ///
-/// @param waiting the endpoints to judge: those that the plan can still change, or any one where
-///   there are none; absent where all are to be judged
+/// @param waiting the endpoints for the trial: those that the plan can still change, or an
+///   arbitrary one if there are none. Absent if the command's own scope is to be used
 /// @param live at how many endpoints the plan is live
-/// @param stale how many others have something newer
+/// @param stale at how many other endpoints a newer generation is live
 record PlanFence(Optional<List<DomainName>> waiting, long live, long stale) {
 
   static PlanFence of(State state, Plan plan, Command.Scope scope) {
@@ -49,7 +50,7 @@ record PlanFence(Optional<List<DomainName>> waiting, long live, long stale) {
       }
     }
     if (waiting.isEmpty()) {
-      // What is wrong with the request itself shows at any endpoint.
+      // One endpoint is enough to find the refusals that concern the request itself.
       DomainName any = plan.contents().endpoints().keySet().iterator().next();
       waiting.add(any);
       stale -= isLive(state.zones().at(any), plan) ? 0 : 1;
@@ -75,7 +76,7 @@ record PlanFence(Optional<List<DomainName>> waiting, long live, long stale) {
         .isPresent();
   }
 
-  /// `command` at the endpoints that it can change.
+  /// Restricts `command` to the endpoints that it can change.
   Command.EnactPlan ofWaiting(Command.EnactPlan command) {
     return waiting.map(endpoints -> at(command, endpoints)).orElse(command);
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /// The state that a read is answered from.
 ///
-/// @param index the last log entry in it; 0 where there is none yet
-/// @param now the store's time at the read, because a state may be old when nothing changes
+/// @param index the index of the last log entry in the state, or 0 if there is none
+/// @param now the store's time at the read. The state's own clock lags while nothing changes
 /// @param age time since the node's last contact with a leader, for reads that accept an older
 ///   state
 record ReadState(long index, State state, Instant now, Optional<Duration> age) {

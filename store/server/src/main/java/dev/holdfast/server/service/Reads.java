@@ -2,26 +2,40 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.replica.NodeStanding;
+import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.read.SharedRounds;
+import dev.holdfast.server.call.Lane;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.watch.RecentChanges;
+import dev.holdfast.v1.ClusterServiceGrpc;
+import dev.holdfast.v1.ConfirmRequest;
+import dev.holdfast.v1.ConfirmResponse;
 import dev.holdfast.v1.ReadOptions;
+import io.grpc.Channel;
+import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
-/// Finds the moment from which a read may be answered.
+/// Finds the state from which a read may be answered. For a linearizable read, the leader first
+/// confirms that the state is up to date. A local read only waits for the revision that it asks
+/// for.
 final class Reads {
 
-  /// How often a read that waits for a revision checks the state: an installed snapshot moves it on
-  /// without a change event.
-  private static final Duration LOOK = Duration.ofMillis(250);
+  /// How often a read that waits for a revision checks the state again. Installing a snapshot
+  /// advances the state without a change event.
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final Duration RETRY_AFTER = Duration.ofMillis(200);
 
@@ -45,22 +59,23 @@ final class Reads {
         yield ReadState.confirmed(
             confirmed.state().revision() >= options.getMinRevision()
                 ? confirmed
-                : reached(options.getMinRevision(), timeout),
+                : awaitRevision(options.getMinRevision(), timeout),
             replica.clock().now());
       }
       case CONSISTENCY_LOCAL -> {
         // Read before the state, so the state is at least as new.
         Duration age = replica.standing().sinceLeader();
         yield ReadState.local(
-            reached(options.getMinRevision(), timeout), replica.clock().now(), age);
+            awaitRevision(options.getMinRevision(), timeout), replica.clock().now(), age);
       }
       case UNRECOGNIZED ->
-          throw Field.of("read.consistency").invalid("is no consistency this node knows");
+          throw Field.of("read.consistency")
+              .invalid("is not a consistency level that this node supports");
     };
   }
 
-  /// The log index that a linearizable read which begins now must have been applied up to. For
-  /// other nodes; asks none of them, which could ask back.
+  /// Confirms a linearizable read for another node, and returns the log index that it must have
+  /// applied. This node asks no other node in turn, which could form a cycle.
   long confirmHere() {
     return confirmed(replica.confirm(), WaitLimit.ofThisCall());
   }
@@ -92,21 +107,21 @@ final class Reads {
         .toException();
   }
 
-  private Applied reached(long revision, WaitLimit timeout) {
+  private Applied awaitRevision(long revision, WaitLimit timeout) {
     Applied applied = replica.applied();
-    // The last tenth of the caller's time is kept for the response: after its deadline a caller
-    // gets no reason.
+    // The last tenth of the caller's time is kept for the response. After its deadline, the caller
+    // would not receive the reason for the failure.
     Duration forResponse = timeout.left().dividedBy(10);
     while (applied.state().revision() < revision) {
       Duration left = timeout.left().minus(forResponse);
       if (!left.isPositive()) {
         throw new Failure.TooLate(
-                "Node %s has come to revision %d only, and the read asks for %d"
+                "Node %s has only reached revision %d, and the read asks for %d"
                     .formatted(replica.standing().node(), applied.state().revision(), revision))
             .toException();
       }
       SerialExecutor.pass();
-      changes.awaitAfter(applied.state().revision(), shorter(LOOK, left));
+      changes.awaitAfter(applied.state().revision(), shorter(POLL_INTERVAL, left));
       applied = replica.applied();
     }
     return applied;
@@ -114,5 +129,69 @@ final class Reads {
 
   private static Duration shorter(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
+  }
+
+  /// Asks the leader, which may be this node, for the log index that this node must have applied
+  /// before it answers a linearizable read.
+  private static final class LeaderConfirmation implements Supplier<CompletableFuture<Long>> {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final Replica replica;
+    private final Peers peers;
+
+    LeaderConfirmation(Replica replica, Peers peers) {
+      this.replica = replica;
+      this.peers = peers;
+    }
+
+    @Override
+    public CompletableFuture<Long> get() {
+      NodeStanding now = replica.standing();
+      if (now.leader().isEmpty()) {
+        return CompletableFuture.failedFuture(new NotLeaderException("no leader is known"));
+      }
+      String leader = now.leader().get();
+      if (leader.equals(now.node())) {
+        return replica.confirm();
+      }
+      Optional<Channel> channel = peers.channelTo(leader, Lane.FAST);
+      return channel.isPresent()
+          ? ask(channel.get(), now.node())
+          : CompletableFuture.failedFuture(
+              new NotLeaderException(
+                  "the leader, %s, has no known gRPC address".formatted(leader)));
+    }
+
+    private static CompletableFuture<Long> ask(Channel channel, String node) {
+      CompletableFuture<Long> answer = new CompletableFuture<>();
+      // Many reads share this call: it must not end with the context of the first of them.
+      Context.ROOT.run(() ->
+          ClusterServiceGrpc.newStub(channel)
+              .withDeadlineAfter(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+              .confirm(ConfirmRequest.newBuilder().setNodeId(node).build(), new Answer(answer)));
+      return answer;
+    }
+
+    private record Answer(CompletableFuture<Long> future)
+        implements StreamObserver<ConfirmResponse> {
+
+      @Override
+      public void onNext(ConfirmResponse response) {
+        future.complete(response.getReadIndex());
+      }
+
+      @Override
+      public void onError(Throwable failure) {
+        future.completeExceptionally(failure);
+      }
+
+      @Override
+      public void onCompleted() {
+        if (!future.isDone()) {
+          future.completeExceptionally(new NotLeaderException("the leader answered with nothing"));
+        }
+      }
+    }
   }
 }

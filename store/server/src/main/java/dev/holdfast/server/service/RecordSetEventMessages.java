@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /// The messages of a watch of record sets. A change that does not fit into one message is split;
 /// all parts but the last are marked as incomplete.
 ///
-/// @param namesOnlyFrom a change of so many endpoints is sent without contents; 0 if none is
+/// @param namesOnlyFrom a change of at least this many endpoints is sent without contents; 0 to
+///   always send contents
 record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom)
     implements WatchStarter.EventMessages<WatchRecordSetsResponse> {
 

@@ -3,16 +3,21 @@ package dev.holdfast.server.service;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.RecordSetRequests;
 import dev.holdfast.server.translation.TransactRequests;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteRecordSetsResponse;
+import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetHistoryResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
@@ -33,6 +38,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Reads, lists, puts, deletes and watches live record sets.
 final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBase {
@@ -82,7 +88,7 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
     observer.onCompleted();
   }
 
-  /// A few names can have many records, and clients limit the size of a response.
+  /// Refuses a response that is larger than clients accept. A few names can have many records.
   private static GetRecordSetsResponse receivable(GetRecordSetsResponse response) {
     if (response.getSerializedSize() > Limits.INBOUND_OCTETS) {
       throw new Failure.OverLimit(
@@ -195,5 +201,55 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
         request.getRead(),
         new RecordSetEventMessages(selected, Integer.toUnsignedLong(request.getNamesOnlyFrom())),
         observer);
+  }
+
+  /// Reads the live contents and the history of one endpoint.
+  private static final class HistoryReads {
+
+    private final Reads reads;
+    private final ResponseHeaders headers;
+
+    HistoryReads(Reads reads, ResponseHeaders headers) {
+      this.reads = reads;
+      this.headers = headers;
+    }
+
+    GetHistoryResponse history(GetHistoryRequest request) {
+      DomainName owner = Names.endpoint(Field.of("name"), request.getName());
+      Pagination page = Pagination.of(request);
+      long before = page.afterAs(Long::valueOf).orElse(Long.MAX_VALUE);
+      ReadState moment = reads.at(request.getRead());
+      Zone zone =
+          moment.state().zones().enclosing(owner).orElseThrow(() -> GuardService.inNoZone(owner));
+      Endpoint endpoint = zone.endpoint(owner).orElseThrow(() -> neverLive(owner));
+      var filled =
+          page.fill(
+              Stream.concat(Stream.of(endpoint.live()), endpoint.history().stream())
+                  .filter(contents -> contents.generation() < before)
+                  .iterator(),
+              contents -> Long.toString(contents.generation()),
+              (Live contents) -> Optional.of(EndpointMessages.live(zone.name(), owner, contents)));
+      GetHistoryResponse.Builder response =
+          GetHistoryResponse.newBuilder()
+              .setHeader(headers.of(moment))
+              .addAllContents(filled.messages())
+              .setNextPageToken(filled.nextToken())
+              .setHistoryLimit(zone.settings().historyLimit());
+      nearest(moment.state().freezes(), zone, owner).ifPresent(response::setFreeze);
+      return response.build();
+    }
+
+    private static Optional<FreezeInForce> nearest(Freezes freezes, Zone zone, DomainName owner) {
+      return FreezeMessages.holding(freezes, Optional.of(zone.name()), owner)
+          .reduce((_, nearer) -> nearer);
+    }
+
+    private static RuntimeException neverLive(DomainName owner) {
+      return new Failure.NotFound(
+              Rule.NOT_IN_HISTORY,
+              "Nothing was ever live at %s; list the record sets to see what is live"
+                  .formatted(owner))
+          .toException();
+    }
   }
 }

@@ -6,7 +6,7 @@ import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ResponseHeader;
 
-/// Makes the header of each response: the state it is from, and the node.
+/// Builds the header of each response, which names the node and the revision that it answers from.
 final class ResponseHeaders {
 
   private final Replica replica;

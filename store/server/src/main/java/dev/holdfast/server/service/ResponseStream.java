@@ -7,8 +7,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A stream of responses at the receiver's speed. A virtual thread of its own sends the messages
-/// and waits while the receiver has no room.
+/// A stream of responses with flow control. A virtual thread of its own sends the messages, and
+/// waits while the receiver is not ready.
 final class ResponseStream<R> {
 
   /// Sends the messages, from first to last; an exception ends the stream with its status.
@@ -24,7 +24,8 @@ final class ResponseStream<R> {
     this.observer = observer;
   }
 
-  /// Lets `source` flow to `observer`; to be called by the service method itself.
+  /// Starts to send the messages of `source` to `observer`. The service method itself must call
+  /// this, because gRPC accepts handlers only there.
   ///
   /// @param method the call's name, for the log
   static <R> void start(String method, StreamObserver<R> observer, Source<R> source) {

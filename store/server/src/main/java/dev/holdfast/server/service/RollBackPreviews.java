@@ -21,8 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Shows which rules would refuse a roll-back, and which endpoints the roll-back of a plan is
-/// about.
+/// Shows which rules would refuse a roll-back, and which endpoints the roll-back of a plan affects.
 final class RollBackPreviews {
 
   private static final int NAMES_LISTED = 100;
@@ -57,7 +56,7 @@ final class RollBackPreviews {
 
   /// What the roll-back of a plan has restored and left.
   ///
-  /// @param generation under which it has restored endpoints
+  /// @param generation the generation under which the endpoints were restored
   /// @param after the state after the roll-back, or a later one
   static Optional<PlanRollBackScope> scope(Command.RollBack command, long generation, State after) {
     return changes(command, after)

@@ -10,15 +10,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// How long the present call may still wait: as long as its caller does, and no longer than nodes
-/// let anything wait.
+/// How long the current call may still wait: until its caller's deadline, but never longer than the
+/// node's own limit.
 ///
-/// @param ofCaller whether it is the caller's deadline that ends it
+/// @param ofCaller whether the limit is the caller's deadline
 record WaitLimit(Deadline deadline, boolean ofCaller) {
 
   private static final Duration LONGEST = Duration.ofSeconds(30);
 
-  /// Made only when it is late: hardly any call is.
+  /// Marks a timeout of this limit, as opposed to one that the future itself failed with.
   private static final class Late extends TimeoutException {
     private static final long serialVersionUID = 1L;
 

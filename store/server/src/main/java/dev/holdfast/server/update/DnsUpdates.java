@@ -2,9 +2,11 @@ package dev.holdfast.server.update;
 
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
+import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
+import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,16 +27,22 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.EDNSOption;
+import org.xbill.DNS.ExtendedErrorCodeOption;
+import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Section;
 
-/// Answers updates: verifies the signature, has the update carried out in the name of the key's
-/// caller, and signs the response.
+/// Answers DNS updates. It verifies the signature, carries the update out in the name of the key's
+/// owner, and signs the response.
 public final class DnsUpdates implements UpdateHandler {
 
   private static final Logger log = LoggerFactory.getLogger(DnsUpdates.class);
 
-  /// Updates carried out at a time. Each takes a thread, and changes of one name overtake each
-  /// other.
+  /// How many updates are carried out at a time. Each takes a thread, and concurrent updates of the
+  /// same name force each other to retry.
   private static final int CONCURRENT = 64;
 
   private static final int ID_OCTETS = 20;
@@ -58,14 +67,14 @@ public final class DnsUpdates implements UpdateHandler {
     this.transaction = transaction;
   }
 
-  /// An update whose sender is known, as far as it can be.
+  /// An update with its sender, as far as that could be identified.
   ///
   /// @param signature signs the response
   private record Received(
       Message message, Client client, String caller, UnaryOperator<byte[]> signature) {}
 
-  /// Verifies signatures on the calling thread: messages that it cannot keep up with then wait in
-  /// the socket, not in memory.
+  /// Verifies the signature on the calling thread. Under overload, messages therefore wait in the
+  /// socket and not in memory.
   @Override
   public CompletableFuture<Reply.Message> answer(byte[] request, Client client) {
     return switch (signatures.verify(request)) {
@@ -101,8 +110,8 @@ public final class DnsUpdates implements UpdateHandler {
     return new Reply.Message(update.signature().apply(response), outcome.rcode(), false);
   }
 
-  /// A repeated message has the same signature, and every other message another one. Forwarders
-  /// give each copy another ID, which is no part of it.
+  /// Derives the request id from a signed message, so that only a repetition of the message gets
+  /// the same id. The message's own ID field is left out, because forwarders change it.
   private static String id(byte[] signed) {
     MessageDigest sum = Digest.sha256();
     sum.update(signed, ID_LENGTH, signed.length - ID_LENGTH);
@@ -157,6 +166,58 @@ public final class DnsUpdates implements UpdateHandler {
                   outcome.rcode(),
                   outcome.reason(),
                   leftOut == 0 ? "" : "; %d more lines were left out".formatted(leftOut)));
+    }
+  }
+
+  /// Writes responses to updates, without their signatures.
+  private static final class UpdateResponse {
+
+    private static final int OTHER = 0;
+    private static final int MAX_REASON = 200;
+
+    private UpdateResponse() {}
+
+    /// The response to a message that cannot be read beyond its header.
+    static byte[] malformed(byte[] request) {
+      return header((request[0] & 0xff) << 8 | request[1] & 0xff, Rcode.FORMERR).toWire();
+    }
+
+    /// Clients with EDNS get the reason as an Extended DNS Error (RFC 8914).
+    static byte[] write(Message request, UpdateOutcome outcome) {
+      Message response = header(request.getHeader().getID(), outcome.rcode());
+      if (request.getSection(Section.ZONE).size() == 1) {
+        response.addRecord(request.getQuestion(), Section.ZONE);
+      }
+      if (request.getOPT() != null) {
+        response.addRecord(
+            new OPTRecord(Transport.UDP_PAYLOAD_OCTETS, 0, 0, 0, reason(outcome)),
+            Section.ADDITIONAL);
+      }
+      return response.toWire();
+    }
+
+    private static Message header(int id, Rcode rcode) {
+      Message response = new Message(id);
+      response.getHeader().setOpcode(Opcode.UPDATE);
+      response.getHeader().setFlag(Flags.QR);
+      response.getHeader().setRcode(rcode.code());
+      return response;
+    }
+
+    private static List<EDNSOption> reason(UpdateOutcome outcome) {
+      String text = outcome.reason();
+      int code =
+          switch (outcome.rcode()) {
+            case REFUSED -> ExtendedError.PROHIBITED;
+            case NOTAUTH -> ExtendedError.NOT_AUTHORITATIVE;
+            case SERVFAIL -> ExtendedError.NOT_READY;
+            default -> OTHER;
+          };
+      return text.isEmpty()
+          ? List.of()
+          : List.of(
+              new ExtendedErrorCodeOption(
+                  code, text.substring(0, Math.min(text.length(), MAX_REASON))));
     }
   }
 }

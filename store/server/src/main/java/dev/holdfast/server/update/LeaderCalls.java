@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Makes transactions at the leader, which may be this node, in the name of a caller that this node
+/// Sends transactions to the leader, which may be this node, in the name of a caller that this node
 /// has identified.
 ///
-/// @param peers with this node among them
+/// @param peers the channels to all members, including this node
 public record LeaderCalls(Supplier<NodeStanding> standing, Peers peers) {
 
   /// @throws io.grpc.StatusRuntimeException if the transaction fails

@@ -16,10 +16,10 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
 
-/// Writes the transaction of an update.
+/// Builds the transaction for an update.
 final class TransactMessage {
 
-  /// The most that a change may name.
+  /// The most overrides that one change may name.
   private static final int MAX_OVERRIDES = 16;
 
   private TransactMessage() {}
@@ -70,7 +70,8 @@ final class TransactMessage {
             && override.endpoints().stream().anyMatch(owner::isWithin);
   }
 
-  /// The valid overrides for names that change: the message cannot name them.
+  /// The valid overrides that may cover the changed names. They are selected here, because a DNS
+  /// message has no way to name them.
   private static Iterable<Long> overrides(State state, UpdateResult.Accepted update) {
     return state.overrides().values().stream()
         .filter(override -> !override.isExpired(state.clock()) && override.usesLeft() > 0)

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The response to an update.
 ///
-/// @param reason of an error, or what of the update was ignored; may be empty
+/// @param reason the cause of an error, or the parts of the update that were ignored; may be empty
 record UpdateOutcome(Rcode rcode, String reason) {
 
   static final UpdateOutcome DONE = new UpdateOutcome(Rcode.NOERROR, "");
@@ -24,7 +24,8 @@ record UpdateOutcome(Rcode rcode, String reason) {
     return new UpdateOutcome(Rcode.SERVFAIL, reason);
   }
 
-  /// Whether a person should know the reason. Clients expect that prerequisites may not hold.
+  /// Whether the outcome is worth a log line. A failed prerequisite is not, because clients expect
+  /// it.
   boolean isNotable() {
     return switch (rcode) {
       case NXDOMAIN, YXDOMAIN, NXRRSET, YXRRSET -> false;

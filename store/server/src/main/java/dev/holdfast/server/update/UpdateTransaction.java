@@ -31,11 +31,11 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/// Makes one transaction of an update.
+/// Carries out an update as one transaction.
 ///
 /// If a name has changed since the update was evaluated, the transaction has no effect, and the
-/// update is evaluated again. Each try has a request id, made from that of the message, so that a
-/// repeated message gets the outcome of the first one.
+/// update is evaluated again. Each attempt has a request id that is derived from the message, so a
+/// repeated message gets the outcome of the first copy.
 public final class UpdateTransaction {
 
   /// Clients repeat a message after 2 to 5 seconds.
@@ -66,7 +66,7 @@ public final class UpdateTransaction {
 
   UpdateOutcome carryOut(Order order) throws InterruptedException {
     Deadline end = Deadline.after(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    String problem = "the names of the update change all the time";
+    String problem = "other changes kept changing the names of the update; try again";
     int overtaken = 0;
     while (!end.isExpired()) {
       try {
@@ -124,8 +124,9 @@ public final class UpdateTransaction {
     };
   }
 
-  /// The leader checks this too; here it keeps strangers from learning what a name holds. Names
-  /// outside the zone are left to the evaluation, which answers NOTZONE.
+  /// Checks the caller's roles. The leader checks them too, but without this check the answers to
+  /// prerequisites would reveal records to callers who may not read them. Names outside the zone
+  /// are left to the evaluation, which answers NOTZONE.
   private static Optional<Refusal> forbidden(State state, Order order) {
     return Stream.concat(
             forbidden(state, order, Section.UPDATE, Role.OPERATOR),

@@ -18,7 +18,7 @@ public final class AuditSignal implements AutoCloseable {
   private final AutoCloseable listening;
   private boolean closed;
 
-  /// How many steps the node has applied since this was made.
+  /// How many steps the node has applied since this object was created.
   private long steps;
 
   private AuditSignal(Replica replica) {
@@ -40,8 +40,8 @@ public final class AuditSignal implements AutoCloseable {
     }
   }
 
-  /// The log as soon as it goes beyond `sequence`; as it is, if that does not happen in time or the
-  /// node is being shut down.
+  /// Returns the audit log as soon as it has an entry after `sequence`. After `timeout`, or if the
+  /// node is shutting down, it returns the log as it is.
   public AuditLog after(long sequence, Duration timeout) {
     long nanos = timeout.toNanos();
     try {
@@ -56,7 +56,7 @@ public final class AuditSignal implements AutoCloseable {
         nanos = awaitStepAfter(seen, nanos);
       }
     } catch (InterruptedException _) {
-      // An interrupt asks the thread to stop: it finds no new entry, and the flag set.
+      // The caller sees no new entry, and finds its interrupt flag set.
       Thread.currentThread().interrupt();
       return log();
     }

@@ -11,9 +11,11 @@ import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.zone.Zone;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.stream.Stream;
 
 /// What one revision changed, as far as watches report it.
@@ -21,14 +23,14 @@ import java.util.stream.Stream;
 /// Changes are kept after the store has dropped the old values. So this holds no reference to a
 /// plan (which has its contents), an endpoint (which has its history) or a zone.
 ///
-/// @param endpoints those that were given new contents
-/// @param gone those that answered until their zone was deleted
-/// @param plans what became of plans
+/// @param endpoints the endpoints that got new contents
+/// @param gone the endpoints that were removed with their zone
+/// @param plans the events of plans
 /// @param rules whether freezes or guards have changed, or an override for enactors was granted
 public record Change(
     long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
 
-  /// An endpoint counts once more for each so many octets of contents.
+  /// An endpoint counts as one more entry for each KiB of its contents.
   private static final int OCTETS_PER_ENTRY = 1 << 10;
 
   public record Enacted(DomainName zone, DomainName owner, Live live) {
@@ -38,7 +40,7 @@ public record Change(
     }
   }
 
-  /// @param generation of its last answers
+  /// @param generation the generation that was live when the zone was deleted
   public record Gone(DomainName zone, DomainName owner, long generation) {}
 
   static Change of(Replica.Step step) {
@@ -62,7 +64,7 @@ public record Change(
     return new Change(step.after().revision(), endpoints, gone, plans, changesRules(step));
   }
 
-  /// The commands that change rules have no events.
+  /// Detects a change of rules by comparing the states, because such commands produce no events.
   private static boolean changesRules(Replica.Step step) {
     State before = step.before();
     State after = step.after();
@@ -79,10 +81,10 @@ public record Change(
         .byName()
         .differences(
             after.zones().byName(),
-            (apex, was, is) -> {
-              if (was.isPresent()
-                  && is.isPresent()
-                  && was.get().settings() != is.get().settings()) {
+            (apex, oldZone, newZone) -> {
+              if (oldZone.isPresent()
+                  && newZone.isPresent()
+                  && oldZone.get().settings() != newZone.get().settings()) {
                 guarded.add(apex);
               }
             });
@@ -125,5 +127,45 @@ public record Change(
         + gone.size()
         + plans.size()
         + (rules ? 1 : 0);
+  }
+
+  /// A compact list of the endpoints that one change gave new contents. The last change is kept
+  /// whatever its size, so this list stores only three references for each endpoint, and creates
+  /// its elements on demand.
+  private static final class EnactedEndpoints extends AbstractList<Change.Enacted>
+      implements RandomAccess {
+
+    private final DomainName[] zones;
+    private final DomainName[] owners;
+    private final Live[] lives;
+
+    EnactedEndpoints(List<Event> events) {
+      int size = 0;
+      for (Event event : events) {
+        size += event instanceof Event.EndpointChanged ? 1 : 0;
+      }
+      zones = new DomainName[size];
+      owners = new DomainName[size];
+      lives = new Live[size];
+      int next = 0;
+      for (Event event : events) {
+        if (event instanceof Event.EndpointChanged(var zone, var owner, var endpoint)) {
+          zones[next] = zone;
+          owners[next] = owner;
+          lives[next] = endpoint.live();
+          next++;
+        }
+      }
+    }
+
+    @Override
+    public Change.Enacted get(int index) {
+      return new Change.Enacted(zones[index], owners[index], lives[index]);
+    }
+
+    @Override
+    public int size() {
+      return lives.length;
+    }
   }
 }

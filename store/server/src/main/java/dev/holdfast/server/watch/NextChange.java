@@ -9,7 +9,8 @@ public sealed interface NextChange {
   /// No change that is watched, up to and including `upTo`.
   record Nothing(long upTo) implements NextChange {}
 
-  /// The changes right after it are no longer remembered; the oldest that is, or will be, is this.
+  /// The changes that follow the revision have been dropped. `oldest` is the oldest revision that a
+  /// watch can still get.
   record Forgotten(long oldest) implements NextChange {}
 
   /// The node is being shut down.

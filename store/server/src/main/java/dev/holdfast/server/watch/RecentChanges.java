@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The last changes this node applied, as many as a bound allows, and always the last one.
+/// The most recent changes that this node has applied, within a limit. The last change is always
+/// kept.
 ///
 /// The apply thread only adds here and never waits. Watches read at their own speed, and fail when
 /// the change they need next has been dropped. [WatchRegistry] wakes them.
@@ -47,8 +48,8 @@ public final class RecentChanges {
     }
   }
 
-  /// Adds an applied step. Called from the first step of the process on: the steps since the newest
-  /// snapshot, which a start applies again, are kept too.
+  /// Adds an applied step. It is called for every step since the process started, so the steps that
+  /// a restart replays after the newest snapshot are kept too.
   public void add(Replica.Step step) {
     beginAt(step.before().revision());
     Change change = Change.of(step);
@@ -69,7 +70,8 @@ public final class RecentChanges {
     }
   }
 
-  /// After a snapshot: this node has not seen the changes between `last` and `revision`.
+  /// Starts anew after a snapshot, because this node has not seen the changes between `last` and
+  /// `revision`.
   private void startAgainAt(long revision) {
     byRevision.clear();
     entries = 0;
@@ -104,7 +106,7 @@ public final class RecentChanges {
     }
   }
 
-  /// Waits until the store has gone beyond `revision`, at most so long.
+  /// Waits until the node's revision is above `revision`, but at most for `timeout`.
   public void awaitAfter(long revision, Duration timeout) {
     lock.lock();
     try {
@@ -113,14 +115,14 @@ public final class RecentChanges {
         nanos = grown.awaitNanos(nanos);
       }
     } catch (InterruptedException _) {
-      // An interrupt asks the thread to stop: it finds no new change, and the flag set.
+      // The caller sees no new change, and finds its interrupt flag set.
       Thread.currentThread().interrupt();
     } finally {
       lock.unlock();
     }
   }
 
-  /// The store's revision here.
+  /// The latest revision that this node has applied.
   long last() {
     lock.lock();
     try {

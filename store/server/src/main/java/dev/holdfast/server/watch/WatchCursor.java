@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 
-/// The position of one watch in the changes, and the span of revisions that may have something for
-/// it. A node keeps nothing else for a watch, however slow its receiver is.
+/// The position of one watch in the changes, and the span of revisions that may match it. A node
+/// keeps nothing else for a watch, however slow its receiver is.
 ///
 /// Its fields are guarded by the lock of [WatchRegistry].
 public final class WatchCursor implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class WatchCursor implements AutoCloseable {
     return watches.next(this, timeout);
   }
 
-  /// A change that may be of interest has been made.
+  /// Notes that the change at `revision` may match, and wakes the watch.
   void concern(long revision) {
     if (revision > position) {
       if (to <= position) {
@@ -77,7 +77,7 @@ public final class WatchCursor implements AutoCloseable {
     return Math.max(position, from - 1);
   }
 
-  /// All up to `revision` is settled.
+  /// Notes that all changes up to `revision` have been handled.
   void advance(long revision) {
     position = Math.max(position, revision);
   }
