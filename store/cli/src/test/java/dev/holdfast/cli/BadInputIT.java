@@ -78,10 +78,10 @@ class BadInputIT {
   static Stream<Arguments> grants() {
     return Stream.of(
         Arguments.of(
-            "'max-remval' is no rule that can be overridden, perhaps 'max-removal'",
+            "'max-remval' is not a rule that can be overridden, perhaps 'max-removal'",
             "--rule max-remval --at a. --for 5m"),
         Arguments.of(
-            "'stale-generation' is no rule that can be overridden; those are",
+            "'stale-generation' is not a rule that can be overridden; those are",
             "--rule stale-generation --at a. --for 5m"),
         Arguments.of("0 s is not in 1 s to 7 d", "--rule never-empty --at a. --for 0s"),
         Arguments.of("8 d is not in 1 s to 7 d", "--rule never-empty --at a. --for 8d"),

@@ -1,12 +1,5 @@
 package dev.holdfast.server;
 
-import dev.holdfast.replica.NodeStanding;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-
-import java.util.ArrayDeque;
-import java.util.Deque;
-
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.server.DnsServer;
@@ -17,6 +10,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.AccessInterceptor;
 import dev.holdfast.server.call.Authentication;
@@ -62,11 +56,15 @@ import dev.holdfast.zone.Zones;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -173,8 +171,8 @@ public final class Node implements AutoCloseable {
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(config, replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
-    Services.Ground ground =
-        new Services.Ground(
+    Services.Dependencies dependencies =
+        new Services.Dependencies(
             replica,
             peers,
             changes,
@@ -191,9 +189,9 @@ public final class Node implements AutoCloseable {
             calls::targetAnswered,
             queries::repliesByRcode,
             keys::secret);
-    Services services = Services.on(ground);
+    Services services = Services.on(dependencies);
     closing.add(
-        new KeyManager(config, replica, keys, ground::askMembers, secondaries::secondaries));
+        new KeyManager(config, replica, keys, dependencies::askMembers, secondaries::secondaries));
     NodeReadiness readiness =
         new NodeReadiness(
                 replica::standing, services::upToDate, replica::durable, config, System::nanoTime)

@@ -190,7 +190,7 @@ class BadInputTest {
             node -> node.overrides().grantOverride(good.toBuilder().clearHeader().build())),
         bad(
             "expires_in",
-            "no override is for ever",
+            "every override must expire",
             node -> node.overrides().grantOverride(good.toBuilder().clearExpiresIn().build())),
         badLife(
             good,
@@ -199,13 +199,13 @@ class BadInputTest {
         badLife(good, "0 s is not in 1 s to 7 d", Duration.newBuilder()),
         badLife(good, "-60 s is not in 1 s to 7 d", Duration.newBuilder().setSeconds(-60)),
         badLife(good, "8 d is not in 1 s to 7 d", Duration.newBuilder().setSeconds(8 * 86_400)),
-        badRule(good, "stale-generation", "is no rule that can be overridden; those are "),
-        badRule(good, "cname-alone", "is no rule that can be overridden; those are "),
-        badRule(good, "frozen", "is no rule that can be overridden; those are "),
-        badRule(good, "*", "is no rule that can be overridden; those are "),
+        badRule(good, "stale-generation", "is not a rule that can be overridden; those are "),
+        badRule(good, "cname-alone", "is not a rule that can be overridden; those are "),
+        badRule(good, "frozen", "is not a rule that can be overridden; those are "),
+        badRule(good, "*", "is not a rule that can be overridden; those are "),
         badRule(good, "nevr-empty", "perhaps 'never-empty' is meant; those are "),
         badRule(good, "Never-Empty", "perhaps 'never-empty' is meant; those are "),
-        badRule(good, "x".repeat(100_000), "is no rule that can be overridden; those are "),
+        badRule(good, "x".repeat(100_000), "is not a rule that can be overridden; those are "),
         badRule(good, "", String.join(", ", Guards.LIFTABLE)),
         bad(
             "rules",

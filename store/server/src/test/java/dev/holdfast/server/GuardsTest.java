@@ -195,7 +195,7 @@ class GuardsTest {
                             .addEndpoints("www.example.")
                             .setExpiresIn(Duration.newBuilder().setSeconds(60))
                             .build()));
-    assertThat(unknown.problem()).contains("'frozen' is no rule", "max-removal", "velocity");
+    assertThat(unknown.problem()).contains("'frozen' is not a rule", "max-removal", "velocity");
   }
 
   @Test

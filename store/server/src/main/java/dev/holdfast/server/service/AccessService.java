@@ -1,9 +1,13 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.AccessMessages;
 import dev.holdfast.server.translation.AccessRequests;
 import dev.holdfast.server.translation.Times;
@@ -29,7 +33,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// Roles and bearer tokens: given, taken, listed; and whether they count.
+/// Grants, revokes and lists roles and tokens, and switches access control on and off.
 final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -139,5 +143,41 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
             .setNextPageToken(filled.nextToken())
             .build());
     observer.onCompleted();
+  }
+
+  /// Converts a grant to and from its text in a page token, such as `PLANNER zone eu.example.
+  /// planner-1`.
+  private static final class GrantKey {
+
+    private static final int PARTS = 4;
+
+    private GrantKey() {}
+
+    static String of(Grant grant) {
+      String scope =
+          switch (grant.scope()) {
+            case Scope.WholeStore() -> "store .";
+            case Scope.OneZone(DomainName apex) -> "zone " + apex;
+            case Scope.Suffix(DomainName name) -> "suffix " + name;
+          };
+      return "%s %s %s".formatted(grant.role().name(), scope, grant.principal());
+    }
+
+    /// @throws IllegalArgumentException if `text` names no grant
+    static Grant parse(String text) {
+      String[] parts = text.split(" ", PARTS);
+      if (parts.length < PARTS) {
+        throw new IllegalArgumentException("not a grant: " + text);
+      }
+      return new Grant(
+          new Principal(parts[3]),
+          Role.valueOf(parts[0]),
+          switch (parts[1]) {
+            case "store" -> Scope.STORE;
+            case "zone" -> new Scope.OneZone(DomainName.of(parts[2]));
+            case "suffix" -> new Scope.Suffix(DomainName.of(parts[2]));
+            default -> throw new IllegalArgumentException("not a scope: " + parts[1]);
+          });
+    }
   }
 }

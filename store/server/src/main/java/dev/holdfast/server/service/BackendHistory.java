@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// When backends went up and down, as this node has seen it since its start. It is no part of the
-/// replicated state.
+/// Records when backends went up and down, as this node has seen it since its start. This history
+/// is not part of the replicated state.
 public final class BackendHistory {
 
   private static final int KEPT = 100;

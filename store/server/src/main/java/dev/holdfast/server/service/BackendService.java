@@ -27,7 +27,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// The health of backends: reported and listed.
+/// Receives the planners' reports on the health of backends, and lists the results.
 final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -95,7 +95,7 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
     observer.onCompleted();
   }
 
-  /// One caller must leave room for the planners of others.
+  /// Limits one caller to half of the planners, so that it leaves capacity for other callers.
   private void requireShare(Command.ReportBackends command) {
     String reporter = command.planner();
     var reports = changes.reports();

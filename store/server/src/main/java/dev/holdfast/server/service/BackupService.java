@@ -15,8 +15,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
 
-/// Streams a backup while it is written, at the receiver's speed. One immutable state is its
-/// source, so all of it is of one moment.
+/// Streams a backup while it is being written, at the receiver's speed. The backup is made from one
+/// immutable state, so it is consistent.
 final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
 
   private static final int PIECE_OCTETS = 256 << 10;
@@ -76,7 +76,7 @@ final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
     }
   }
 
-  /// Octets as messages.
+  /// An output stream that sends its bytes as messages.
   private static final class Pieces extends OutputStream {
 
     private final ResponseStream<SaveBackupResponse> out;
@@ -105,7 +105,7 @@ final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
       }
     }
 
-    /// Sends the piece away; the message keeps its octets.
+    /// Sends the buffer and starts a new one, because the message keeps using the old array.
     private void send() throws IOException {
       var octets = UnsafeByteOperations.unsafeWrap(piece, 0, filled);
       piece = new byte[PIECE_OCTETS];

@@ -68,7 +68,8 @@ final class ChangeLog {
         : "accepted";
   }
 
-  /// The id is in the line once, whether or not the call has it: a call may carry many requests.
+  /// Adds the request id to the line, unless the call's logging context has it already. It may not,
+  /// because one call can make several requests.
   private static LoggingEventBuilder named(LoggingEventBuilder line, Request request) {
     String id = request.key().map(Request.Key::id).orElse("");
     return id.isEmpty() || id.equals(MDC.get(CallLogContext.REQUEST_ID))

@@ -20,20 +20,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The checks whose reports have changed at recent revisions, so that a planner reads only those.
-/// It is no part of the replicated state: a node that lacks the changes since a planner's position
-/// lists the planner's whole report, in pages.
+/// Remembers which health checks had their reports changed at recent revisions, so that a planner
+/// reads only those. This is not part of the replicated state. A node that lacks the changes since
+/// a planner's position returns the planner's whole report instead, in pages.
 final class ChangedChecks {
 
   /// A response ends after the revision or the check with which it reaches this size.
   private static final int RESPONSE_CHARACTERS = 256 << 10;
 
-  /// The changes of one revision are not divided among responses. Larger ones are not kept.
+  /// The changes of one revision are never divided among responses. So a revision with more changes
+  /// than this is not kept.
   private static final int REVISION_CHARACTERS = 512 << 10;
 
   private static final int KEPT_CHARACTERS = 16 << 20;
 
-  /// What is counted for a check beside its text.
+  /// The overhead that is counted for each check besides its text.
   private static final int PER_CHECK = 16;
 
   private final NavigableMap<Long, Changed> byRevision = new TreeMap<>();
@@ -45,11 +46,13 @@ final class ChangedChecks {
 
   private record Changed(Map<String, List<String>> byPlanner, long characters) {}
 
-  /// @param revision up to which the planner has the changes
-  /// @param listedUpTo the last check that it has got, while the whole report is being listed
+  /// How far a planner has read.
+  ///
+  /// @param revision the revision up to which it has all changes
+  /// @param listedUpTo while the whole report is being listed, the last check that it has received
   record Position(long revision, Optional<String> listedUpTo) {
 
-    /// Empty for the empty text.
+    /// Parses a position, or returns empty if `text` is empty.
     static Optional<Position> parse(String text) {
       if (text.isEmpty()) {
         return Optional.empty();
@@ -61,7 +64,8 @@ final class ChangedChecks {
                 Long.parseLong(parts[0]),
                 parts.length == 1 ? Optional.empty() : Optional.of(parts[1])));
       } catch (NumberFormatException _) {
-        throw Field.of("position").invalid("is no position that a node gave; leave it out");
+        throw Field.of("position")
+            .invalid("is not a position that a node has returned; leave it out");
       }
     }
 
@@ -84,7 +88,8 @@ final class ChangedChecks {
     }
   }
 
-  /// The votes of a planner's own caller always count.
+  /// Whether the set of callers whose votes count has changed. That does not matter if all planners
+  /// have one caller, because the votes of a planner's own caller always count.
   private static boolean hasOtherVoters(State before, State after) {
     return !BackendHealth.Voters.of(before).equals(BackendHealth.Voters.of(after))
         && after.backends().byPlanner().keySet().stream()
@@ -104,7 +109,7 @@ final class ChangedChecks {
                 byPlanner.computeIfAbsent(planner, _ -> new ArrayList<>()).add(check));
     long size =
         byPlanner.values().stream().flatMap(List::stream).mapToLong(ChangedChecks::size).sum();
-    // Across a snapshot, a vote may have come and gone that another node has shown.
+    // If a snapshot has skipped revisions, another node may have shown a vote that came and went.
     if (size > REVISION_CHARACTERS || after.revision() > before.revision() + 1) {
       forgetUpTo(after.revision());
     } else if (size > 0) {

@@ -43,7 +43,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   private final Supplier<ClusterSecret> secret;
   private final long startedNanos = System.nanoTime();
 
-  /// @param members as the cluster knows them now
+  /// @param members returns the current members
   /// @param dnsReplies of this node since its start, by response code
   ClusterService(
       Replica replica,

@@ -1,5 +1,7 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.State;
@@ -7,6 +9,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Names;
+import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeResponse;
 import dev.holdfast.v1.FreezeServiceGrpc;
@@ -17,10 +20,13 @@ import dev.holdfast.v1.UnfreezeResponse;
 import dev.holdfast.zone.Zone;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
-/// Freezes: made, listed, taken away.
+/// Freezes and unfreezes the store, zones and endpoints, and lists the freezes.
 final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -120,5 +126,88 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
     return endpoints.isEmpty()
         ? new Command.Held.WholeZone(Names.read(Field.of("zone"), zone))
         : new Command.Held.Endpoints(Names.readDistinct(field, endpoints, 1));
+  }
+
+  /// Lists all freezes in a fixed order: that of the store, then those of zones, then those of
+  /// endpoints.
+  private static final class FreezeListing {
+
+    private FreezeListing() {}
+
+    /// @param by the author, time and reason of the freeze
+    record Listed(Place place, Change by) {
+      FreezeInForce message() {
+        return switch (place) {
+          case Place.OfStore() -> FreezeMessages.store(by);
+          case Place.OfZone(DomainName apex) -> FreezeMessages.zone(apex, by);
+          case Place.OfEndpoint(DomainName owner) -> FreezeMessages.endpoint(owner, by);
+        };
+      }
+    }
+
+    /// A position in the listing, as a page token stores it.
+    sealed interface Place {
+      record OfStore() implements Place {
+        @Override
+        public String toString() {
+          return "store";
+        }
+      }
+
+      record OfZone(DomainName apex) implements Place {
+        @Override
+        public String toString() {
+          return "zone " + apex;
+        }
+      }
+
+      record OfEndpoint(DomainName owner) implements Place {
+        @Override
+        public String toString() {
+          return "endpoint " + owner;
+        }
+      }
+
+      static Place parse(String text) {
+        String[] words = text.split(" ", 2);
+        return switch (words[0]) {
+          case "store" -> new OfStore();
+          case "zone" -> new OfZone(DomainName.of(words[1]));
+          case "endpoint" -> new OfEndpoint(DomainName.ofEndpoint(words[1]));
+          default -> throw new IllegalArgumentException("no place among freezes: " + text);
+        };
+      }
+    }
+
+    /// @param after the position to continue after; absent for the first page
+    static Iterator<Listed> of(Freezes freezes, Optional<Place> after) {
+      Stream<Listed> store =
+          after.isPresent()
+              ? Stream.empty()
+              : freezes.store().stream().map(by -> new Listed(new Place.OfStore(), by));
+      Stream<Listed> zones =
+          switch (after.orElseGet(Place.OfStore::new)) {
+            case Place.OfStore() -> zones(freezes.zones());
+            case Place.OfZone(DomainName apex) -> zones(freezes.zones().tailMap(apex, false));
+            case Place.OfEndpoint _ -> Stream.empty();
+          };
+      Stream<Listed> endpoints =
+          switch (after.orElseGet(Place.OfStore::new)) {
+            case Place.OfStore(), Place.OfZone _ -> endpoints(freezes.endpoints());
+            case Place.OfEndpoint(DomainName owner) ->
+                endpoints(freezes.endpoints().tailMap(owner, false));
+          };
+      return Stream.concat(store, Stream.concat(zones, endpoints)).iterator();
+    }
+
+    private static Stream<Listed> zones(SortedMap<DomainName, Change> zones) {
+      return zones.entrySet().stream()
+          .map(entry -> new Listed(new Place.OfZone(entry.getKey()), entry.getValue()));
+    }
+
+    private static Stream<Listed> endpoints(SortedMap<DomainName, Change> endpoints) {
+      return endpoints.entrySet().stream()
+          .map(entry -> new Listed(new Place.OfEndpoint(entry.getKey()), entry.getValue()));
+    }
   }
 }

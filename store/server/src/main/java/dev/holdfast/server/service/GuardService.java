@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Settings of guards: set, listed, and looked up at an endpoint.
+/// Sets and lists the settings of guards, and shows which guards apply at an endpoint.
 final class GuardService extends GuardServiceGrpc.GuardServiceImplBase {
 
   /// The methods that the leader carries out.

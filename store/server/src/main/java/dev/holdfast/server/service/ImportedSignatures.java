@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Checks a zone that was signed elsewhere before its import enters the log, where a check would
-/// delay all nodes. The import replaces the whole signed zone, so its contents are all there is.
+/// Checks the signatures of a zone that was signed elsewhere. The check runs before the import
+/// enters the log, because inside the log it would delay all nodes. An import replaces the whole
+/// signed zone, so its contents are enough for the check.
 final class ImportedSignatures {
 
   private ImportedSignatures() {}
@@ -25,7 +26,8 @@ final class ImportedSignatures {
     return contents.endpoints().getOrDefault(zone, RecordSets.NONE).has(RecordType.RRSIG);
   }
 
-  /// What goes live. Empty endpoints of the plan are names that are deleted.
+  /// The zone as it would go live. Empty endpoints in the plan are names to delete, and are left
+  /// out.
   static ZoneFile file(Command.ImportZone command, PlanContents contents) {
     SortedMap<DomainName, RecordSets> endpoints = new TreeMap<>();
     contents
@@ -43,7 +45,7 @@ final class ImportedSignatures {
         .map(problem -> new Refusal.BadSignatures(zone.apex(), problem));
   }
 
-  /// About signatures that end.
+  /// Warnings about signatures that have expired or will soon.
   static List<String> warnings(ZoneFile zone, Instant now) {
     return SignatureEnd.of(zone).flatMap(end -> end.warning(now)).stream().toList();
   }

@@ -13,8 +13,8 @@ import dev.holdfast.signing.SigningKey;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Encrypts new keys, unless a member could not read them. A member that does not answer stops
-/// nothing: it reports a missing secret itself when it returns.
+/// Encrypts new keys, unless a member lacks the secret to read them. A member that does not answer
+/// is ignored; it reports a missing secret itself when it returns.
 record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> members) {
 
   /// The secret for new keys of `zone`.
@@ -49,8 +49,8 @@ record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> member
     return changes.refused(new Refusal.NoSecret(zone, lack));
   }
 
-  /// `add` with its TSIG key encrypted, where the cluster has a secret. The leader encrypts other
-  /// keys once it has one.
+  /// Returns `add` with its TSIG key encrypted, if the cluster has a secret. Otherwise the leader
+  /// encrypts the key later, once there is one.
   Command.AddToken encrypted(Command.AddToken add, int format) {
     ClusterSecret secret = own.get();
     if (add.tsig().isEmpty() || format < Formats.SIGNING || lack(secret).isPresent()) {

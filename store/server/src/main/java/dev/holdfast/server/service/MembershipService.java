@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds and removes members, and transfers leadership. Only the leader runs these calls; its log
-/// has the caller and the reason.
+/// Adds and removes members, and transfers the leadership. Only the leader runs these calls, and it
+/// logs their caller and reason.
 final class MembershipService extends MembershipServiceGrpc.MembershipServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -59,7 +59,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
   private final Supplier<Configuration> known;
   private final Consumer<String> refusedRules;
 
-  /// @param known the members with all that this node knows of them
+  /// @param known returns the current members with their addresses
   /// @param refusedRules receives the rule of every refusal
   MembershipService(Replica replica, Supplier<Configuration> known, Consumer<String> refusedRules) {
     this.replica = replica;
@@ -115,7 +115,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
     Optional<String> successor =
         Optional.of(request.getNodeId()).filter(id -> !id.isEmpty()).map(MembershipRequests::id);
-    note("a transfer of leadership to " + successor.orElse("any"), request.getHeader());
+    logRequest("a transfer of leadership to " + successor.orElse("any"), request.getHeader());
     String leader =
         outcome(members -> members.transfer(successor, TRANSFER_TIMEOUT), request.getHeader());
     observer.onNext(TransferLeadershipResponse.newBuilder().setLeaderId(leader).build());
@@ -123,12 +123,12 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
   }
 
   private Membership make(MembershipChange change, RequestHeader header, long ifVersion) {
-    note(change.toString(), header);
+    logRequest(change.toString(), header);
     Optional<Long> expected = Optional.of(ifVersion).filter(version -> version != 0);
     return membership(outcome(members -> members.change(change, expected), header));
   }
 
-  private static void note(String what, RequestHeader header) {
+  private static void logRequest(String what, RequestHeader header) {
     log.info("{} asks for {}; reason: {}", CallerInterceptor.name(), what, header.getReason());
   }
 
@@ -137,14 +137,14 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
         configuration, replica.members().progress(), replica.standing());
   }
 
-  private interface Deed<T> {
+  private interface Operation<T> {
     CompletableFuture<T> at(Members members);
   }
 
-  private <T> T outcome(Deed<T> deed, RequestHeader header) {
+  private <T> T outcome(Operation<T> operation, RequestHeader header) {
     WaitLimit timeout = WaitLimit.ofThisCall();
     try {
-      return timeout.await(deed.at(replica.members()));
+      return timeout.await(operation.at(replica.members()));
     } catch (TimeoutException _) {
       throw new Failure.OutcomeUnknown(
               header.getRequestId(),

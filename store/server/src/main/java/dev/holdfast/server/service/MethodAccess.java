@@ -57,15 +57,15 @@ import java.util.stream.Stream;
 
 /// The access that each method requires, once access control is enabled.
 ///
-/// A read requires the role reader over everything it can return, so a caller with a role for one
-/// zone must name that zone, or names in it. Nothing is left out of an answer silently: a list
-/// never looks shorter than it is.
+/// A read requires the role `reader` over everything that it could return. So a caller with a role
+/// for one zone must name that zone, or names in it. Responses are never filtered silently, so a
+/// list never looks shorter than it is.
 final class MethodAccess {
 
   private static final RequiredAccess.Changing CHANGING = new RequiredAccess.Changing();
   private static final RequiredAccess.BeingNode BEING_NODE = new RequiredAccess.BeingNode();
 
-  /// A role for any area: the response names no endpoint.
+  /// Requires a role for any area, which is enough if the response names no endpoint.
   private static final RequiredAccess.Reading ANYTHING =
       reading((_, _) -> Stream.of(new Area.Nowhere()));
 
@@ -111,7 +111,7 @@ final class MethodAccess {
     return new RequiredAccess.Reading(Role.READER, areas);
   }
 
-  /// A method is called with its own request.
+  /// The cast is safe, because a method is only called with its own type of request.
   @SuppressWarnings("unchecked")
   private static <Q extends Message> Q cast(Message request) {
     return (Q) request;
@@ -135,7 +135,7 @@ final class MethodAccess {
   private void plans() {
     put(PlanServiceGrpc.getListPlansMethod(), ANYTHING);
     put(PlanServiceGrpc.getWatchPlansMethod(), ANYTHING);
-    // It judges each name by itself, so that one forbidden name holds up no other.
+    // The service checks each name itself, so that one forbidden name holds up no other.
     put(
         PlannerServiceGrpc.getInspectEndpointsMethod(),
         new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
@@ -202,14 +202,14 @@ final class MethodAccess {
     put(ClusterServiceGrpc.getStatusMethod(), ANYTHING);
     put(ClusterServiceGrpc.getConfirmMethod(), BEING_NODE);
     put(MembershipServiceGrpc.getGetMembershipMethod(), ANYTHING);
-    // The log of the store knows nothing of these, so they are judged here alone.
+    // These calls do not pass through the state machine, so this is their only check.
     Stream.of(
             MembershipServiceGrpc.getAddMemberMethod(),
             MembershipServiceGrpc.getPromoteMemberMethod(),
             MembershipServiceGrpc.getRemoveMemberMethod(),
             MembershipServiceGrpc.getTransferLeadershipMethod())
         .forEach(method -> put(method, ADMINISTERING));
-    // Each call that it carries is asked for its own need.
+    // Each call in this stream is checked on its own.
     put(SessionServiceGrpc.getExchangeMethod(), CHANGING);
     put(HealthGrpc.getCheckMethod(), new RequiredAccess.Nothing());
     put(HealthGrpc.getWatchMethod(), new RequiredAccess.Nothing());

@@ -27,7 +27,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// Overrides of named guards: granted, listed, revoked.
+/// Grants, lists and revokes overrides of guards.
 final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -84,7 +84,8 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
     observer.onCompleted();
   }
 
-  /// A used-up override stays in the state until it expires, for the sake of its refusals.
+  /// A used-up override is not listed, unless a sealed plan relies on it. It stays in the state
+  /// until it expires, so that a refusal can say that it is used up.
   private static Optional<GrantedOverride> listed(GuardOverride override, State state) {
     return Optional.of(message(override, state))
         .filter(message -> message.getUsesLeft() > 0 || message.getUsedByPlansCount() > 0);
@@ -105,11 +106,12 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
       throw Field.of("expires_in")
           .invalid(
               request.getWithoutEnd()
-                  ? "is given beside without_end; give one of them"
-                  : "is missing; no override is for ever, except without_end for DHCP leases");
+                  ? "cannot be given together with without_end; give one of them"
+                  : "is missing; every override must expire, except with without_end for DHCP leases");
     }
     if (request.getWithoutEnd() && !request.getRulesList().equals(List.of(NeverEmpty.RULE))) {
-      throw Field.of("without_end").invalid("is for never-empty alone: it lets DHCP leases end");
+      throw Field.of("without_end")
+          .invalid("is allowed only for the rule never-empty, so that DHCP leases can end");
     }
     int uses = Field.of("uses").number(request.getUses(), 0, Limits.OVERRIDE_USES);
     // Planners may put each name into a plan of its own.
@@ -139,9 +141,9 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
     return List.copyOf(rules);
   }
 
-  /// The fence is not among those that can be overridden.
+  /// The message for a rule that cannot be overridden, such as the fence.
   private static String unknown(String rule) {
-    return "'%s' is no rule that can be overridden%s; those are %s"
+    return "'%s' is not a rule that can be overridden%s; those are %s"
         .formatted(
             Excerpt.of(rule),
             NearestKey.of(Excerpt.of(rule), Guards.LIFTABLE)

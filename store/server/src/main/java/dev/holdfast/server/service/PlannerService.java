@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What planners read and report.
+/// The calls with which planners inspect endpoints and report their state, and the list of drift.
 final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
 
   /// The methods that the leader carries out.

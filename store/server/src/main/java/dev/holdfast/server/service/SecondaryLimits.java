@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The limits of secondaries. BIND refuses a whole zone with more than 100 records of one type at
-/// one name, unless its `max-records-per-type` is raised.
+/// Warns about records that secondaries may refuse. BIND refuses a whole zone if one name has more
+/// than 100 records of one type, unless its `max-records-per-type` is raised.
 ///
-/// @param secondaries all zones at all secondaries, as this node knows them
+/// @param secondaries the state of each zone at each secondary, as far as this node has it
 record SecondaryLimits(Supplier<List<Secondary>> secondaries) {
 
   private static final int RECORDS_PER_TYPE = 100;

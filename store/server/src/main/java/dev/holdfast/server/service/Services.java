@@ -41,16 +41,16 @@ public final class Services {
     this.reads = reads;
   }
 
-  /// What all services use.
+  /// The parts of the node that the services use.
   ///
-  /// @param cluster its name
-  /// @param members as the cluster knows them now
-  /// @param version of this software
+  /// @param cluster the cluster's name
+  /// @param members returns the current members
+  /// @param version the version of this software
   /// @param bookmarkInterval how long a watch may be silent
   /// @param refusedRules receives the rule of every refusal
   /// @param targetDelays receives how long an outside target took to answer with a change
   /// @param dnsReplies of this node since its start, by response code
-  public record Ground(
+  public record Dependencies(
       Replica replica,
       Peers peers,
       RecentChanges changes,
@@ -74,20 +74,18 @@ public final class Services {
     }
   }
 
-  public static Services on(Ground ground) {
-    Replica replica = ground.replica();
+  public static Services on(Dependencies node) {
+    Replica replica = node.replica();
     ResponseHeaders headers = new ResponseHeaders(replica);
     Changes changes =
-        new Changes(
-            replica, headers, new SecondaryLimits(ground.secondaries()), ground.refusedRules());
-    Reads reads = new Reads(replica, ground.peers(), ground.changes());
+        new Changes(replica, headers, new SecondaryLimits(node.secondaries()), node.refusedRules());
+    Reads reads = new Reads(replica, node.peers(), node.changes());
     WatchStarter watches =
-        new WatchStarter(
-            replica, reads, ground.changes(), ground.watches(), ground.bookmarkInterval());
-    KeyEncryption encryption = new KeyEncryption(ground.secret(), ground::askMembers);
+        new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());
+    KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
     return new Services(
         List.of(
-            new ZoneService(changes, reads, headers, ground.secondaries()),
+            new ZoneService(changes, reads, headers, node.secondaries()),
             new SigningService(changes, reads, headers, encryption),
             new RecordSetService(changes, reads, headers, watches),
             new PlanService(changes, reads, headers, watches),
@@ -95,23 +93,23 @@ public final class Services {
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
             new GuardService(changes, reads, headers),
-            new TargetService(changes, reads, headers, ground.targetDelays()),
-            new BackendService(changes, reads, headers, ground.backends()),
-            new PlannerService(changes, reads, headers, ground.waiting()),
-            new AuditService(replica, reads, headers, ground.audit(), ground.bookmarkInterval()),
+            new TargetService(changes, reads, headers, node.targetDelays()),
+            new BackendService(changes, reads, headers, node.backends()),
+            new PlannerService(changes, reads, headers, node.waiting()),
+            new AuditService(replica, reads, headers, node.audit(), node.bookmarkInterval()),
             new BackupService(
-                reads, headers, ground.cluster(), ground.version(), InstantSource.system()),
-            new MembershipService(replica, ground.members(), ground.refusedRules()),
+                reads, headers, node.cluster(), node.version(), InstantSource.system()),
+            new MembershipService(replica, node.members(), node.refusedRules()),
             new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
             new ClusterService(
                 replica,
                 reads,
-                ground.waiting(),
-                ground.members(),
-                ground.version(),
-                ground.dnsReplies(),
-                ground.secret())),
+                node.waiting(),
+                node.members(),
+                node.version(),
+                node.dnsReplies(),
+                node.secret())),
         reads);
   }
 

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// Outside targets: claimed for, reported, listed, forgotten.
+/// Receives the claims and reports of enactors for outside targets, and lists and forgets targets.
 final class TargetService extends TargetServiceGrpc.TargetServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -155,7 +155,7 @@ final class TargetService extends TargetServiceGrpc.TargetServiceImplBase {
 
   private static Command.ClaimEnactment command(ClaimEnactmentRequest request) {
     if (!request.hasValidFor()) {
-      throw Field.of("valid_for").invalid("is missing; no claim is for ever");
+      throw Field.of("valid_for").invalid("is missing; every claim must expire");
     }
     long generation = Field.of("generation").generation(request.getGeneration());
     var validFor =
@@ -177,7 +177,8 @@ final class TargetService extends TargetServiceGrpc.TargetServiceImplBase {
     return naming(() -> new Command.ForgetTarget(request.getTarget()));
   }
 
-  /// Makes a command of which nothing but the target's name can be wrong any more.
+  /// Creates a command whose other arguments were already checked, so that any error concerns the
+  /// target's name.
   private static <C extends Command> C naming(Supplier<C> command) {
     try {
       return command.get();

@@ -1,12 +1,15 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.PlanRequests;
@@ -14,17 +17,23 @@ import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Imports zones from a sealed plan, or from contents that come with the request.
+/// Imports zones, either from a sealed plan or from contents in the request.
 ///
-/// Such contents still become a plan, as everything that goes live does. Its steps follow each
-/// other into the log without waiting, so they usually share an entry: enactors then never see the
-/// plan sealed and not imported, and do not enact parts of an import that is refused.
+/// Contents in the request also become a plan. The commands that stage, seal and import it are
+/// submitted without waiting in between, so they usually share a log entry. Enactors then never see
+/// the plan sealed but not yet imported, and cannot enact parts of an import that is refused.
 final class ZoneImports {
 
   private final Changes changes;
@@ -40,7 +49,7 @@ final class ZoneImports {
   }
 
   private Changes.Accepted<Outcome.ZoneImported> accepted(ImportZoneRequest request) {
-    // The log answers a repeated request without looking at its plan.
+    // The state machine answers a repeated request without looking at its plan.
     if (changes.isAnswered(request.getHeader())) {
       long generation = request.getEndpointsCount() == 0 ? 0 : 1;
       return begin(request, Math.max(generation, request.getGeneration())).get();
@@ -73,7 +82,8 @@ final class ZoneImports {
     return ImportedSignatures.warnings(zone, changes.now());
   }
 
-  /// Nothing if there is no such plan: the log refuses the request then.
+  /// The contents of the sealed plan. If there is no such plan they are empty, and the state
+  /// machine refuses the request.
   private PlanContents sealed(long generation) {
     return changes.state().plans().find(generation).orElse(null) instanceof Plan.Sealed plan
         ? plan.contents()
@@ -162,5 +172,66 @@ final class ZoneImports {
 
   private static DomainName zone(ImportZoneRequest request) {
     return Names.read(Field.of("zone"), request.getZone());
+  }
+
+  /// Warns about a zone that lies within another zone without being delegated there. The nodes
+  /// answer for both, but the outer zone's secondaries deny that the inner zone's names exist.
+  private static final class MissingDelegations {
+
+    /// Warnings that one response lists.
+    private static final int MOST_LISTED = 10;
+
+    private MissingDelegations() {}
+
+    /// The warnings after an import of the zone `apex`. They concern that zone and the zones
+    /// directly inside it.
+    static List<String> around(DomainName apex, Zones zones) {
+      return zones.apexes().tailSet(apex, true).stream()
+          .takeWhile(inner -> inner.isWithin(apex))
+          .flatMap(inner -> warning(apex, inner, zones).stream())
+          .limit(MOST_LISTED)
+          .toList();
+    }
+
+    private static Optional<String> warning(DomainName imported, DomainName inner, Zones zones) {
+      return zones
+          .zoneAbove(inner)
+          .filter(outer -> inner.equals(imported) || outer.name().equals(imported))
+          .filter(outer -> !zones.at(inner.in(outer.name())).contents().has(RecordType.NS))
+          .map(outer ->
+              "%s does not delegate %s, so secondaries of %s deny the names in it. %s"
+                  .formatted(outer.name(), inner, outer.name(), remedy(outer, inner, zones)));
+    }
+
+    private static String remedy(Zone outer, DomainName inner, Zones zones) {
+      if (Signatures.areIn(outer)) {
+        return "Add its NS records and glue to the file of %s, sign it and import it."
+            .formatted(outer.name());
+      }
+      List<String> commands = new ArrayList<>();
+      for (RecordSet servers : zones.contents(inner).find(RecordType.NS).stream().toList()) {
+        commands.add(command(inner, outer, servers));
+        servers.rdata().stream()
+            .map(server -> DomainName.of(RdataText.print(RecordType.NS, server)))
+            .filter(server -> server.isWithin(inner))
+            .flatMap(server ->
+                Stream.of(RecordType.A, RecordType.AAAA)
+                    .flatMap(type -> zones.contents(server).find(type).stream())
+                    .map(addresses -> command(server, outer, addresses)))
+            .forEach(commands::add);
+      }
+      return "Delegate it:\n  " + String.join("\n  ", commands);
+    }
+
+    private static String command(DomainName owner, Zone outer, RecordSet set) {
+      return "holdfast records put %s %d %s %s"
+          .formatted(
+              owner.in(outer.name()),
+              set.ttlSeconds(),
+              set.type(),
+              set.rdata().stream()
+                  .map(value -> RdataText.print(set.type(), value))
+                  .collect(Collectors.joining(" ")));
+    }
   }
 }

@@ -43,7 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Zones: made, imported, read, deleted, exported.
+/// Creates, imports, reads, deletes and exports zones.
 final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   /// The methods that the leader carries out.
@@ -55,8 +55,7 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
           ZoneServiceGrpc.getSetHistoryLimitMethod(),
           ZoneServiceGrpc.getListSecondariesMethod());
 
-  /// Octets of an export's message: small enough that a slow reader holds little, far below the
-  /// limit of a response.
+  /// The size of one message of an export. It is small, so that a slow reader holds little memory.
   private static final int CHUNK_OCTETS = Limits.RESPONSE_OCTETS / 4;
 
   private final Changes changes;
@@ -121,7 +120,7 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     observer.onCompleted();
   }
 
-  /// The zone's current state, or only its name where it has been deleted again.
+  /// The zone's current state, or only its name if it has been deleted meanwhile.
   private static dev.holdfast.v1.Zone zone(State state, DomainName name) {
     return state
         .zones()
@@ -214,7 +213,7 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
     ResponseStream.start("ExportZone", observer, out -> export(zone, header, out));
   }
 
-  /// The zone is one immutable version, so this sees one moment however long it takes.
+  /// Sends one immutable version of the zone, so the export is consistent however long it takes.
   private static void export(
       Zone zone, ExportHeader header, ResponseStream<ExportZoneResponse> out) {
     if (!out.send(ExportZoneResponse.newBuilder().setExport(header).build())) {

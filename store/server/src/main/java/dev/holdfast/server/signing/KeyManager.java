@@ -43,8 +43,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The leader's regular work on keys: it renews signatures, reports what servers and parents have,
-/// makes the keys that are due, and encrypts all keys with the current secret.
+/// The leader's regular work on keys. It renews signatures, reports to the state machine what the
+/// zone's servers and its parent publish, generates the keys that are due, and encrypts all keys
+/// with the current secret.
 public final class KeyManager implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyManager.class);
@@ -64,7 +65,7 @@ public final class KeyManager implements AutoCloseable {
   private SteadyTime steady = SteadyTime.at(Instant.EPOCH);
   private long steadyNanos = System.nanoTime();
 
-  /// Of this round; members are asked only if a step depends on them.
+  /// The members' reports for this round. They are requested only if a step depends on them.
   private Optional<MemberReports> members = Optional.empty();
 
   public KeyManager(
@@ -83,7 +84,7 @@ public final class KeyManager implements AutoCloseable {
 
   private void run() throws InterruptedException {
     Thread.sleep(PAUSE);
-    // Followers watch the time too, so that it counts when one of them leads.
+    // Followers track the steady time too, so that it is available when they become leader.
     steady();
     Set<DomainName> signed = new HashSet<>();
     if (mayWork()) {
@@ -111,7 +112,8 @@ public final class KeyManager implements AutoCloseable {
     return steady;
   }
 
-  /// Without the others' clocks, the leader's own might date signatures wrongly.
+  /// Only the leader works, and only after it has compared its clock with the others. A wrong clock
+  /// would put wrong dates into signatures.
   private boolean mayWork() {
     return replica.standing().role() == NodeStanding.Role.LEADER
         && replica.formats().inUse() >= Formats.SIGNING
@@ -194,7 +196,7 @@ public final class KeyManager implements AutoCloseable {
                 .map(node -> "node %s lacks secret %s".formatted(node, ids.getFirst())));
   }
 
-  /// Whether a key is stored otherwise than the current secret would store it.
+  /// Whether a key is not yet encrypted with the current secret.
   private boolean isOutdated(Optional<Encrypted> key) {
     List<String> ids = keys.secret().ids();
     return !ids.isEmpty() && key.filter(it -> it.secret().equals(ids.getFirst())).isEmpty();
@@ -224,7 +226,7 @@ public final class KeyManager implements AutoCloseable {
                 NodeKeys.encrypt(keys.secret(), token.id(), plain.hash().toBytes())));
   }
 
-  /// Sends those that would change anything. One that fails is made again in the next round.
+  /// Submits those changes that have an effect. If one fails, the next round makes it again.
   private void submit(State state, List<KeyChange> changes) {
     List<CompletableFuture<?>> sent = new ArrayList<>();
     for (KeyChange change : changes) {

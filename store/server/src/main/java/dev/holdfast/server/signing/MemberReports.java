@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// What all members, this one included, have just reported.
+/// The status that each member, including this node, has just reported.
 ///
 /// @param byId empty for a member that did not answer
 public record MemberReports(SortedMap<String, Optional<StatusResponse>> byId) {

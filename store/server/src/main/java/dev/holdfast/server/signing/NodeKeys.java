@@ -22,7 +22,7 @@ public final class NodeKeys {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeys.class);
 
-  /// Signatures may take one of so many parts of the heap.
+  /// Cached signatures may take one sixteenth of the heap.
   private static final int HEAP_PARTS_FOR_SIGNATURES = 16;
 
   /// A smaller error of the clock is only reported in the status.

@@ -24,15 +24,16 @@ final class ParentWatch {
   private static final int DNS_PORT = 53;
   private static final int ZONES_AT_A_TIME = 16;
 
-  /// Between two queries while a step waits for the parent; else the TTL of the keys.
+  /// The longest pause between two queries while a step waits for the parent. At other times, the
+  /// pause is the TTL of the keys.
   private static final Duration WHILE_WAITING = Duration.ofMinutes(1);
 
   private static final String UNKNOWN =
       "the parent's servers are not known; set dns.resolver, or name them with"
           + " 'holdfast zone sign --parent'";
 
-  /// @param view present once for each answer, so that no step is taken on an old one
-  /// @param problem of the last query; empty if it was answered
+  /// @param view present only once for each answer, so that no step is based on an old answer
+  /// @param problem why the last query failed; empty if it was answered
   record Result(Optional<ParentView> view, String problem) {}
 
   private static final class Entry {
@@ -50,7 +51,7 @@ final class ParentWatch {
 
   private final Optional<HostPort> resolver;
   private final Map<DomainName, Entry> entries = new HashMap<>();
-  private final Semaphore places = new Semaphore(ZONES_AT_A_TIME);
+  private final Semaphore queries = new Semaphore(ZONES_AT_A_TIME);
 
   ParentWatch(Optional<HostPort> resolver) {
     this.resolver = resolver;
@@ -69,11 +70,11 @@ final class ParentWatch {
                 known != null && known.version == signing.version() && known.servers.equals(servers)
                     ? known
                     : new Entry(signing));
-    if (entry.query.isEmpty() && System.nanoTime() - entry.dueNanos >= 0 && places.tryAcquire()) {
+    if (entry.query.isEmpty() && System.nanoTime() - entry.dueNanos >= 0 && queries.tryAcquire()) {
       entry.query =
           Optional.of(
               CompletableFuture.supplyAsync(() -> ask(zone, servers), Thread::startVirtualThread)
-                  .whenComplete((_, _) -> places.release()));
+                  .whenComplete((_, _) -> queries.release()));
     }
     Optional<CompletableFuture<ParentView>> done = entry.query.filter(CompletableFuture::isDone);
     if (done.isEmpty()) {

@@ -26,10 +26,12 @@ final class Propagation {
   private final Function<DomainName, List<InetSocketAddress>> configured;
   private final Supplier<List<Secondary>> secondaries;
 
-  /// The first serial that was seen with a step. A busy zone's secondaries may never have its last.
+  /// For each step, the first serial that contained it. Secondaries must reach that serial and not
+  /// the current one, which in a busy zone they may never catch up with.
   private final Map<Step, Serial> serials = new HashMap<>();
 
-  /// No server goes back, so these are not checked again.
+  /// The steps that have reached all servers. They are not checked again, because no server goes
+  /// back to an older version.
   private final Set<Step> everywhere = new HashSet<>();
 
   private final Set<Step> asked = new HashSet<>();
@@ -44,7 +46,8 @@ final class Propagation {
     this.secondaries = secondaries;
   }
 
-  /// A server that may still answer for `zone` as before `revision`; empty if there is none.
+  /// A server that may still answer for `zone` from a state before `revision`, or empty if there is
+  /// none.
   Optional<String> laggard(Zone zone, long revision, Supplier<MemberReports> members) {
     Step step = new Step(zone.name(), revision);
     asked.add(step);

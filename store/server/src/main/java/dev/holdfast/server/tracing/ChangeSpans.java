@@ -27,7 +27,7 @@ public sealed interface ChangeSpans {
   /// No outcome is known.
   void lost(Throwable why);
 
-  /// Of a call that is not traced.
+  /// The spans of a call that is not traced.
   record Untraced() implements ChangeSpans {
     @Override
     public void committed(Committed committed) {}
@@ -36,7 +36,7 @@ public sealed interface ChangeSpans {
     public void lost(Throwable why) {}
   }
 
-  /// Of a call that is.
+  /// The spans of a traced call.
   final class Traced implements ChangeSpans {
     private final Tracer tracer;
     private final String command;

@@ -10,7 +10,7 @@ import java.util.Optional;
 ///
 /// @param ofServer interceptors of calls that come in, from the outermost to the innermost
 /// @param ofClient interceptors of calls that go out
-/// @param end sends what has not been sent
+/// @param end sends the remaining spans
 public record Tracing(
     List<ServerInterceptor> ofServer, List<ClientInterceptor> ofClient, Runnable end)
     implements AutoCloseable {

@@ -24,8 +24,9 @@ import org.pcollections.TreePSet;
 /// The catalog zone (RFC 9432): a zone that lists all others, from which secondaries learn of new
 /// ones. It is not stored; each node derives it from its copy of the store.
 ///
-/// Its serial is the store's revision at which this node saw the list change, or which it started
-/// with. Serials of two nodes can differ for equal lists, but a higher one never has an older list.
+/// Its serial is the store's revision at which this node saw the list change, or at which the node
+/// started. Two nodes can have different serials for the same list, but a higher serial never has
+/// an older list.
 public final class CatalogZone {
 
   private static final RecordType PTR = new RecordType(12);
@@ -34,8 +35,8 @@ public final class CatalogZone {
   private static final Soa SOA = new Soa(0, INVALID, INVALID, 3600, 600, Integer.MAX_VALUE, 0);
   private static final int ID_DIGITS = 32;
 
-  /// The serial also changes after so many revisions. It would otherwise look older after twice as
-  /// many.
+  /// The serial also advances every 2^30 revisions. Serials wrap around, so after 2^31 revisions
+  /// the next serial would otherwise look older than the previous one.
   private static final int REVISIONS_PER_STEP_BITS = 30;
 
   private final DomainName name;
@@ -49,7 +50,7 @@ public final class CatalogZone {
 
   private volatile View view = new View(Zones.NONE, Zones.NONE);
 
-  /// @param with those of the store, and the catalog
+  /// @param with the zones of the store together with the catalog
   private record View(Zones store, Zones with) {}
 
   public CatalogZone(DomainName name) {
@@ -61,7 +62,7 @@ public final class CatalogZone {
             .plus(below("version"), endpoint(TXT, new byte[] {1, '2'}));
   }
 
-  /// All zones of `state`, and this one if they have none of its name.
+  /// All zones of `state` together with the catalog, unless the store has a zone of that name.
   public Zones with(State state) {
     View known = view;
     return known.store() == state.zones() ? known.with() : advance(state);

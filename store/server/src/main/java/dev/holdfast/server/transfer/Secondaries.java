@@ -25,7 +25,7 @@ public final class Secondaries {
     this.addresses = addresses;
   }
 
-  /// Starts what notifies the secondaries, if there are any.
+  /// Creates the notifier, and starts it if secondaries are configured.
   public static SecondaryNotifier notifier(
       NodeConfig config, Replica replica, Supplier<Zones> zones, TsigKeys keys) {
     Secondaries secondaries = new Secondaries(config.dns().transfers().secondaries());
