@@ -51,9 +51,9 @@ public final class AccessClient {
     return calls.change(AccessServiceGrpc.getRevokeRoleMethod(), request);
   }
 
-  /// The granted roles, as of the first page.
+  /// The granted roles.
   ///
-  /// @param enabled whether it counts
+  /// @param enabled whether access control is enabled
   public record Roles(boolean enabled, List<GrantedRole> granted) {}
 
   /// All roles, by principal, fetched page by page.
@@ -75,9 +75,9 @@ public final class AccessClient {
     }
   }
 
-  /// Makes `token` known. Its secret is not sent.
+  /// Registers `token` with the cluster. Only the hash of its secret is sent.
   ///
-  /// @param request without id and digest
+  /// @param request the other fields; this method sets the token's id and digest
   public AddTokenResponse addToken(BearerToken token, AddTokenRequest request) {
     return calls.change(
         AccessServiceGrpc.getAddTokenMethod(),

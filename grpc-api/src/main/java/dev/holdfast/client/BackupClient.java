@@ -11,7 +11,7 @@ public final class BackupClient {
     this.calls = calls;
   }
 
-  /// Everything the store holds, as it is at one moment; to be closed.
+  /// Starts a consistent backup of the whole store. The caller must close the result.
   public BackupDownload save(SaveBackupRequest request) {
     return BackupDownload.open(calls, request);
   }

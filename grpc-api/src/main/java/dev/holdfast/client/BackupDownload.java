@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/// A backup on its way: what it is of, and then the octets of its file. One that breaks off cannot
-/// be taken up again, because that moment is gone.
+/// A backup that is being downloaded: a header, and then the bytes of the backup file. A broken
+/// download cannot be resumed, because the node does not keep the state that it was made from.
 public final class BackupDownload implements AutoCloseable {
 
   private final MomentStream<SaveBackupRequest, SaveBackupResponse> messages;
@@ -30,7 +30,7 @@ public final class BackupDownload implements AutoCloseable {
     return messages.first().getBackup();
   }
 
-  /// Writes the file's octets to `out`; returns when all are there.
+  /// Writes the whole backup file to `out`.
   ///
   /// @throws UnreachableException if the stream breaks off
   public void writeTo(OutputStream out) throws IOException {

@@ -23,8 +23,8 @@ public final class ClusterClient {
     return status;
   }
 
-  /// The cluster as the node at `address` sees it; asked once. Where the hash of the state is asked
-  /// for, which takes seconds for a million endpoints, the node has the whole deadline.
+  /// Asks the node at `address` for its status, without a retry. A request for the hash of the
+  /// state gets the client's whole deadline, because hashing a million endpoints takes seconds.
   public NodeReport report(String address, StatusRequest request) {
     ClientOptions options = calls.options();
     Node node = calls.nodes().at(address);

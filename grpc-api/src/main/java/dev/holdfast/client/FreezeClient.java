@@ -29,7 +29,7 @@ public final class FreezeClient {
     return calls.change(FreezeServiceGrpc.getUnfreezeMethod(), request);
   }
 
-  /// The whole list that `request` begins, fetched page by page.
+  /// All freezes that `request` selects, fetched page by page.
   public Stream<FreezeInForce> list(ListFreezesRequest request) {
     return Paging.stream(
         token ->

@@ -8,8 +8,8 @@ import dev.holdfast.v1.PromoteMemberRequest;
 import dev.holdfast.v1.RemoveMemberRequest;
 import dev.holdfast.v1.TransferLeadershipRequest;
 
-/// Calls of the membership service. A change that was made already is not made again, so each may
-/// be repeated, and is.
+/// Calls of the membership service. Repeating a change that was already made has no effect, so the
+/// client retries these calls like any other.
 public final class MembershipClient {
 
   private final Calls calls;
@@ -39,7 +39,7 @@ public final class MembershipClient {
     return calls.change(MembershipServiceGrpc.getRemoveMemberMethod(), request).getMembership();
   }
 
-  /// Hands over the lead, and returns the id of who has it then.
+  /// Transfers the leadership, and returns the id of the new leader.
   public String transfer(TransferLeadershipRequest request) {
     return calls.change(MembershipServiceGrpc.getTransferLeadershipMethod(), request).getLeaderId();
   }

@@ -92,7 +92,7 @@ public final class ZoneClient {
         ListSecondariesResponse::getNextPageToken);
   }
 
-  /// All of the zone at one moment.
+  /// Starts a consistent export of the whole zone. The caller must close the result.
   public ZoneExport export(ExportZoneRequest request) {
     return ZoneExport.open(calls, request);
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A bearer token as its bearer has it: `holdfast_ID.SECRET`, where the secret is 32 random octets
-/// in base64url. Its beginning lets scanners find one that was left lying about.
+/// A bearer token as its owner has it: `holdfast_ID.SECRET`, where the secret is 32 random bytes in
+/// base64url. The prefix lets secret scanners recognize a leaked token.
 ///
 /// The store has only the id and the SHA-256 of the secret. [#toString] omits the secret.
 public final class BearerToken {
@@ -34,7 +34,7 @@ public final class BearerToken {
     return new BearerToken(id, secret);
   }
 
-  /// The token that is written so; empty if none is.
+  /// Parses a token, or returns empty if `text` is not one.
   public static Optional<BearerToken> parse(String text) {
     Matcher matcher = TEXT.matcher(text.strip());
     if (!matcher.matches()) {
@@ -62,7 +62,7 @@ public final class BearerToken {
     }
   }
 
-  /// The whole token: for its bearer, and for nobody else.
+  /// The whole token including its secret, which only its owner may see.
   public String text() {
     return "holdfast_%s.%s"
         .formatted(id, Base64.getUrlEncoder().withoutPadding().encodeToString(secret));

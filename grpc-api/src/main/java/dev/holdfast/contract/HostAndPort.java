@@ -16,10 +16,10 @@ public final class HostAndPort {
 
   private HostAndPort() {}
 
-  /// The usual text for `given`. An IPv6 address may lack its brackets: the port is never left out,
-  /// so it begins after the last colon.
+  /// Normalizes `given`. An IPv6 address may lack its brackets, because the port is required and so
+  /// always follows the last colon.
   ///
-  /// @throws IllegalArgumentException if it is no host and port
+  /// @throws IllegalArgumentException if it is not a host and a port
   public static String of(String given) {
     String text = withBrackets(given);
     Matcher parts = FORM.matcher(text);

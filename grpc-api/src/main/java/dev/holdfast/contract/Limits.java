@@ -2,8 +2,8 @@ package dev.holdfast.contract;
 
 import java.time.Duration;
 
-/// The sizes and counts that every node holds calls to. A call above one of them fails with
-/// [Failure.OverLimit] or [Failure.InvalidInput] and names it.
+/// The limits that every node applies to calls. A call that exceeds one fails with
+/// [Failure.OverLimit] or [Failure.InvalidInput], which names the limit.
 public final class Limits {
 
   /// Octets of one request message, a chunk of a plan included.
@@ -61,8 +61,8 @@ public final class Limits {
   /// How often a quiet watch gets a bookmark, at the least.
   public static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(10);
 
-  /// Octets of the details of a status: HTTP/2 peers commonly take 8 KiB of trailers, of which
-  /// base64 and the description need their share.
+  /// The bytes for the details of a status. HTTP/2 peers commonly accept 8 KiB of trailers, which
+  /// must also hold the description and the overhead of base64.
   public static final int STATUS_DETAIL_OCTETS = 4096;
 
   private Limits() {}

@@ -18,11 +18,11 @@ public final class RepeatedWork implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger(RepeatedWork.class);
 
-  /// A single failure can be due to one request.
+  /// How many failures in a row count as lasting. A single failure can be due to one request.
   private static final int LASTING = 3;
 
-  /// After so long without another failure, earlier ones no longer count: the thread may wait for
-  /// work.
+  /// Failures are forgotten after this time without another one, because the thread may be waiting
+  /// for work and have had no chance to succeed.
   private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -78,12 +78,13 @@ public final class RepeatedWork implements Runnable {
     while (open.getAsBoolean()) {
       run();
       pause();
-      // What closes the work does so before it interrupts the thread.
+      // The owner closes the work before it interrupts the thread, so `open` decides whether to
+      // stop.
       Thread.interrupted();
     }
   }
 
-  /// Takes one turn, and never throws. A schedule would end with an exception.
+  /// Runs one turn. It never throws, because an exception would cancel a scheduled task.
   @Override
   public void run() {
     try {

@@ -38,7 +38,7 @@ public final class PeerNames {
     return cluster + CLUSTER_DOMAIN;
   }
 
-  /// The id of the node of `cluster` that the certificate belongs to; empty if it is none's.
+  /// The id of the node of `cluster` that the certificate belongs to, if it belongs to one.
   public static Optional<String> nodeOf(X509Certificate certificate, String cluster) {
     String prefix = nodeUri(cluster, "");
     return uris(certificate).stream()

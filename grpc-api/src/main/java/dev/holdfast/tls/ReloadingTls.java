@@ -21,8 +21,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Certificates and a key that are in use, read again whenever their files change: connections that
-/// are made from then on use and accept the new ones.
+/// The certificates and the key in use. They are read again whenever their files change, and new
+/// connections then use and accept the new ones.
 public final class ReloadingTls implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ReloadingTls.class);
@@ -53,15 +53,15 @@ public final class ReloadingTls implements AutoCloseable {
     }
   }
 
-  /// Reads the files, and goes on looking at them.
+  /// Reads the files, and keeps checking them for changes.
   ///
   /// @throws UnusableTlsException if they cannot be used as they are
   public static ReloadingTls open(TlsFiles files) {
     return open(files, false);
   }
 
-  /// As [#open], for a node. It begins with an expired certificate too, since DNS needs none, and
-  /// everyone else refuses the node until the files are renewed.
+  /// Like [#open], but accepts an expired certificate of its own. A node can then still start and
+  /// answer DNS, although its peers and clients refuse it until the files are renewed.
   public static ReloadingTls openForNode(TlsFiles files) {
     ReloadingTls opened = open(files, true);
     opened.loaded.own().ifPresent(opened::warnOfEnd);
@@ -87,7 +87,7 @@ public final class ReloadingTls implements AutoCloseable {
     try {
       TlsMaterial read = TlsMaterial.read(files, expiredToo);
       use(read);
-      // Noted last: what could not be used is tried again, as its other half may be on its way.
+      // Updated last, so that unusable files are tried again: the rest may still be being written.
       loaded = read;
       seen = now;
       log.info("Certificates were reloaded: {}", files.all());
@@ -106,7 +106,7 @@ public final class ReloadingTls implements AutoCloseable {
                 warning));
   }
 
-  /// Once for each version of the files, however often it is tried.
+  /// Logs the problem once for each version of the files.
   private void complain(List<Object> version, Exception unusable) {
     if (!version.equals(complainedOf)) {
       complainedOf = version;
@@ -142,7 +142,7 @@ public final class ReloadingTls implements AutoCloseable {
     return loaded.own().isPresent();
   }
 
-  /// Shows the certificate in use.
+  /// Presents the certificate in use.
   public X509ExtendedKeyManager keyManager() {
     return key;
   }
@@ -157,18 +157,18 @@ public final class ReloadingTls implements AutoCloseable {
     return loaded.own().orElseThrow().chain().get(0);
   }
 
-  /// When the certificate in use ends.
+  /// When the certificate in use expires.
   public Instant end() {
     return loaded.own().orElseThrow().end();
   }
 
-  /// Stands for what is in use: another object once that has changed.
+  /// An object that identifies the files in use. It is replaced when they are reloaded.
   public Object version() {
     return loaded;
   }
 
-  /// Whether a certificate that was accepted when a connection was made would be now: its authority
-  /// may have been replaced since, its time be over.
+  /// Whether a certificate that was accepted when its connection was made would still be accepted.
+  /// It may have expired, or its certificate authority may have been replaced.
   public boolean stillTrusts(List<X509Certificate> chain) {
     try {
       TlsMaterial.validate(chain, loaded.ca());

@@ -32,7 +32,7 @@ record TlsMaterial(List<X509Certificate> ca, Optional<Own> own) {
       return chain.get(0).getNotBefore().toInstant();
     }
 
-    /// Those that lead to its authority count too.
+    /// The earliest expiry in the chain, including the intermediate certificates.
     Instant end() {
       return chain.stream()
           .map(one -> one.getNotAfter().toInstant())
@@ -109,8 +109,8 @@ record TlsMaterial(List<X509Certificate> ca, Optional<Own> own) {
     }
   }
 
-  /// Most files of elliptic keys end with the public key. Comparing it spares commands a signature,
-  /// which takes a tenth of their time.
+  /// Whether the encoded private key ends with the public key, as it does in most files. That check
+  /// is much quicker than a trial signature, which takes a tenth of a command's running time.
   private static boolean endsWith(PrivateKey key, ECPublicKey publicKey) {
     int coordinate = (publicKey.getParams().getCurve().getField().getFieldSize() + 7) / 8;
     int point = 1 + 2 * coordinate;

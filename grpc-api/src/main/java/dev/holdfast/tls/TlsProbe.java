@@ -14,7 +14,7 @@ public final class TlsProbe {
 
   private static final int TIMEOUT_MILLIS = 1000;
 
-  /// The first octet of what TLS answers to a greeting: a record of a handshake, or an alert.
+  /// The first byte of a TLS server's reply to a ClientHello: a handshake record or an alert.
   private static final int HANDSHAKE = 22;
 
   private static final int ALERT = 21;
