@@ -83,6 +83,6 @@ class FileEncodingTest {
             folder.resolve("eu.example.yaml"), "www:\n  type:\u00a0A\n  value: 192.0.2.1\n");
     assertThatThrownBy(() -> PlanFolder.read(file))
         .isInstanceOf(InvalidPlanException.class)
-        .hasMessageContaining("not a plain one (U+00A0)");
+        .hasMessageContaining("an invisible character (U+00A0)");
   }
 }

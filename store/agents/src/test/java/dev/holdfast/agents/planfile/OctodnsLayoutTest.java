@@ -36,7 +36,7 @@ class OctodnsLayoutTest {
         "{type: MX, value: {preference: 1, exchange: a., cost: 2}} | no such key, so it is left out",
         "{type: TXT, value: a\\b} | only \\; is an escape",
         "{type: TXT, value: \u00fcber} | 'ü' (U+00FC)",
-        "{type: TXT, value: \"a\\n\"} | ends in a line end",
+        "{type: TXT, value: \"a\\n\"} | ends in a line break",
       })
   void remarksOnPartsThatDoNotChangeTheAnswer(String record, String remark) throws IOException {
     PlannedContents contents = read("\nwww: " + record);
@@ -134,7 +134,7 @@ class OctodnsLayoutTest {
     Files.writeString(zone.resolve("b.yaml"), "www: {type: A, value: 192.0.2.2}");
     assertThatThrownBy(() -> PlanFolder.read(folder))
         .isInstanceOf(InvalidPlanException.class)
-        .hasMessageContainingAll("b.yaml:1", "www.eu.example. stands in", "a.yaml too", "A");
+        .hasMessageContainingAll("b.yaml:1", "www.eu.example. is also in", "a.yaml", "A");
   }
 
   @Test

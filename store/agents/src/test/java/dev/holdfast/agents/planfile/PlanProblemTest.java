@@ -27,7 +27,7 @@ class PlanProblemTest {
             + " 0..2147483647",
         "www: {type: A, ttl: -1, value: 192.0.2.1}    | www.ttl       | '-1' is not a whole number in"
             + " 0..2147483647",
-        "www: {type: A, ttl: 2147483648, value: 192.0.2.1} | www.ttl  | '2147483648' is no whole"
+        "www: {type: A, ttl: 2147483648, value: 192.0.2.1} | www.ttl  | '2147483648' is not a whole"
             + " number in 0..2147483647",
         "www: {type: A, value: 192.0.2.256}           | www.value     | 192.0.2.256",
         "www: {type: A, values: [192.0.2.1, x]}       | www.values[1] | 'x'",
@@ -52,8 +52,8 @@ class PlanProblemTest {
         "www.eu.example.: {type: A, value: 192.0.2.1} | www.eu.example. | relative to its zone"
             + " eu.example.",
         "www..a: {type: A, value: 192.0.2.1}          | www..a        | empty label",
-        "www: {type: CNAME, value: api}               | www.value     | without its final dot",
-        "www: {type: CNAME, value: api.eu.example}    | www.value     | without its final dot",
+        "www: {type: CNAME, value: api}               | www.value     | lacks its final dot",
+        "www: {type: CNAME, value: api.eu.example}    | www.value     | lacks its final dot",
         "www: {type: MX, value: 10 mail}              | www.value     | without its final dot",
         "www: {type: MX, value: {preference: 1}}      | www.value     | it lacks 'exchange'",
         "www: {type: SRV, value: {priority: 1, weight: 70000, port: 1, target: a.}} | www.value |"

@@ -121,7 +121,7 @@ class PoolReaderTest {
         "{host: 'a b'} | host | 'a b'",
         "{host: \"a\\r\\nb\"} | host | the name of one host",
         "{path: up} | path | 'up'",
-        "{path: \"/a b\"} | path | without blanks",
+        "{path: \"/a b\"} | path | without spaces",
       })
   void refusesHealthCheckWithPlaceAndCause(String check, String key, String cause) {
     String record = RECORD.replaceFirst("healthcheck: \\{.*?}", "healthcheck: " + quoted(check));

@@ -158,7 +158,7 @@ class ZoneFileProblemsTest {
     assertThat(problemsOf("  60 A 192.0.2.1\n" + HEAD))
         .first()
         .asString()
-        .startsWith("test.zone:1: it is indented");
+        .startsWith("test.zone:1: an indented record");
   }
 
   @Test
