@@ -204,7 +204,7 @@ class RdataTextTest {
           TLSA  | 3 1 1 0               | the data has an odd number of hexadecimal digits, 1
           DNSKEY | 257 3 13 0           | the public key '0' is not Base64
           DNSKEY | 257 3 13 A?          | the public key 'A?' is not Base64
-          RRSIG | A 8 2 60 20301331000000 1 1 e. AAAA | expiration '20301331000000' is not a duration
+          RRSIG | A 8 2 60 20301331000000 1 1 e. AAAA | expiration '20301331000000' is not a time
           CSYNC | 1 3 A NOSUCH          | record type 'NOSUCH' is unknown
           EUI48 | 00-00-5e-00-53        | identifier '00-00-5e-00-53' is not like 00-00-5e-00-53-2a
           APL   | 192.0.2.0/24          | range '192.0.2.0/24' is not like 1:192.0.2.0/24
