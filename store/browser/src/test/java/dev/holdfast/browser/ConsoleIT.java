@@ -2,10 +2,12 @@ package dev.holdfast.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.from;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
@@ -13,6 +15,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.RefusedException;
 import dev.holdfast.v1.AllowedNetworks;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
@@ -28,8 +31,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -39,6 +46,7 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /// Goal: every view shows what the cluster holds, and its changes do what their preview showed.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
 
   private static final int DESKTOP = 1280;
@@ -141,7 +149,9 @@ class ConsoleIT {
     assertThat(violations).isEmpty();
   }
 
+  /// Runs first, so that the screenshot shows only the example data.
   @Test
+  @Order(1)
   void showsNodesRefusalsAndFreezes() throws IOException {
     try (Page page = open("")) {
       assertThat(region(page, "Nodes").locator("tbody tr")).hasCount(3);
@@ -201,6 +211,7 @@ class ConsoleIT {
   }
 
   @Test
+  @Order(2)
   void rollsBackAsPreviewed() {
     try (Page page = open("endpoint/api.eu.example.")) {
       assertThat(region(page, "Answers now")).containsText("192.0.2.4");
@@ -360,6 +371,98 @@ class ConsoleIT {
                   .build());
       assertThat(region(page, "Refused in the last hour"))
           .containsText("name-7.eu.example. is frozen by");
+    }
+  }
+
+  @Test
+  void showsTheNameOfTheProduct() {
+    try (Page page = open("drift")) {
+      assertThat(page.locator("header")).containsText("Holdfast");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', ListFreezes, Frozen",
+    "'', ListPlans, Waiting plans",
+    "'', ListTargets, Late enactors",
+    "'', StreamAudit, Refused in the last hour",
+    "'', StreamAudit, Changed in the last hour",
+    "endpoint, ListRecordSets,",
+    "plan, ListPlans,",
+    "audit, StreamAudit,"
+  })
+  void showsAFailedReadAsAnErrorAndNotAsAnEmptyList(String view, String call, String part) {
+    try (Page page = open(view)) {
+      page.route("**/" + call, Route::abort);
+      page.reload();
+
+      Locator shown = part == null ? page.locator("main") : region(page, part);
+      assertThat(shown.getByRole(AriaRole.ALERT)).containsText("does not answer");
+      assertThat(shown.locator("p.quiet")).hasCount(0);
+    }
+  }
+
+  @Test
+  void linksOnlyToPlansThatExistAndGivesTheirOwnReasons() {
+    String name = "name-20.eu.example.";
+    try (HoldfastClient client = cluster.client("grace")) {
+      ExampleData data = new ExampleData(client);
+      long plan = data.plan("a new load balancer", name, "192.0.2.77");
+      data.enact("its turn has come", plan);
+      long direct = data.put(name, "192.0.2.78");
+      assertThatThrownBy(() -> data.enact("an unknown plan", direct))
+          .isInstanceOf(RefusedException.class);
+
+      for (String view : List.of("endpoint/" + name, "audit/grace")) {
+        try (Page page = open(view)) {
+          assertThat(page.locator("a[href='#/plan/%d']".formatted(plan)).first()).isVisible();
+          assertThat(page.locator("main"))
+              .containsText(Pattern.compile("(generation|plan) " + direct));
+          assertThat(page.locator("a[href='#/plan/%d']".formatted(direct))).hasCount(0);
+          assertThat(page.locator("main")).containsText("a new load balancer");
+        }
+      }
+    }
+  }
+
+  /// Runs late, because its many plans would hide those of other tests.
+  @Test
+  @Order(Integer.MAX_VALUE - 1)
+  void findsAWaitingPlanBehindManyNewerOnesAndReportsListsThatAreCut() {
+    try (HoldfastClient client = cluster.client("ada")) {
+      ExampleData data = new ExampleData(client);
+      List<Long> waiting =
+          new ArrayList<>(List.of(data.plan("long forgotten", "name-21.eu.example.", "192.0.2.1")));
+      for (int i = 0; i < 31; i++) {
+        data.enact("routine", data.plan("routine", "name-22.eu.example.", "192.0.2." + i));
+      }
+      try (Page page = open("")) {
+        assertThat(region(page, "Waiting plans")).containsText("long forgotten");
+        assertThat(region(page, "Changed in the last hour")).containsText("holdfast audit --since");
+
+        for (int i = 0; i < 30; i++) {
+          waiting.add(data.plan("no enactor", "name-21.eu.example.", "192.0.2.2"));
+        }
+        assertThat(region(page, "Waiting plans")).containsText("holdfast plan list --state sealed");
+
+        page.keyboard().press("3");
+        assertThat(page.locator("main")).containsText("holdfast plan list --limit");
+      } finally {
+        waiting.forEach(plan -> client.plans().abandon(plan, "the test is over"));
+      }
+    }
+  }
+
+  /// Runs last, because other tests look at the pools.
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void reportsThatNotAllBackendsAreShown() {
+    try (HoldfastClient client = cluster.client("planner-1")) {
+      new ExampleData(client).reportManyBackends(10_001);
+      try (Page page = open("pools")) {
+        assertThat(page.locator(".cut")).containsText("first 10000 backends");
+      }
     }
   }
 

@@ -11,6 +11,7 @@ import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportPlannerRequest;
@@ -18,6 +19,7 @@ import dev.holdfast.v1.ReportedDrift;
 import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.Soa;
+import dev.holdfast.v1.UpdateBackendsRequest;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +157,33 @@ record ExampleData(HoldfastClient client) {
               .setProblem(i == 3 ? "status 503" : ""));
     }
     client.backends().report(report.build());
+  }
+
+  /// Reports so many backends of one pool, in parts that fit into a request.
+  void reportManyBackends(int count) {
+    for (int from = 0; from < count; from += 5000) {
+      UpdateBackendsRequest.Builder part =
+          UpdateBackendsRequest.newBuilder()
+              .setHeader(reason("health checks"))
+              .setPlanner("planner-1");
+      IntStream.range(from, Math.min(count, from + 5000))
+          .forEach(i ->
+              part.addBackendsBuilder()
+                  .setCheck("backend " + i)
+                  .addPools("pool.eu.example. A main"));
+      client.backends().update(part.build());
+    }
+  }
+
+  /// Changes an endpoint without a plan, and returns the generation of the change.
+  long put(String name, String address) {
+    return client
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(set("A", address).toBuilder().setName(name))
+                .build())
+        .getGeneration();
   }
 
   /// Reports a planner with a file that has an error, and a name that was changed by hand.

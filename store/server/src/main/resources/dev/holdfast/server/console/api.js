@@ -3,6 +3,9 @@
 const HEADERS = { 'Holdfast-Console': '1', 'Content-Type': 'application/json' };
 
 const UNKNOWN = 2;
+const NOT_FOUND = 5;
+const PERMISSION_DENIED = 7;
+const PAGE_SIZE = 1000;
 
 // With these codes a change may have been made. A broken response has none.
 const UNKNOWN_OUTCOME = [undefined, UNKNOWN, 4];
@@ -61,16 +64,30 @@ function id() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), octet => octet.toString(16).padStart(2, '0')).join('');
 }
 
-// Every page of a list, up to `most` entries of `field`.
-export async function all(method, request, field, most = 1000) {
+// Reads the pages of a list until it has at least `most` entries of `field`. `more` is true if the list has further ones.
+export async function all(method, request, field, most = Infinity) {
   const entries = [];
   let pageToken = '';
   do {
-    const page = await call(method, { ...request, page: { pageSize: most, pageToken } });
+    const page = await call(method, { ...request, page: { pageSize: Math.min(most - entries.length, PAGE_SIZE), pageToken } });
     entries.push(...(page[field] || []));
     pageToken = page.nextPageToken;
   } while (pageToken && entries.length < most);
-  return entries;
+  return { entries, more: Boolean(pageToken) };
+}
+
+// The plan with this generation, or undefined if the store has none or the caller may not read it. Direct changes and
+// roll-backs have a generation but no plan, and the store forgets old plans.
+export async function findPlan(generation) {
+  try {
+    // With `waitingOnly`, the node does not go through the plan's endpoints to count them.
+    return (await call('PlanService/GetPlan', { generation, waitingOnly: true, read: LOCAL })).plan;
+  } catch (error) {
+    if (error.code === NOT_FOUND || error.code === PERMISSION_DENIED) {
+      return undefined;
+    }
+    throw error;
+  }
 }
 
 // Receives the messages of a stream until the returned function is called. `request` is asked for the request whenever

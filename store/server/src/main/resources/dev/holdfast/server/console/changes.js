@@ -13,7 +13,7 @@ export async function rollBack(name, live, earlier) {
   return {
     title: 'Roll back',
     preview: div({},
-      p({}, `${name} answers what plan ${earlier.generation} had, under a new generation:`),
+      p({}, `${name} gets back the records of generation ${earlier.generation}, under a new generation:`),
       difference(live.recordSets, earlier.recordSets),
       verdict({ outcome: refusals.length > 0 ? 'OUTCOME_REFUSED' : 'OUTCOME_ENACTED', refusals })),
     fields: div({},

@@ -1,6 +1,6 @@
 // The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
 import { LOCAL, call } from './api.js';
-import { badge, endpointLink, grid, part, planLink, problem, tags, when } from './parts.js';
+import { badge, cut, endpointLink, grid, loaded, part, planLink, tags, when } from './parts.js';
 const { a, div, h1, li, p, strong, ul } = tags;
 
 const EVERY = 3000;
@@ -77,7 +77,7 @@ const name = entry => [
 function zones({ zones: listed = [], zoneCount = 0 }) {
   const shown = listed.slice(0, ZONES_SHOWN);
   const others = Number(zoneCount) - shown.length;
-  return div({}, shown.map(zone => div({}, zoneLink(zone))), others > 0 && `and ${others} more`);
+  return div({}, shown.map(zone => div({}, zoneLink(zone))), others > 0 && `and ${others} more; 'holdfast drift --output json' lists them`);
 }
 
 const planner = report => [
@@ -97,7 +97,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
   return [
     warnings(counts),
     part('Names',
-      nextPageToken && p({ role: 'status' }, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
+      cut(nextPageToken, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
     steps.size > 0 && part('Next steps', ul({}, [...steps].map(([cause, step]) => li({}, strong({}, why(cause)), ': ', step)))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
@@ -106,5 +106,4 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
 
 export const view = ({ zone, drift, error }) => div({},
   h1({}, zone ? `Drift in ${zone}` : 'Drift'),
-  problem(error),
-  drift ? lists(drift) : !error && p({ class: 'quiet' }, 'Loading'));
+  loaded(drift, error, lists));

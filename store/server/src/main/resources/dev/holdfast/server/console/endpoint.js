@@ -1,8 +1,8 @@
 // One endpoint: what each node answers, who made it so, its history, guards and freezes. Without a name: a search.
-import { LOCAL, call, stream } from './api.js';
+import { LOCAL, all, call, findPlan, stream } from './api.js';
 import { confirmation } from './dialog.js';
 import { freeze, override, rollBack, unfreeze } from './changes.js';
-import { badge, difference, endpointLink, grid, part, planLink, problem, records, tags, when } from './parts.js';
+import { badge, cut, difference, endpointLink, generationLink, grid, loaded, part, planLink, problem, records, tags, when } from './parts.js';
 const { button, div, form, h1, input, label, p } = tags;
 
 const SHOWN = 50;
@@ -16,13 +16,14 @@ function startSearch(set) {
   const search = async text => {
     const own = ++latest;
     try {
-      const { endpoints = [], nextPageToken } = await call('RecordSetService/ListRecordSets',
-        { selection: { namePart: text }, page: { pageSize: SHOWN }, read: LOCAL });
+      const found = await all('RecordSetService/ListRecordSets', { selection: { namePart: text }, read: LOCAL }, 'endpoints', SHOWN);
       if (own === latest) {
-        set({ found: endpoints, more: nextPageToken, error: null });
+        set({ found, error: null });
       }
     } catch (error) {
-      set({ error });
+      if (own === latest) {
+        set({ error });
+      }
     }
   };
   // A store may have a million names: a search begins when the user pauses.
@@ -41,13 +42,13 @@ function startOne(name, set) {
   const load = async () => {
     try {
       const status = await call('ClusterService/Status');
-      const [history, guards, freezes, answers] = await Promise.all([
-        call('RecordSetService/GetHistory', { name, page: { pageSize: 100 }, read: LOCAL }),
+      const [contents, guards, freezes, answers] = await Promise.all([
+        historyOf(name),
         call('GuardService/GetGuards', { name, read: LOCAL }),
         call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
         Promise.all((status.members || []).map(member => answer(name, member.nodeId, status.nodeId))),
       ]);
-      set({ contents: history.contents || [], guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
+      set({ contents, guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
     } catch (error) {
       set({ error });
     }
@@ -64,6 +65,12 @@ function startOne(name, set) {
   };
 }
 
+// The live and earlier contents of an endpoint, each with the plan of its generation if there is one.
+async function historyOf(name) {
+  const { entries } = await all('RecordSetService/GetHistory', { name, read: LOCAL }, 'contents');
+  return Promise.all(entries.map(async content => ({ ...content, plan: await findPlan(content.generation) })));
+}
+
 async function answer(name, node, own) {
   try {
     const { endpoints = [], header } = await call('RecordSetService/GetRecordSets', { names: [name], read: LOCAL }, node === own ? '' : node);
@@ -75,22 +82,37 @@ async function answer(name, node, own) {
 
 export const view = (data, user) => (data.name ? viewOne(data, user) : viewSearch(data));
 
-const viewSearch = ({ searchSoon, found = [], more, error }) => div({},
+const viewSearch = ({ searchSoon, found, error }) => div({},
   h1({}, 'Endpoints'),
   form({ role: 'search', onSubmit: event => event.preventDefault() },
     label({}, 'Part of the name ', input({ type: 'search', onInput: event => searchSoon(event.target.value) }))),
-  problem(error),
-  grid('Endpoints', ['name', 'records', 'plan', 'live since'], found.map(endpoint => [
-    endpointLink(endpoint.name), records(endpoint.recordSets), planLink(endpoint.generation), when(endpoint.enactedAt),
-  ]), 'No endpoint'),
-  more && p({ class: 'quiet' }, `The first ${SHOWN}. Type more of the name to see others.`));
+  loaded(found, error, ({ entries, more }) => [
+    grid('Endpoints', ['name', 'records', 'generation', 'live since'], entries.map(endpoint => [
+      endpointLink(endpoint.name), records(endpoint.recordSets), generationLink(endpoint.generation), when(endpoint.enactedAt),
+    ]), 'No endpoint'),
+    cut(more, `The first ${SHOWN} are shown. Type more of the name to see others, or list all with 'holdfast records list'.`),
+  ]));
 
 const answered = ({ node, endpoint, header, error }) => [
   node,
-  error ? badge('bad', 'no answer') : records((endpoint || {}).recordSets),
-  endpoint ? planLink(endpoint.generation) : '',
+  error ? div({}, badge('bad', 'no answer'), ' ', error.message) : records((endpoint || {}).recordSets),
+  endpoint ? generationLink(endpoint.generation) : '',
   header ? header.revision : '',
 ];
+
+// The store records who made the change and why. If a plan brought the change, that is the enactor, whose reason only names
+// the plan, so the plan's own author and reason come first. A plan that was opened after the change has only restated the
+// records, and its reason does not explain them.
+function origin({ plan, author, reason, enactedAt }) {
+  if (!plan || Date.parse(plan.openedAt) > Date.parse(enactedAt)) {
+    return [author, reason];
+  }
+  const enactment = text => div({ class: 'quiet' }, text);
+  return [
+    div({}, plan.author, author !== plan.author && enactment(`enacted by ${author}`)),
+    div({}, plan.reason, reason && reason !== plan.reason && enactment(`enacted with the reason: ${reason}`)),
+  ];
+}
 
 const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zone', SOURCE_ENDPOINT: 'set here' };
 
@@ -118,9 +140,9 @@ function viewOne(data, user) {
     div({ class: 'actions' },
       own ? offer('Unfreeze …', () => unfreeze(name, own)) : offer('Freeze …', () => freeze(name, contents[0])),
       inForce.length > 0 && offer('Grant an override …', () => override(name, inForce))),
-    part('Answers now', grid('Answers', ['node', 'records', 'plan', 'revision'], answers.map(answered), 'Loading')),
-    part('History', grid('History', ['plan', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
-      planLink(content.generation), when(content.enactedAt), content.author, content.reason,
+    part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading')),
+    part('History', grid('History', ['generation', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
+      content.plan ? planLink(content.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
       difference((contents[i + 1] || {}).recordSets, content.recordSets),
       i > 0 && offer('Roll back …', () => rollBack(name, contents[0], content)),
     ]), 'Nothing')),

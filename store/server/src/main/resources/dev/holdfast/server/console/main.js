@@ -8,7 +8,7 @@ import * as plan from './plan.js';
 import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
-const { a, button, div, form, h1, header, input, label, main, nav, p, span } = tags;
+const { a, button, div, form, h1, header, img, input, label, main, nav, p, span } = tags;
 
 // By the first part of the address after `#/`.
 const VIEWS = { '': overview, endpoint, plan, pools, audit, drift };
@@ -58,7 +58,7 @@ const SignIn = () => form({
     }
   },
 },
-h1({}, 'Holdfast'),
+h1({}, 'Sign in'),
 p({}, 'Sign in with a token, or open this page with a client certificate.'),
 label({}, 'Token ', input({ name: 'token', type: 'password', autocomplete: 'off', required: true })),
 button({}, 'Sign in'),
@@ -70,6 +70,7 @@ async function signOut() {
 }
 
 const Top = () => header({},
+  span({ class: 'product' }, img({ src: '/console/icon.svg', alt: '' }), 'Holdfast'),
   nav({ 'aria-label': 'Views' }, LINKS.map(([link, text]) =>
     a({ href: '#/' + link, 'aria-current': link === current ? 'page' : undefined }, text))),
   span({ class: 'user' }, user.caller ? `${user.caller} at ${user.node}` : '',

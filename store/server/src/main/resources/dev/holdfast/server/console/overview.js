@@ -2,13 +2,14 @@
 import { LOCAL, all, call } from './api.js';
 import { follow } from './audit.js';
 import { summary } from './drift.js';
-import { badge, duration, endpointLink, grid, part, planLink, plot, problem, subjects, tags, when } from './parts.js';
+import { badge, cut, duration, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
 const { div, h1, li, p, ul } = tags;
 
 const EVERY = 2000;
 const SAMPLES = 60;
 const HOUR = 3600 * 1000;
 const SHOWN = 30;
+const FREEZES_SHOWN = 100;
 
 // Commands after which every answer and rule is the same.
 const WITHOUT_CHANGE = /^(OpenPlan|StageRecordSets|SealPlan|ClaimEnactment|ReportBackends|ForgetPlanner|ReportEnactment|CleanUp|AbandonPlan)$/;
@@ -42,52 +43,58 @@ async function sample(nodes, own) {
   return Object.fromEntries(found);
 }
 
-// Sealed plans with endpoints where an older plan is live. `settled` gets those without: live generations never decrease.
+// The newest sealed plans with endpoints where an older plan is live. `settled` collects the generations of plans without such
+// endpoints. They need no second check, because live generations never decrease.
 async function waiting(settled) {
-  const { plans = [] } = await call('PlanService/ListPlans', { states: ['PLAN_STATE_SEALED'], page: { pageSize: SHOWN }, read: LOCAL });
-  const found = await Promise.all(plans.filter(({ generation }) => !settled.has(generation))
-    .map(({ generation }) => call('PlanService/GetPlan', { generation, read: LOCAL })));
-  found.filter(({ waitingEndpointCount }) => !waitingEndpointCount).forEach(({ plan }) => settled.add(plan.generation));
-  return found.filter(({ waitingEndpointCount }) => waitingEndpointCount);
+  const { entries } = await all('PlanService/ListPlans', { states: ['PLAN_STATE_SEALED'], read: LOCAL }, 'plans');
+  const unchecked = entries.filter(({ generation }) => !settled.has(generation));
+  const plans = [];
+  while (unchecked.length > 0 && plans.length < SHOWN) {
+    const checked = await Promise.all(unchecked.splice(0, SHOWN - plans.length)
+      .map(({ generation }) => call('PlanService/GetPlan', { generation, read: LOCAL })));
+    checked.forEach(found => (found.waitingEndpointCount ? plans.push(found) : settled.add(found.plan.generation)));
+  }
+  return { plans, unchecked: unchecked.length };
 }
 
 export function start(_, set) {
   const settled = new Set();
   let nodes = {};
+  const readNodes = async () => {
+    nodes = await sample(nodes, status => set({ status }));
+    return nodes;
+  };
+  // Each part is read by itself, so that a slow or failing read does not hold up the others.
+  const stops = [
+    poll(readNodes, (found, error) => set({ nodes: found, error })),
+    poll(() => waiting(settled), (waitingPlans, plansError) => set({ waitingPlans, plansError })),
+    poll(() => all('FreezeService/ListFreezes', { read: LOCAL }, 'freezes', FREEZES_SHOWN), (freezes, freezesError) => set({ freezes, freezesError })),
+    poll(() => all('TargetService/ListTargets', { read: LOCAL }, 'targets'), (targets, targetsError) => set({ targets, targetsError })),
+    follow({ since: new Date(Date.now() - HOUR).toISOString() },
+      (entries, incomplete) => set({ entries, incomplete, auditError: null }), auditError => set({ auditError })),
+  ];
+  return () => stops.forEach(stop => stop());
+}
+
+// Calls `read` again and again until the returned function is called. `done` gets each result, or the error as second argument.
+function poll(read, done) {
   let busy = false;
-  const look = async () => {
-    if (busy || document.hidden) {
-      return;
-    }
-    busy = true;
-    try {
-      nodes = await sample(nodes, status => set({ status }));
-      set({ nodes, error: null });
-      const [waitingPlans, freezes, targets] = await Promise.all([
-        waiting(settled),
-        all('FreezeService/ListFreezes', { read: LOCAL }, 'freezes', 100),
-        all('TargetService/ListTargets', { read: LOCAL }, 'targets', 64),
-      ]);
-      set({ waitingPlans, freezes, targets });
-    } catch (error) {
-      set({ error });
-    } finally {
+  const once = async () => {
+    if (!busy && !document.hidden) {
+      busy = true;
+      const [result, error] = await read().then(found => [found], failure => [undefined, failure]);
       busy = false;
+      done(result, error);
     }
   };
-  look();
-  const timer = setInterval(look, EVERY);
-  const since = new Date(Date.now() - HOUR).toISOString();
-  const stop = follow({ since }, entries => set({ entries, auditError: null }), auditError => set({ auditError }));
-  return () => {
-    clearInterval(timer);
-    stop();
-  };
+  once();
+  const timer = setInterval(once, EVERY);
+  return () => clearInterval(timer);
 }
 
 function row([id, { status, error, codes, rates: last }], newest) {
   if (error) {
-    return [id, badge('bad', 'no answer'), '', '', '', ''];
+    return [id, badge('bad', 'no answer'), '', '', '', error.message];
   }
   const lag = Math.max(0, newest - Number(status.appliedIndex || 0));
   const role = (status.role || '').replace('ROLE_', '').toLowerCase();
@@ -126,26 +133,45 @@ const waitingPlan = ({ plan, waitingEndpointCount }) => [
   planLink(plan.generation), when(plan.sealedAt), `${waitingEndpointCount} of ${plan.endpointCount}`, plan.author, plan.reason,
 ];
 
-export function view({ status, nodes = {}, entries = [], freezes = [], waitingPlans = [], targets = [], error, auditError }) {
+const isChange = entry => !entry.unchanged && !WITHOUT_CHANGE.test(entry.command);
+
+// The entries of the last hour that `isWanted` selects, newest first. `last` gives the cell in the column `heading`.
+const recent = ({ entries, incomplete, auditError }, caption, isWanted, heading, last) => loaded(entries, auditError, () => {
+  const inHour = entry => Date.now() - new Date(entry.at) < HOUR;
+  const found = entries.filter(entry => inHour(entry) && isWanted(entry)).reverse();
+  return [
+    grid(caption, ['when', 'command', 'subject', 'caller', heading], found.slice(0, SHOWN).map(entry => audited(entry, last(entry))), 'Nothing'),
+    cut(found.length > SHOWN, `The newest ${SHOWN} of ${found.length} are shown. 'holdfast audit --since 1h' lists all.`),
+    cut(incomplete && entries.every(inHour), "The audit log does not reach back a whole hour. To keep all entries, collect them with 'holdfast audit --follow'."),
+  ];
+});
+
+function nodeTable(nodes) {
   const newest = Math.max(0, ...Object.values(nodes).map(node => Number((node.status || {}).commitIndex || 0)));
-  const alarms = warnings(nodes);
-  const isChange = entry => !entry.unchanged && !WITHOUT_CHANGE.test(entry.command);
-  const recent = entries.filter(entry => Date.now() - new Date(entry.at) < HOUR).reverse();
-  // Of an accepted command, a part can be refused.
-  const refused = recent.filter(entry => entry.refusals);
+  return grid('Nodes', ['node', 'role', 'lag', 'DNS queries', 'answers per second', 'version'],
+    Object.entries(nodes).map(entry => row(entry, newest)), 'None');
+}
+
+export function view(data) {
+  const { status, nodes, freezes, waitingPlans, targets, error, freezesError, plansError, targetsError } = data;
+  const alarms = warnings(nodes || {});
   return div({},
     h1({}, 'Overview'),
-    problem(error),
-    status && p({}, `Zones: ${status.zoneCount || 0}, endpoints: ${status.endpointCount || 0}, revision: ${status.revision || 0}`),
+    status && !error && p({}, `Zones: ${status.zoneCount || 0}, endpoints: ${status.endpointCount || 0}, revision: ${status.revision || 0}`),
     alarms.length > 0 && div({ class: 'problem', role: 'alert' }, ul({}, alarms.map(alarm => li({}, alarm)))),
-    part('Nodes', grid('Nodes', ['node', 'role', 'lag', 'DNS queries', 'answers per second', 'version'],
-      Object.entries(nodes).map(entry => row(entry, newest)), 'Loading')),
-    status && part('Drift', summary(status.drift || {})),
-    part('Refused in the last hour', grid('Refused', ['when', 'command', 'subject', 'caller', 'rule'],
-      refused.slice(0, SHOWN).map(entry => audited(entry, entry.refusals.join('; '))), 'Nothing')),
-    part('Frozen', grid('Frozen', ['what', 'by', 'reason', 'when'], freezes.map(frozen), 'Nothing')),
-    part('Waiting plans', grid('Waiting plans', ['plan', 'sealed', 'endpoints to go', 'author', 'reason'], waitingPlans.map(waitingPlan), 'None')),
-    part('Late enactors', grid('Late enactors', ['target', 'plan', 'enactor', 'claimed'], targets.flatMap(late), 'None')),
-    part('Changed in the last hour', problem(auditError), grid('Changed', ['when', 'command', 'subject', 'caller', 'reason'],
-      recent.filter(isChange).slice(0, SHOWN).map(entry => audited(entry, entry.reason)), 'Nothing')));
+    part('Nodes', loaded(nodes, error, nodeTable)),
+    part('Drift', loaded(status, error, () => summary(status.drift || {}))),
+    // Of an accepted command, a part can be refused.
+    part('Refused in the last hour', recent(data, 'Refused', entry => entry.refusals, 'rule', entry => entry.refusals.join('; '))),
+    part('Frozen', loaded(freezes, freezesError, ({ entries, more }) => [
+      grid('Frozen', ['what', 'by', 'reason', 'when'], entries.map(frozen), 'Nothing'),
+      cut(more, `The first ${entries.length} freezes are shown. 'holdfast freezes' lists all.`),
+    ])),
+    part('Waiting plans', loaded(waitingPlans, plansError, ({ plans, unchecked }) => [
+      grid('Waiting plans', ['plan', 'sealed', 'endpoints to go', 'author', 'reason'], plans.map(waitingPlan), 'None'),
+      cut(unchecked, `The newest ${SHOWN} are shown. Older sealed plans that may wait too: ${unchecked}. 'holdfast plan list --state sealed' lists them.`),
+    ])),
+    part('Late enactors', loaded(targets, targetsError, ({ entries }) =>
+      grid('Late enactors', ['target', 'plan', 'enactor', 'claimed'], entries.flatMap(late), 'None'))),
+    part('Changed in the last hour', recent(data, 'Changed', isChange, 'reason', entry => entry.reason)));
 }

@@ -1,5 +1,6 @@
 // Elements that several views use.
-import { h } from './preact.js';
+import { Component, h } from './preact.js';
+import { findPlan } from './api.js';
 
 // `div({class: 'x'}, child)` makes an element. Text is always escaped.
 export const tags = new Proxy({}, { get: (_, name) => (props, ...children) => h(name, props, ...children) });
@@ -44,10 +45,42 @@ export const subjects = names => div({}, (names || []).map(name => div({}, subje
 // An endpoint can have a type behind it: `api.eu.example. A`.
 function subject(text) {
   const [, endpoint, type = ''] = text.match(/^(\S+\.)( [A-Z0-9]+)?$/) || [];
-  return endpoint ? [endpointLink(endpoint), type] : /^plan \d+$/.test(text) ? planLink(text.slice(5)) : text;
+  return endpoint ? [endpointLink(endpoint), type] : /^plan \d+$/.test(text) ? generationLink(text.slice(5), text) : text;
 }
 
+// For a plan that is known to exist.
 export const planLink = generation => a({ href: '#/plan/' + generation }, 'plan ' + generation);
+
+// Whether the store has a plan, by generation. The same generation often stands in many rows, so a result is kept for a while.
+const lookups = new Map();
+const LOOKUP_KEPT = 60 * SECOND;
+
+function isPlan(generation) {
+  if (!lookups.has(generation)) {
+    lookups.set(generation, findPlan(generation).then(Boolean, () => false));
+    setTimeout(() => lookups.delete(generation), LOOKUP_KEPT);
+  }
+  return lookups.get(generation);
+}
+
+class GenerationLink extends Component {
+  componentDidMount() {
+    isPlan(this.props.generation).then(exists => this.setState({ exists }));
+  }
+
+  render({ generation, text }, { exists }) {
+    return exists ? planLink(generation) : text;
+  }
+}
+
+// A link to the plan of this generation once the node has confirmed that there is one, and otherwise `text`.
+export const generationLink = (generation, text = 'generation ' + generation) => h(GenerationLink, { key: generation, generation, text });
+
+// Shows the result of a read: its error, that it is under way, or `show(value)`.
+export const loaded = (value, error, show) => problem(error) || (value ? show(value) : p({ class: 'quiet' }, 'Loading'));
+
+// The note on a list that is cut short. `text` also says how to get the rest.
+export const cut = (isCut, text) => Boolean(isCut) && p({ class: 'quiet cut', role: 'status' }, text);
 
 // The error of a call, with each rule that refused it.
 export function problem(error) {

@@ -1,8 +1,8 @@
 // Plans: all of them, or the difference of one to what is live.
-import { LOCAL, call, change, stream } from './api.js';
+import { LOCAL, all, call, change, stream } from './api.js';
 import { follow } from './audit.js';
 import { confirmation } from './dialog.js';
-import { badge, difference, endpointLink, grid, part, planLink, problem, tags, verdict, when } from './parts.js';
+import { badge, cut, difference, endpointLink, grid, loaded, part, planLink, problem, tags, verdict, when } from './parts.js';
 import { madeLive, timeline } from './timeline.js';
 const { button, div, h1, li, p, progress, ul } = tags;
 
@@ -27,17 +27,16 @@ function keepLoaded(load, generation) {
 }
 
 function startAll(set) {
-  // The timeline goes without this step if the caller may not read the audit log.
-  const stopAudit = follow({}, entries => set({ enacted: madeLive(entries) }), () => {});
+  const stopAudit = follow({}, entries => set({ enacted: madeLive(entries), auditError: null }), auditError => set({ auditError }));
   const stopPlans = keepLoaded(async () => {
     try {
-      const [{ plans = [] }, { targets = [] }] = await Promise.all([
-        call('PlanService/ListPlans', { page: { pageSize: SHOWN }, read: LOCAL }),
-        call('TargetService/ListTargets', { read: LOCAL }),
+      const [{ entries: plans, more }, { entries: targets }] = await Promise.all([
+        all('PlanService/ListPlans', { read: LOCAL }, 'plans', SHOWN),
+        all('TargetService/ListTargets', { read: LOCAL }, 'targets'),
       ]);
       const live = await Promise.all(plans.map(async ({ generation, state }) =>
         (state === 'PLAN_STATE_SEALED' ? (await call('PlanService/GetPlan', { generation, read: LOCAL })).liveEndpointCount : 0)));
-      set({ plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), targets, error: null });
+      set({ plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), more, targets, error: null });
     } catch (error) {
       set({ error });
     }
@@ -63,9 +62,7 @@ function startOne(generation, set) {
     try {
       const found = await call('PlanService/GetPlan', { generation, read: LOCAL });
       set({ found, error: null });
-      if (found.plan.state === 'PLAN_STATE_SEALED') {
-        set({ diff: await review(generation) });
-      }
+      set({ diff: found.plan.state === 'PLAN_STATE_SEALED' && await review(generation) });
     } catch (error) {
       set({ error });
     }
@@ -87,14 +84,19 @@ const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], 
 // What caused a plan: a planner's files, its health checks, or a person or another program.
 const source = plan => (plan.source || '').replace('PLAN_SOURCE_', '').toLowerCase();
 
-const viewAll = ({ plans, targets = [], enacted = {}, error }) => div({},
+const viewAll = ({ plans, more, targets, enacted = {}, error, auditError }) => div({},
   h1({}, 'Plans'),
-  problem(error),
-  plans && plans.length > 0 && part('Timeline', timeline(plans.slice(0, DRAWN), enacted)),
-  grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], (plans || []).map(plan => [
-    planLink(plan.generation), stateOf(plan), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
-    source(plan), plan.author, plan.reason, when(plan.openedAt),
-  ]), plans ? 'No plan' : 'Loading'));
+  loaded(plans, error, () => [
+    plans.length > 0 && part('Timeline',
+      problem(auditError && { message: `The audit log cannot be read, so the times at which plans went live are missing: ${auditError.message}` }),
+      timeline(plans.slice(0, DRAWN), enacted),
+      cut(plans.length > DRAWN, `The newest ${DRAWN} plans are drawn. The table below has more.`)),
+    grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], plans.map(plan => [
+      planLink(plan.generation), stateOf(plan), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
+      source(plan), plan.author, plan.reason, when(plan.openedAt),
+    ]), 'No plan'),
+    cut(more, `The newest ${SHOWN} plans are shown. 'holdfast plan list --limit N' lists more.`),
+  ]));
 
 const share = (live, count = 0) => div({},
   progress({ max: Math.max(1, count), value: live, 'aria-label': 'share of endpoints' }), ` ${live} of ${count}`);
@@ -126,6 +128,6 @@ function viewOne(data, user) {
         difference((endpoint.live || {}).recordSets, (endpoint.planned || {}).recordSets),
         verdict(endpoint),
       ]), 'None'),
-      diff.nextPageToken && p({ class: 'quiet' }, `The first ${SHOWN} endpoints.`)),
+      cut(diff.nextPageToken, `Only the first endpoints are shown. 'holdfast plan diff ${generation}' lists all.`)),
     confirmation(data, set, load));
 }

@@ -1,11 +1,14 @@
 // The backends that planners check, by pool.
 import { LOCAL, all, call } from './api.js';
-import { badge, difference, endpointLink, grid, part, problem, records, tags, when } from './parts.js';
+import { badge, cut, difference, endpointLink, grid, loaded, part, problem, records, tags, when } from './parts.js';
 const { div, h1, span } = tags;
 
 const EVERY = 3000;
 const MINUTE = 60 * 1000;
 const MINUTES = 60;
+const SHOWN = 10000;
+
+// The most names that one call may read.
 const NAMES = 1000;
 
 // Planners name a pool by its record: `web.eu.example. A main`.
@@ -13,19 +16,30 @@ const recordOf = pool => (pool.match(/^(\S+\.) (A|AAAA) /) || []).slice(1);
 
 // The live record sets of the endpoints with pools, by name.
 async function answers(backends) {
-  const names = [...new Set(backends.flatMap(({ pools = [] }) => pools.flatMap(pool => recordOf(pool).slice(0, 1))))].slice(0, NAMES);
-  const { endpoints = [] } = names.length > 0 ? await call('RecordSetService/GetRecordSets', { names, read: LOCAL }) : {};
-  return Object.fromEntries(endpoints.map(endpoint => [endpoint.name, endpoint.recordSets || []]));
+  const names = [...new Set(backends.flatMap(({ pools = [] }) => pools.flatMap(pool => recordOf(pool).slice(0, 1))))];
+  const live = {};
+  for (let from = 0; from < names.length; from += NAMES) {
+    const { endpoints = [] } = await call('RecordSetService/GetRecordSets', { names: names.slice(from, from + NAMES), read: LOCAL });
+    endpoints.forEach(endpoint => { live[endpoint.name] = endpoint.recordSets || []; });
+  }
+  return live;
 }
 
 export function start(_, set) {
+  let busy = false;
   const load = async () => {
+    if (busy) {
+      return;
+    }
+    busy = true;
     try {
-      const backends = await all('BackendService/ListBackends', { read: LOCAL }, 'backends', 10000);
-      set({ backends, error: null });
-      set({ live: await answers(backends) });
+      const { entries: backends, more } = await all('BackendService/ListBackends', { read: LOCAL }, 'backends', SHOWN);
+      set({ backends, more, error: null });
+      set(await answers(backends).then(live => ({ live, liveError: null }), liveError => ({ live: {}, liveError })));
     } catch (error) {
       set({ error });
+    } finally {
+      busy = false;
     }
   };
   load();
@@ -77,26 +91,38 @@ function nextChange(live, backends) {
   return difference([{ ...live, weights: null }], [{ ...live, weights: null, values: [...unchecked, ...chosen] }]);
 }
 
-function answer(pool, backends, live) {
+// `partial` is true if some backends of the pool may be missing from `backends`.
+function answer(pool, backends, live, partial) {
   const [name, type] = recordOf(pool);
   const set = (live[name] || []).find(found => found.type === type);
   return set && grid(`Answer of ${pool}`, ['endpoint', 'live', 'next change'],
-    [[endpointLink(name), records([set]), nextChange(set, backends)]]);
+    [[endpointLink(name), records([set]), partial ? 'Unknown, because not all backends are shown' : nextChange(set, backends)]]);
 }
 
-export function view({ backends, live = {}, error }) {
-  const pools = [...new Set((backends || []).flatMap(backend => backend.pools || ['no pool']))].sort();
-  return div({},
-    h1({}, 'Pools'),
-    problem(error),
-    backends && pools.length === 0 && grid('Pools', [], [], 'No planner reports backends'),
-    pools.map(pool => {
-      const members = backends.filter(backend => (backend.pools || ['no pool']).includes(pool));
-      return part(pool,
-        answer(pool, members, live),
-        grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], members.map(backend => [
-          backend.check, backend.down ? badge('bad', 'down') : badge('good', 'up'), health(backend),
-          backend.weight || '–', reports(backend), next(backend),
-        ])));
-    }));
+// The pools in the order of their names, each with its backends.
+function byPool(backends) {
+  const pools = new Map();
+  for (const backend of backends) {
+    for (const pool of backend.pools || ['no pool']) {
+      if (!pools.has(pool)) {
+        pools.set(pool, []);
+      }
+      pools.get(pool).push(backend);
+    }
+  }
+  return [...pools.keys()].sort().map(pool => [pool, pools.get(pool)]);
 }
+
+export const view = ({ backends, more, live = {}, error, liveError }) => div({},
+  h1({}, 'Pools'),
+  loaded(backends, error, () => [
+    problem(liveError),
+    cut(more, `Only the first ${backends.length} backends are shown, so pools may be missing or incomplete. 'holdfast health' lists all.`),
+    backends.length === 0 && grid('Pools', [], [], 'No planner reports backends'),
+    byPool(backends).map(([pool, members]) => part(pool,
+      answer(pool, members, live, more),
+      grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], members.map(backend => [
+        backend.check, backend.down ? badge('bad', 'down') : badge('good', 'up'), health(backend),
+        backend.weight || '–', reports(backend), next(backend),
+      ])))),
+  ]));
