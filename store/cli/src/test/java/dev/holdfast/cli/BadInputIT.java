@@ -148,7 +148,7 @@ class BadInputIT {
             line -> assertThat(line).contains(":4: old.ttl: ", "0..2147483647"),
             line -> assertThat(line).contains(":5: both: ", "CNAME"),
             line -> assertThat(line).contains(":6: other.test.: ", "relative to its zone"),
-            line -> assertThat(line).isEqualTo("No plan was made of it."));
+            line -> assertThat(line).isEqualTo("No plan was submitted."));
     assertThat(LiveNodes.done("plan", "list").out()).isEqualTo(plans);
   }
 

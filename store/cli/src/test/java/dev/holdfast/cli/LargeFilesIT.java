@@ -51,7 +51,7 @@ class LargeFilesIT {
             file
                 + ": it has %d octets; the limit of a YAML file is 67108864"
                     .formatted(Files.size(file)))
-        .contains("No plan was made of it.");
+        .contains("No plan was submitted.");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
   }

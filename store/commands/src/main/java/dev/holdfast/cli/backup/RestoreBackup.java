@@ -120,10 +120,10 @@ final class RestoreBackup implements Callable<Integer> {
 
   private static String conclusion(Seed seed, NodeConfig node) {
     return """
-    Cluster %s begins at revision %d; what is live is live as generation %d.
+    Cluster %s begins at revision %d; the restored records are live as generation %d.
     State hash %s
     Start its nodes with these configurations; 'holdfast status --hash' shows this hash until the first change.
-    Then start planners and enactors: plans of before the backup are gone. Do not start the old cluster's nodes again.\
+    Then start planners and enactors: the plans in the backup were not restored. Do not start the old cluster's nodes again.\
     """
         .formatted(
             node.cluster(), seed.state().revision(), seed.state().lastGeneration(), seed.hash());

@@ -53,7 +53,7 @@ final class IssueClient implements Callable<Integer> {
         .getOut()
         .println(
             """
-            Made the certificate of %s, valid until %s. It calls with:
+            Created the certificate of %s, valid until %s. Use it with these options:
               --ca %s/ca.crt --cert %s/%s.crt --key %s/%s.key\
             """
                 .formatted(

@@ -76,7 +76,7 @@ final class IssueNode implements Callable<Integer> {
         .getOut()
         .println(
             """
-            Made the certificate of node %s of cluster %s, valid until %s. In its configuration:
+            Created the certificate of node %s of cluster %s, valid until %s. In its configuration:
               tls: {certificate: %s.crt, key: %s.key, ca: ca.crt}\
             """
                 .formatted(id, name, CertOptions.end(issued.certificate()), id, id));

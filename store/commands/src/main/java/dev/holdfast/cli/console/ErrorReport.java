@@ -47,7 +47,7 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
               failed.isUnreachable() ? ExitCode.UNREACHABLE : ExitCode.REFUSED,
               failed.getMessage());
       case InvalidPlanException invalid ->
-          new ErrorReport(ExitCode.REFUSED, invalid.getMessage() + "\nNo plan was made of it.");
+          new ErrorReport(ExitCode.REFUSED, invalid.getMessage() + "\nNo plan was submitted.");
       case InvalidZoneFileException invalid ->
           new ErrorReport(ExitCode.REFUSED, invalid.getMessage());
       case UnusableTlsException unusable ->

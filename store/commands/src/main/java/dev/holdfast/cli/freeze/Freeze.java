@@ -55,7 +55,7 @@ public final class Freeze extends ClusterCommand {
     console.show(
         client.freezes().freeze(request),
         () ->
-            "%s %s frozen. To let go: holdfast unfreeze %s"
+            "%s %s frozen. To unfreeze: holdfast unfreeze %s"
                 .formatted(held.text(), held.verb(), held.arguments()));
     return ExitCode.DONE;
   }
