@@ -38,6 +38,9 @@ final class TlcHost {
       int exitCode = run(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
       System.out.println(ENDED + exitCode);
     }
+    // The input ends when the parent process is killed. Threads that TLC leaves behind would keep
+    // this JVM alive for ever.
+    System.exit(0);
   }
 
   private static int run(String folder, String... arguments)
