@@ -41,10 +41,18 @@ final class TlcProcess implements AutoCloseable {
       Stream.concat(LONG_WITH_ONE_THREAD.stream(), Stream.of("-Xmx3g")).toList();
 
   /// In a run of some seconds, the optimising compiler and further collector threads cost more than
-  /// they save. RMI has soft references to the classes of earlier runs, and so to all their data:
-  /// they are cleared at once.
+  /// they save. Each run loads TLC's classes anew, so they are not verified again, and only their
+  /// busiest methods are compiled. RMI has soft references to the classes of earlier runs, and so
+  /// to all their data: they are cleared at once.
   static final List<String> SHORT =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:SoftRefLRUPolicyMSPerMB=0");
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=4",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=128m",
+          "-XX:SoftRefLRUPolicyMSPerMB=0");
 
   private final ChildProcess process;
 
