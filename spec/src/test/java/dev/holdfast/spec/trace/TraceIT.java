@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,6 @@ class TraceIT {
   }
 
   @Test
-  @Tag("thorough")
   void everySectionBeginsWithTheWholeState() throws Exception {
     TraceReport report = TraceCheck.check(recorded("two", new RandomRun(SEED + 1), 150, 100));
 
@@ -86,12 +86,13 @@ class TraceIT {
   }
 
   @Test
-  @Tag("thorough")
   void reportsAChangedRecordAsUnexplained() throws Exception {
     Path trace = recorded("whole", new RandomRun(SEED + 2), 200);
     TreeSet<String> changes = new TreeSet<>();
-    for (int seed = 0; changes.size() < CHANGES; seed++) {
-      ChangedTrace changed = ChangedTrace.of(trace, folder.resolve("changed"), seed);
+    // Consecutive seeds would choose the same kind of change thousands of times.
+    Random seeds = new Random(SEED);
+    while (changes.size() < CHANGES) {
+      ChangedTrace changed = ChangedTrace.of(trace, folder.resolve("changed"), seeds.nextLong());
       if (changes.add(changed.what())) {
         TraceReport report = TraceCheck.check(changed.file());
         assertThat(report.unexplained()).as("%s", changed).isPresent();
@@ -105,7 +106,6 @@ class TraceIT {
   }
 
   @Test
-  @Tag("thorough")
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = folder.resolve("large");
     try (Recorder recorder =
