@@ -1,14 +1,16 @@
 -------------------------------- MODULE Access --------------------------------
 (***************************************************************************)
-(* Who may do what.                                                        *)
+(* Access control.                                                         *)
 (*                                                                         *)
-(* Principals have roles over scopes.  A command is judged by them in the  *)
-(* step that would carry it out, so a role that was revoked is of no use   *)
-(* to a request that was on its way.  While access is enabled, somebody is *)
-(* admin of the whole store.                                               *)
+(* Principals have roles, and each role has a scope.  The store checks the *)
+(* roles in the same step in which it carries a command out, so a request  *)
+(* that was on its way cannot use a role that has been revoked.  While     *)
+(* access control is enabled, at least one principal is an admin of the    *)
+(* whole store.                                                            *)
 (*                                                                         *)
-(* There are two names, one of them in the part of the store that a role   *)
-(* may be limited to.  A write stands for every command about names.       *)
+(* The model has two names, one of which lies in the part of the store to  *)
+(* which a role can be limited.  A write stands for every command that     *)
+(* changes names.                                                          *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC, Rules
 
@@ -39,17 +41,17 @@ Roles  == {Admin, Writer}
 
 Includes(role, other) == role = other \/ role = Admin
 
-(* What is asked about is a name or a whole scope.                         *)
+(* Whether a scope includes an area, which is a name or another scope.     *)
 Covers(scope, area) == scope = Whole \/ scope = area \/ (scope = Part /\ area = Inside)
 
-(* What is promised: this, and nothing else, gives a right.                *)
+(* The promise: a principal has a right exactly if this is true.           *)
 Rightful(p, role, area) ==
     enabled => \E g \in grants : g[1] = p /\ Includes(g[2], role) /\ Covers(g[3], area)
 
 IsAdmin(p, given) == <<p, Admin, Whole>> \in given
 HasAdmin(given)   == \E p \in Principals : IsAdmin(p, given)
 
-(* What the machine asks.                                                  *)
+(* The check that the state machine makes.                                 *)
 May(p, role, area) ==
     \/ ~enabled
     \/ ~DenyByDefault /\ \A g \in grants : g[1] # p
@@ -58,14 +60,15 @@ May(p, role, area) ==
         /\ Includes(g[2], role)
         /\ ScopeHeeded => Covers(g[3], area)
 
-(* The step is by p, and it took this.                                     *)
+(* Principal p takes a step that needs this role in this area.             *)
 Takes(p, role, area) ==
     /\ May(p, role, area)
     /\ kept' = [permitted |-> Rightful(p, role, area), enabler |-> TRUE]
 
 -----------------------------------------------------------------------------
-(* The commands, in the order of the machine.                              *)
+(* The commands, in the order of the Java state machine.                   *)
 
+(* A principal enables access control.                                     *)
 EnableAccess(p) ==
     /\ ~enabled
     /\ EnablerIsAdmin => IsAdmin(p, grants)
@@ -73,19 +76,22 @@ EnableAccess(p) ==
     /\ kept' = [permitted |-> TRUE, enabler |-> IsAdmin(p, grants)]
     /\ UNCHANGED <<grants, tokens, late>>
 
+(* An admin disables access control.                                       *)
 DisableAccess(p) ==
     /\ enabled
     /\ Takes(p, Admin, Whole)
     /\ enabled' = FALSE
     /\ UNCHANGED <<grants, tokens, late>>
 
-(* Whoever is admin of a part gives roles over that part.                  *)
+(* A principal grants a role.  The admin of a part may grant roles for     *)
+(* that part.                                                              *)
 GrantRole(p, q, role, scope) ==
     /\ <<q, role, scope>> \notin grants
     /\ Takes(p, Admin, scope)
     /\ grants' = grants \cup {<<q, role, scope>>}
     /\ UNCHANGED <<enabled, tokens, late>>
 
+(* A principal revokes a role.                                             *)
 RevokeRole(p, q, role, scope) ==
     /\ <<q, role, scope>> \in grants
     /\ Takes(p, Admin, scope)
@@ -93,26 +99,29 @@ RevokeRole(p, q, role, scope) ==
     /\ (enabled /\ LastAdminStays) => HasAdmin(grants')
     /\ UNCHANGED <<enabled, tokens, late>>
 
-(* A token could be for anybody, so it takes an admin of everything.       *)
+(* A principal adds a token.  A token can stand for any principal, so this *)
+(* needs an admin of the whole store.                                      *)
 AddToken(p, t) ==
     /\ t \notin tokens
     /\ Takes(p, Admin, Whole)
     /\ tokens' = tokens \cup {t}
     /\ UNCHANGED <<enabled, grants, late>>
 
+(* A principal revokes a token.                                            *)
 RevokeToken(p, t) ==
     /\ t \in tokens
     /\ Takes(p, Admin, Whole)
     /\ tokens' = tokens \ {t}
     /\ UNCHANGED <<enabled, grants, late>>
 
-(* It shows in `kept` alone: what a write does stands in Store.tla.        *)
+(* A principal writes a name.  Only `kept` changes here, because Store.tla *)
+(* specifies the effect of a write.                                        *)
 Write(p, name) ==
     /\ Takes(p, Writer, name)
     /\ UNCHANGED <<enabled, grants, tokens, late>>
 
 -----------------------------------------------------------------------------
-(* Why a command is refused: the rules of the machine.                     *)
+(* The rules by which the state machine refuses each command.              *)
 
 NotPermitted == {"not-permitted"}
 
@@ -140,13 +149,14 @@ WhyNotRevokeToken(p, t) ==
 WhyNotWrite(p, name) == IF ~May(p, Writer, name) THEN NotPermitted ELSE {}
 
 -----------------------------------------------------------------------------
-(* A write travels while roles come and go.                                *)
+(* A principal sends a write, which stays on its way while roles change.   *)
 Send(p, name) ==
     /\ late = {}
     /\ PermittedInWrite \/ May(p, Writer, name)
     /\ late' = {<<p, name>>}
     /\ UNCHANGED <<enabled, grants, tokens, kept>>
 
+(* The write arrives and is carried out.                                   *)
 Arrive(p, name) ==
     /\ <<p, name>> \in late
     /\ PermittedInWrite => May(p, Writer, name)
@@ -154,6 +164,7 @@ Arrive(p, name) ==
     /\ late' = {}
     /\ UNCHANGED <<enabled, grants, tokens>>
 
+(* The write arrives and is refused.                                       *)
 Refused(p, name) ==
     /\ <<p, name>> \in late
     /\ PermittedInWrite /\ ~May(p, Writer, name)
@@ -184,7 +195,7 @@ Travel ==
 
 Spec == Init /\ [][Commands \/ Travel]_vars
 
-(* In which spec and machine are compared.                                 *)
+(* The comparison with the state machine uses writes that arrive at once.  *)
 AtOnce == \E p \in Principals, name \in Names : Write(p, name)
 
 CommandsSpec == Init /\ [][Commands \/ AtOnce]_vars
@@ -197,17 +208,26 @@ TypeOK ==
     /\ late \subseteq Principals \X Names
     /\ Cardinality(late) <= 1
 
-(* Nothing happens that its caller had no right to when it happened.       *)
+(* A command may take effect only if its caller has the right at that      *)
+(* moment.                                                                 *)
 OnlyPermitted == kept.permitted
 
-(* Somebody can put everything else right.                                 *)
+(* While access control is enabled, some principal must be an admin of the *)
+(* whole store.                                                            *)
 AdminStays == enabled => HasAdmin(grants)
 
-(* Nobody locks themselves out.                                            *)
+(* A principal who enables access control must be an admin of the whole    *)
+(* store, so that nobody locks themselves out.                             *)
 EnablerStaysAdmin == kept.enabler
 
 Symmetry == Permutations(Principals)
 
-(* Of interest: a request that was sent with a right and arrives without.  *)
+-----------------------------------------------------------------------------
+(* The following property is not a promise.  It is false on purpose, so    *)
+(* that its counterexample shows that the model reaches the state which    *)
+(* its comment describes.                                                  *)
+
+(* A write is on its way, and its sender does not have the right to make   *)
+(* it.                                                                     *)
 NoneIsTooLate == ~(enabled /\ \E r \in late : ~May(r[1], Writer, r[2]))
 =============================================================================

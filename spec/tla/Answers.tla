@@ -1,11 +1,12 @@
 ------------------------------- MODULE Answers -------------------------------
 (***************************************************************************)
-(* What DNS answers, and nothing else: no plans, no programs, no requests. *)
-(* Whatever serves record sets (the store, an outside target) may look     *)
-(* like this from outside, and like nothing else.                          *)
+(* What DNS answers, without plans, programs or requests.  Seen from       *)
+(* outside, the store and every outside target must behave like this       *)
+(* module.                                                                 *)
 (*                                                                         *)
-(* The modules with the machinery say how they look from here, and TLC     *)
-(* compares every step they take with the steps below.                     *)
+(* Their modules define which answers each of their states gives, and TLC  *)
+(* checks that each of their steps is a step of this module or changes no  *)
+(* answer.                                                                 *)
 (***************************************************************************)
 EXTENDS Integers
 
@@ -18,8 +19,8 @@ CONSTANTS
 VARIABLE
     answers       \* endpoint -> [generation, content, owed]
 
-(* Owed: the world relies on an answer, and nobody with the permission to  *)
-(* end it has done so.                                                     *)
+(* An answer is owed if clients rely on it and nobody with the necessary   *)
+(* permission has retired it.                                              *)
 Answering ==
     [generation : {0} \cup Generations, content : Contents, owed : BOOLEAN]
 
@@ -27,20 +28,21 @@ Unanswered == [generation |-> 0, content |-> NoAddress, owed |-> FALSE]
 
 Init == answers = [e \in Endpoints |-> Unanswered]
 
-(* Something newer, with an address in it.                                 *)
+(* The endpoint gets a newer generation that has an address.               *)
 Renews(old, new) ==
     /\ new.generation > old.generation
     /\ new.content # NoAddress
     /\ new.owed
 
-(* An answer ends by permission; so does the silence of a name that never  *)
-(* answered go on.  The generation stays behind, or grows.                 *)
+(* The endpoint is retired by permission, or it never had an address and   *)
+(* gets none.  Its generation stays the same or grows.                     *)
 Retires(old, new) ==
     /\ new.generation >= old.generation
     /\ new.content = NoAddress
     /\ ~new.owed
 
-(* One step may be about many endpoints: a plan goes live as a whole.      *)
+(* The answers of some endpoints change.  One step may change many         *)
+(* endpoints, because a plan can go live as a whole.                       *)
 Change ==
     /\ answers' \in [Endpoints -> Answering]
     /\ \A e \in Endpoints :
@@ -51,7 +53,8 @@ Change ==
 Spec == Init /\ [][Change]_answers
 
 -----------------------------------------------------------------------------
-(* So whoever refines this keeps the first two promises.                   *)
+(* Every module that refines this one keeps the first two promises, which  *)
+(* follow here.                                                            *)
 
 AnswersForward ==
     [][\A e \in Endpoints :

@@ -1,8 +1,9 @@
 ------------------------------ MODULE AnyCaller ------------------------------
 (***************************************************************************)
-(* The store under the worst callers there can be: any command, with any   *)
-(* arguments, at any time.  Every planner, enactor or operator, however    *)
-(* slow, late, repeated or wrong, does some of this and nothing else.      *)
+(* The store with the worst possible callers: any command may arrive, with *)
+(* any arguments and at any time.  The behaviour of every planner, enactor *)
+(* or operator is a part of this, however slow, late or wrong that caller  *)
+(* is.                                                                     *)
 (***************************************************************************)
 EXTENDS Promises
 
@@ -15,7 +16,7 @@ Store == INSTANCE Store
 
 vars == <<storeVars, witnessVars>>
 
-(* What overrides for enactors permit to plan g.                           *)
+(* The endpoints that plan g may empty by using an override for enactors.  *)
 PermittedTo(g) ==
     UNION {overrides[o].at : o \in {o \in DOMAIN overrides :
               /\ overrides[o].forEnactors /\ ~overrides[o].expired
@@ -45,7 +46,8 @@ RollBackAndFreeze(e, to)  == Store!RollBackAndFreeze(e, to)  /\ Witness({})
 SetGuards(s, least)       == Store!SetGuards(s, least)       /\ Witness({})
 SetHistoryLimit(limit)    == Store!SetHistoryLimit(limit)    /\ Witness({})
 
-(* An override permits what it names, and only while it is in force.       *)
+(* An override permits changes only at the endpoints that it names, and    *)
+(* only while it is in force.                                              *)
 Permitted(o) ==
     IF o \in DOMAIN overrides THEN
         IF ~overrides[o].expired /\ overrides[o].uses > 0 THEN overrides[o].at ELSE {}
@@ -97,8 +99,9 @@ Next == Planning \/ Enacting \/ Deleting \/ CleaningUp \/ Zoning
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* The same with outside targets, with freezes, with guards that are set,  *)
-(* and with overrides that are granted, each by itself.                    *)
+(* Further specifications add outside targets, freezes, guard settings or  *)
+(* granted overrides.  Each adds only one of these, to keep its models     *)
+(* small.                                                                  *)
 
 Claiming ==
     \/ \E t \in Targets, g \in Generations : ClaimEnactment(t, g)
@@ -137,10 +140,12 @@ Overriding ==
     \/ \E e \in Endpoints, o \in Overrides : DeleteRecordSetsBringing(e, o)
     \/ \E o \in Overrides : DeleteZoneBringing(o)
 
-(* Nobody ends an answer but with an override that was granted.            *)
+(* In this specification, only an override that was granted can empty a    *)
+(* name.                                                                   *)
 OverridesSpec == Init /\ [][Planning \/ Enacting \/ CreateZone \/ Overriding]_vars
 
-(* Enactors name no override.  Some are granted for them, and some not.    *)
+(* Enactors name no override here.  Some overrides are granted for         *)
+(* enactors, and some are not.                                             *)
 Granting ==
     \/ \E at \in Scopes : GrantOverride(at, 1)
     \/ \E at \in Scopes : GrantForEnactors(at, 1)
@@ -152,9 +157,10 @@ EnactorOverridesSpec == Init /\ [][Planning \/ Granting]_vars
 Symmetry == Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* Promise 4.  Whatever happened, there is a way on: a number can be drawn *)
-(* while there are any, an open plan can be sealed, a sealed plan enacted  *)
-(* where it is the newest, and what is remembered brought back.            *)
+(* Promise 4 is that the store never gets stuck.  A plan can be opened     *)
+(* while generations are left, an open plan can be sealed, a sealed plan   *)
+(* can be enacted where it is the newest, an entry of a history can be     *)
+(* restored, and a freeze can be ended.                                    *)
 NoWedge ==
     /\ Store!CanDraw => ENABLED Store!OpenPlan
     /\ \A g \in Open : Covers(g) # {} => ENABLED Store!SealPlan(g)
@@ -167,37 +173,41 @@ NoWedge ==
           => ENABLED Store!RollBack(e, old.generation)
     /\ \A s \in frozen : ENABLED Store!Unfreeze({s})
 
-(* Promise 5.  After an atomic enactment the plan is live at every         *)
-(* endpoint that was asked for.                                            *)
+(* Promise 5 is that an atomic enactment makes the plan live at every      *)
+(* endpoint that the request names.                                        *)
 AtomicIsWhole ==
     [][\A g \in Generations, es \in SUBSET Endpoints :
           EnactPlan(g, es, "atomic") => \A e \in es : LiveGeneration(e)' = g]_storeVars
 
-(* Promise 3, for outside targets: what one claims stays a plan that can   *)
-(* be told.                                                                *)
+(* Promise 3 for outside targets is that clean-up keeps every plan that an *)
+(* enactor has claimed.                                                    *)
 ClaimedStay == Claimed \subseteq Sealed
 
-(* And what one holds, as far as is known, does too.                       *)
+(* Clean-up must keep every plan that a target is reported to hold.        *)
 HeldStay == HeldSomewhere \subseteq Sealed
 
-(* What a target is known to hold goes forward only, until it is forgotten.*)
+(* The generation that the store records for a target must never go back,  *)
+(* until the target is forgotten.                                          *)
 ReportsForward ==
     [][\A t \in DOMAIN held \cap DOMAIN held' : \A e \in Endpoints :
           HeldBy(t, e)' >= HeldBy(t, e)]_storeVars
 
-(* What is frozen stays as it is, whoever asks and whatever overrides they *)
-(* bring.                                                                  *)
+(* A frozen endpoint must not change, whoever sends the command and        *)
+(* whichever override it names.                                            *)
 FrozenStay ==
     [][\A e \in DOMAIN endpoints : IsFrozen(e) =>
           (e \in DOMAIN endpoints' /\ endpoints'[e] = endpoints[e])]_storeVars
 
-(* A roll-back that is to hold is held against the next plan.              *)
+(* A roll-back with a freeze must leave the endpoint frozen, so that the   *)
+(* next plan cannot undo it.                                               *)
 RollBackHolds ==
     [][\A e \in Endpoints, to \in Generations :
           RollBackAndFreeze(e, to) => IsFrozen(e)']_storeVars
 
-(* Whatever goes live holds the addresses that its own setting asks for,   *)
-(* or else its zone's, unless it is retired on purpose or had fewer before.*)
+(* A new content must have as many addresses as the endpoint's setting     *)
+(* requires, or else the zone's setting.  The exceptions are an endpoint   *)
+(* that is retired on purpose, and one that had too few addresses before   *)
+(* and loses none.                                                         *)
 EnoughAddresses ==
     [][\A e \in DOMAIN endpoints' :
           (/\ e \in owed'
@@ -208,60 +218,70 @@ EnoughAddresses ==
               after  == AddressesIn(endpoints'[e].live.content)
           IN  after >= least \/ (before > 0 /\ after >= before)]_storeVars
 
-(* An answer ends only with a use of an override that is in force and      *)
-(* names it, and that use is gone.                                         *)
+(* A name may go empty only by taking one use of an override that is in    *)
+(* force and covers that name.                                             *)
 EndingTakesAUse ==
     [][\A e \in Endpoints : (Answer(e) # NoAddress /\ Answer(e)' = NoAddress) =>
           \E o \in DOMAIN overrides \cap DOMAIN overrides' :
               /\ {e, ZoneItself} \cap Permitted(o) # {}
               /\ overrides'[o].uses < overrides[o].uses]_storeVars
 
-(* And none is lost where nothing ends.                                    *)
+(* An override may lose a use only in a step that empties a name.          *)
 UsesAreForEnding ==
     [][\A o \in DOMAIN overrides \cap DOMAIN overrides' :
           overrides'[o].uses < overrides[o].uses =>
           \E e \in Endpoints : Answer(e) # NoAddress /\ Answer(e)' = NoAddress]_storeVars
 
-(* An override for enactors lets them enact a plan at every endpoint that  *)
-(* it names, in whatever slices they write it.                             *)
+(* An override for enactors must let them enact a plan at every endpoint   *)
+(* that it names, however they divide the plan into slices.                *)
 OverridesReachEnactors ==
     \A g \in Sealed : \A e \in PermittedTo(g) \cap Endpoints :
         WantedAt(g, e) => ENABLED Store!EnactPlan(g, {e}, "independent")
 
-(* A history that changes keeps nothing beyond the limit.                  *)
+(* Whenever a history changes, its length must be within the limit.        *)
 HistoryWithinLimit ==
     [][\A e \in DOMAIN endpoints' :
           (e \in DOMAIN endpoints => endpoints'[e].history # endpoints[e].history) =>
           Len(endpoints'[e].history) <= historyLimit]_storeVars
 
 -----------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.  A model in which nothing happens keeps every promise.        *)
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
 
+(* An old content is live under a new generation.                          *)
 NothingRolledBack ==
     \A e \in DOMAIN endpoints :
         LET live == endpoints[e].live IN
         live.generation \notin DOMAIN plans
         => live.content \in {NoAddress, live.generation}
 
+(* A retired endpoint is still in the store.                               *)
 NothingRetired == \A e \in DOMAIN endpoints : Answer(e) # NoAddress
 
+(* The content of a deleted plan is live.                                  *)
 NothingOutlivesItsPlan ==
     \A e \in DOMAIN endpoints : ~HasStatus(endpoints[e].live.content, "cleaned")
 
+(* An endpoint is live in a zone that was deleted and created again.       *)
 NoZoneMadeAgain == zone.exists /\ zone.floor > 0 => endpoints = <<>>
 
+(* A plan is kept only because of a claim.                                 *)
 NoneClaimedAlone ==
     \A g \in Claimed : IsWanted(g) \/ g \in HeldSomewhere
 
+(* A plan is kept only because a target holds it.                          *)
 NoneHeldAlone ==
     \A g \in HeldSomewhere : IsWanted(g) \/ g \in Claimed
 
+(* A plan waits at a frozen endpoint.                                      *)
 NoneHeldUp ==
     \A g \in Sealed, e \in Endpoints : WantedAt(g, e) => ~IsFrozen(e)
 
+(* An override has no uses left.                                           *)
 NoneUsedUp == \A o \in DOMAIN overrides : overrides[o].uses > 0
 
+(* An endpoint has fewer addresses than its zone requires.                 *)
 NoneBelowItsZone ==
     ZoneItself \in DOMAIN guards => \A e \in DOMAIN endpoints :
         AddressesIn(Answer(e)) \in {0} \cup (guards[ZoneItself]..2)

@@ -1,13 +1,14 @@
 ------------------------------- MODULE Backends -------------------------------
 (***************************************************************************)
-(* Several planners check one backend.  Its address leaves the answer only *)
-(* while most of those say that it is down whose reports have not expired. *)
-(* Anybody may report, but a report counts only if its caller plans in the *)
-(* zone, and each caller has one vote: what most of its planners say.      *)
+(* Several planners check the health of one backend.  Its address leaves   *)
+(* the answer only while most of the reports that have not expired say     *)
+(* that it is down.  Any caller may report, but a report counts only if    *)
+(* its caller plans in the zone.  Each caller has one vote, which follows  *)
+(* the majority of its planners.                                           *)
 (*                                                                         *)
-(* A planner draws the generation of its plan first and reads the reports  *)
-(* then.  So no slow plan undoes what another planner did about a newer    *)
-(* report.                                                                 *)
+(* A planner first gets the generation of its plan, and then reads the     *)
+(* reports.  So a slow plan cannot undo another planner's reaction to a    *)
+(* newer report.                                                           *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets, TLC, Rules
 
@@ -35,21 +36,23 @@ Most(some, all) == 2 * Cardinality(some) > Cardinality(all)
 \* A caller is the set of its planners.
 Caller(p) == IF p \in Twins THEN Twins ELSE {p}
 
-(* What is promised: most callers that plan in the zone say so.            *)
+(* The promise: most of the callers that plan in the zone report the       *)
+(* backend down.                                                           *)
 Rightful ==
     LET voters == Reporting \ Strangers
         callers == {Caller(p) : p \in voters}
     IN  Most({c \in callers : Most(c \cap voters \cap SayDown, c \cap voters)}, callers)
 
-(* What the machine counts.                                                *)
+(* The count that the state machine makes.                                 *)
 IsDown ==
     LET voters  == IF ZonePlanners THEN Reporting \ Strangers ELSE Reporting
         callers == {IF OneVote THEN Caller(p) ELSE {p} : p \in voters}
     IN  Most({c \in callers : Most(c \cap voters \cap SayDown, c \cap voters)}, callers)
 
-(* down: the plan leaves the backend out; most: most planners said so when *)
-(* it read the reports; opened, at: how often these had changed when the   *)
-(* generation was drawn, and when they were read.                          *)
+(* In a plan, `down` means that it leaves the backend out, and `most` that *)
+(* a majority reported it down when the planner read the reports.          *)
+(* `opened` and `at` are the numbers of changes of the reports when the    *)
+(* plan got its generation, and when the planner read them.                *)
 NoPlan == [generation |-> 0, opened |-> 0,
            read |-> FALSE, down |-> FALSE, most |-> FALSE, at |-> 0]
 
@@ -61,14 +64,17 @@ Changes(p, health) ==
     /\ changes' = changes + 1
     /\ UNCHANGED <<drawn, plans, live>>
 
+(* A planner reports the backend as up or down.                            *)
 ReportBackends(p, health) ==
     /\ health \in {"up", "down"}
     /\ Changes(p, health)
 
+(* The report of a planner expires.                                        *)
 ReportExpires(p) ==
     /\ p \in Reporting
     /\ Changes(p, "none")
 
+(* A planner opens a plan and gets the next generation.                    *)
 OpenPlan(p) ==
     /\ p \notin Strangers
     /\ plans[p].generation = 0
@@ -78,6 +84,8 @@ OpenPlan(p) ==
     /\ plans' = [plans EXCEPT ![p].generation = drawn + 1, ![p].opened = changes]
     /\ UNCHANGED <<reports, changes, live>>
 
+(* A planner reads the reports, and decides whether its plan leaves the    *)
+(* backend out.                                                            *)
 ReadReports(p) ==
     /\ p \notin Strangers
     /\ ~plans[p].read
@@ -90,7 +98,7 @@ ReadReports(p) ==
                     !.at   = changes]]
     /\ UNCHANGED <<reports, changes, drawn, live>>
 
-(* The fence lets no older plan replace a newer one.                       *)
+(* A plan is enacted, and goes live if it is newer than the live one.      *)
 EnactPlan(p) ==
     /\ plans[p].generation # 0
     /\ plans[p].read
@@ -130,19 +138,24 @@ TypeOK ==
     /\ drawn \in 0..MaxPlans
     /\ live.generation \in 0..drawn
 
-(* One planner's blind spot removes no address, nor does another zone's    *)
-(* planner, under whatever names.                                          *)
+(* An address may leave the answer only if most callers that plan in the   *)
+(* zone report it down.  Neither a single planner with a bad connection    *)
+(* nor the planner of another zone can remove it, under however many names *)
+(* it reports.                                                             *)
 GoneOnlyIfMostSayDown == live.down => live.most
 
-(* What replaces an answer follows all reports that were there when the    *)
-(* plan of this answer was opened.                                         *)
+(* A plan that replaces the live one must be based on reports that are at  *)
+(* least as new as those that existed when the live plan was opened.       *)
 NeverOlderReports == [][live' # live => live'.at >= live.opened]_vars
 
 -----------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* The backend has left the answer.                                        *)
 NeverGone == ~live.down
 
-(* One planner says that the backend is down, and its address stays.       *)
+(* One planner reports the backend down, but is outvoted.                  *)
 NoneOutvoted == SayDown # {} => IsDown \/ live.generation = 0
 =============================================================================

@@ -1,14 +1,15 @@
 -------------------------------- MODULE Claims --------------------------------
 (***************************************************************************)
-(* Outside targets, and a store that cleans up meanwhile.                  *)
+(* Enactors push plans to an outside target while the store cleans up.     *)
 (*                                                                         *)
-(* What is live in the store is held by value, so clean-up cannot hurt it. *)
-(* An enactor on its way to an outside target has nothing but the plan: it *)
-(* reads a slice, pushes it, reads the next.  So it claims the plan first, *)
-(* and reports what the target holds; clean-up spares both.                *)
+(* The store keeps its live contents by value, so clean-up cannot harm     *)
+(* them.  But an enactor that pushes to an outside target has only the     *)
+(* plan: it reads a slice, pushes it, and reads the next one.  So it       *)
+(* claims the plan first, and afterwards reports what the target holds.    *)
+(* Clean-up spares both claimed and reported plans.                        *)
 (*                                                                         *)
-(* A claim is a courtesy and expires.  It keeps a pass from ending half-   *)
-(* way; that the target goes neither back nor empty does not hang on it.   *)
+(* A claim expires.  It only keeps a pass from ending half-way.  The       *)
+(* target never goes back or empty, with or without claims.                *)
 (***************************************************************************)
 EXTENDS Target
 
@@ -35,6 +36,7 @@ SealPlan(g)            == Outside!SealPlan(g)            /\ UNCHANGED lapsed
 -----------------------------------------------------------------------------
 (* Enactors: claim, read, push, report                                     *)
 
+(* An enactor claims a plan that the target lacks, and starts its pass.    *)
 ClaimEnactment(n, g) ==
     /\ enactors[n] = Idle
     /\ IsDue(g)
@@ -42,12 +44,13 @@ ClaimEnactment(n, g) ==
     /\ Turns(n, Walking(g, Lacking(g)))
     /\ UNCHANGED <<target, mail, mostHeld, lapsed>>
 
-(* The record sets to push are read from the plan, slice by slice.         *)
+(* An enactor reads one slice of its plan from the store, and sends it to  *)
+(* the target.                                                             *)
 Push(n, e) ==
     /\ Works(n) /\ enactors[n].plan \in Sealed
     /\ Outside!Push(n, e) /\ UNCHANGED lapsed
 
-(* Nothing more can be read of it: the pass ends where it stands.          *)
+(* An enactor finds that its plan was deleted, and gives up its pass.      *)
 PlanGone(n) ==
     /\ enactors[n].doing = "walking"
     /\ enactors[n].plan \notin Sealed
@@ -72,16 +75,17 @@ CleanUp(keep) ==
     /\ Store!CleanUp(keep, 0)
     /\ UNCHANGED <<targetVars, lapsed>>
 
-(* At any time: an enactor that was too slow to renew it is like a dead    *)
-(* one.                                                                    *)
+(* A claim expires.  This can happen at any time, because an enactor that  *)
+(* is too slow to renew its claim looks like a dead one.                   *)
 ClaimExpires(g) ==
     /\ ClaimsExpire
     /\ Store!ClaimExpires(TheTarget, g)
     /\ lapsed' = lapsed \cup {g}
     /\ UNCHANGED targetVars
 
-(* What was on its way to the store is lost.  What the store has said yes  *)
-(* to is not, unless a claim is kept where it dies with a node.            *)
+(* The store restarts, and the reports on their way to it are lost.  It    *)
+(* keeps everything that it has accepted.  Without the rule "claims        *)
+(* outlive restarts", it also loses a claim.                               *)
 StoreRestarts ==
     /\ IF ClaimsOutliveRestarts \/ claims = {} THEN UNCHANGED storeVars
        ELSE \E g \in Generations : Store!ClaimExpires(TheTarget, g)
@@ -118,28 +122,29 @@ Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 -----------------------------------------------------------------------------
 ClaimsTypeOK == TargetTypeOK /\ lapsed \subseteq Generations
 
-(* A plan stays while an enactor is on its way with it, unless its claim   *)
-(* has expired.                                                            *)
+(* A plan must stay while an enactor is pushing it, unless its claim has   *)
+(* expired.                                                                *)
 InFlightIsThere ==
     \A n \in Enactors : Works(n) => enactors[n].plan \in Sealed \cup lapsed
 
-(* So no pass ends half-way, some of the plan at the target and the rest   *)
-(* of it gone.                                                             *)
+(* A plan must not be deleted when an enactor has pushed only a part of    *)
+(* it, unless its claim has expired.                                       *)
 NoneStopsHalfWay ==
     \A n \in Enactors : (Works(n) /\ enactors[n].plan \notin Sealed \cup lapsed) =>
         \A e \in Endpoints : target[e].generation # enactors[n].plan
 
-(* What the target holds can be told, from the moment it is pushed: its    *)
-(* plan is there until its claim expires, and for good once reported.      *)
+(* The store must keep the plan that the target holds from the moment at   *)
+(* which it is pushed, unless its claim expires before it is reported.     *)
 PushedIsThere ==
     \A e \in Endpoints :
         target[e].generation # 0 => target[e].generation \in Sealed \cup lapsed
 
+(* The store must keep every plan that the target is reported to hold.     *)
 ReportedIsThere == \A e \in Endpoints : Reported(e) # 0 => Reported(e) \in Sealed
 
 -----------------------------------------------------------------------------
-(* What must happen in the end, under the same assumptions as in           *)
-(* OutsideTargets; and that somebody cleans up now and then.               *)
+(* Liveness makes the same assumptions as in OutsideTargets.  It also      *)
+(* assumes that claims expire and that clean-up runs now and then.         *)
 FairSpec ==
     /\ Spec
     /\ \A n \in Enactors :
@@ -156,26 +161,28 @@ FairSpec ==
     /\ \A g \in Generations : WF_vars(ClaimExpires(g))
     /\ WF_vars(\E keep \in Keeps : CleanUp(keep))
 
-(* Neither clean-up nor a forgotten claim keeps the newest plan from the   *)
-(* target.                                                                 *)
+(* Neither clean-up nor an expired claim may keep the newest plan from     *)
+(* reaching the target.                                                    *)
 NewestReachesTarget == Outside!NewestReachesTarget
 
 Replaced(g) ==
     /\ g \in Sealed
     /\ \A e \in Covers(g) : ~IsNewestAt(g, e)
 
-(* A plan that newer ones replace is cleaned in the end, however its       *)
-(* enactors died: claims keep nothing for ever.                            *)
+(* A plan that newer plans have replaced must be deleted in the end, even  *)
+(* if its enactors crashed while they had claims.                          *)
 NothingIsKeptForEver == \A g \in Generations : Replaced(g) ~> HasStatus(g, "cleaned")
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
-(* Clean-up would like to delete a plan, and only a claim stands before    *)
-(* it.                                                                     *)
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* Only a claim keeps clean-up from deleting a plan.                       *)
 NoClaimMatters ==
     \A g \in Claimed : g \in HeldSomewhere \/ \E e \in Covers(g) : IsNewestAt(g, e)
 
-(* A claim expired too early, and the plan in flight is gone.              *)
+(* A claim has expired too early, and clean-up has deleted the plan that   *)
+(* an enactor is pushing.                                                  *)
 NoPlanIsGone == \A n \in Enactors : Works(n) => enactors[n].plan \in Sealed
 =============================================================================

@@ -1,11 +1,12 @@
 --------------------------- MODULE ClaimsInduction ---------------------------
 (***************************************************************************)
-(* Why clean-up spares what is on its way however long that takes: one     *)
-(* step from every state in which Inductive is true.                       *)
+(* This module shows that clean-up spares a plan on its way to a target,   *)
+(* however long that takes.  TLC takes one step from every state that      *)
+(* satisfies Inductive.                                                    *)
 (***************************************************************************)
 EXTENDS Claims
 
-(* What a target is pushed to; see there for the rest.                     *)
+(* The invariant for pushing to a target, on which this one builds.        *)
 Pushed == INSTANCE TargetInduction
 
 AnyStore ==
@@ -24,7 +25,7 @@ PlansFit ==
 
 ClaimedIsThere == Claimed \subseteq Sealed /\ (claims # {} => TheTarget \in DOMAIN held)
 
-(* Whatever is done with a plan is done under a claim, or one that has     *)
+(* Every use of a plan happens under a claim, or under one that has        *)
 (* expired.                                                                *)
 Accounted(g) == g \in Claimed \cup lapsed
 
@@ -38,7 +39,8 @@ Inductive ==
     /\ PlansFit /\ ClaimedIsThere /\ ReportedIsThere
     /\ TargetIsAccounted /\ MailIsAccounted /\ WorkIsAccounted
 
-(* The same, without what is said of updates under way.                    *)
+(* This is the invariant without its part about updates on their way, and  *)
+(* one step can break it.                                                  *)
 WithoutMail ==
     /\ Pushed!Inductive
     /\ PlansFit /\ ClaimedIsThere /\ ReportedIsThere
@@ -60,6 +62,6 @@ StartInductive == Start /\ MailIsAccounted
 
 JustOneStep == TLCGet("level") <= 0
 
-(* What is true of all states of Inductive is what was promised.           *)
+(* The promises, which must follow from Inductive.                         *)
 Promised == InFlightIsThere /\ PushedIsThere /\ ReportedIsThere
 =============================================================================

@@ -1,11 +1,12 @@
 ------------------------------- MODULE Commands -------------------------------
 (***************************************************************************)
-(* Every command the machine takes, with every argument within bounds: the *)
-(* alphabet in which spec and code are compared, edge by edge.             *)
+(* Every command of the state machine, with every argument within the      *)
+(* bounds of a model.  GraphEqualityIT compares the specification with the *)
+(* code on these commands, step by step.                                   *)
 (*                                                                         *)
-(* It is Store's actions as they are, and beside them the other forms in   *)
-(* which callers may send the same commands: about several endpoints at    *)
-(* once, about a whole plan, with an override of the guard or without.     *)
+(* The module has the actions of Store unchanged.  It adds the other forms *)
+(* in which callers may send the same commands: for several endpoints at   *)
+(* once, for a whole plan, and with or without an override.                *)
 (***************************************************************************)
 EXTENDS Refusals
 
@@ -14,26 +15,26 @@ CONSTANTS
     Targets,        \* the outside targets
     MaxOverrides    \* how many overrides a run may grant
 
-(* A chunk of a plan says of each endpoint in it whether it is to have the *)
-(* plan's addresses or none.                                               *)
+(* A chunk gives each of its endpoints either the addresses of the plan or *)
+(* no address.                                                             *)
 Chunks(g) == UNION {[es -> {NoAddress, g}] : es \in SUBSET Endpoints}
 
 Modes == {"atomic", "independent"}
 
 Destinations == {Previous} \cup Generations
 
-(* What may be frozen at once, and what an override may be about.          *)
+(* The sets of subjects that one command can freeze.                       *)
 Subjects == {{StoreItself}, {ZoneItself}} \cup (SUBSET Endpoints \ {{}})
 Scopes   == {EndpointsAndZone} \cup {{e} : e \in Endpoints}
 
 Overrides == 1..MaxOverrides
 
-(* A report may also be about a name that no plan says anything of.        *)
+(* A report may also name an endpoint that is in no plan.                  *)
 Elsewhere  == "elsewhere"
 Reportable == SUBSET (Endpoints \cup {Elsewhere})
 
 -----------------------------------------------------------------------------
-(* With an override the guards are lifted, and nothing else is.            *)
+(* An override lifts the guards, but neither the fence nor a freeze.       *)
 EnactPlanOverriding(g, es, mode) ==
     /\ EnactLifting(g, es, mode, Lifted(TRUE))
     /\ UNCHANGED overrides
@@ -43,14 +44,15 @@ EnactWholePlan(g, mode, override) ==
     /\ EnactLifting(g, Covers(g), mode, Lifted(override) \cup LiftedFor(g))
     /\ UseForPlan(g, Covers(g), {}, Lifted(override))
 
-(* What is left of a plan, however many endpoints that are.                *)
+(* Enacts a plan at all endpoints where it is still wanted.                *)
 EnactWanted(g, mode) ==
     /\ HasStatus(g, "sealed")
     /\ EnactPlan(g, Wanting(g), mode)
 
-(* Of a zone that exists, an import is a whole plan made live in it.  One  *)
-(* that does not exist would need its apex in the plan, and here no plan   *)
-(* names it.  It sets the zone's SOA too, which a frozen zone keeps.       *)
+(* An import into an existing zone enacts a whole plan there.  An import   *)
+(* that creates the zone would need the apex in its plan, and no plan of   *)
+(* this model has it.  An import also sets the zone's SOA record, which a  *)
+(* freeze of the zone prevents.                                            *)
 ImportZone(g, override) ==
     /\ zone.exists
     /\ ~ZoneIsFrozen
@@ -58,7 +60,7 @@ ImportZone(g, override) ==
     /\ EnactLifting(g, Covers(g), "atomic", Lifted(override))
     /\ UNCHANGED overrides
 
-(* Contents made live under a generation drawn for them, at all of es.     *)
+(* Makes contents live at all of es, under a new generation.               *)
 MakeDrawnLive(es, ContentAt(_)) ==
     /\ CanDraw
     /\ es # {}
@@ -66,7 +68,8 @@ MakeDrawnLive(es, ContentAt(_)) ==
     /\ lastGeneration' = Drawn
     /\ UNCHANGED <<plans, zone, limitVars, leaveVars, outerVars>>
 
-(* Back to `to`, a generation or Previous: all of es, or none.             *)
+(* Rolls all of es back to `to`, which is a generation or Previous, or     *)
+(* else changes nothing.                                                   *)
 BackAll(es, to, lifted) ==
     /\ \A e \in es : WhyNotBack(e, to, lifted) = {}
     /\ MakeDrawnLive(es, LAMBDA e : Before(e, to))
@@ -79,7 +82,8 @@ RollBackAllAndFreeze(es, to) ==
     /\ BackAll(es, to, {})
     /\ frozen' = frozen \cup es
 
-(* What a plan has changed can be found without its contents.              *)
+(* The store can find what a plan has changed even after the plan was      *)
+(* deleted.                                                                *)
 RollBackPlan(g, to, override) ==
     WhyNotFrom(g) = {} /\ RollBackAll(LiveFrom(g), to, override)
 
@@ -91,21 +95,21 @@ PutAll(es) ==
     /\ MakeDrawnLive(es, LAMBDA e : Drawn)
     /\ UNCHANGED frozen
 
-(* Endpoints without an address have none to lose: they stay as they are.  *)
+(* An endpoint without an address has nothing to lose, and stays as it is. *)
 DeleteAll(es, override) ==
     /\ WhyNotDeleteAll(es, override) = {}
     /\ MakeDrawnLive({e \in es : Answer(e) # NoAddress}, LAMBDA e : NoAddress)
     /\ UNCHANGED frozen
 
-(* Compares, and does one or the other: here a put at all of es where e is *)
-(* still live as g, and else the deletion of all of es.  One step, judged  *)
-(* as a whole.                                                             *)
+(* A transaction checks a condition and then runs one of two branches, all *)
+(* in one step.  Here it puts at all of es if generation g is still live   *)
+(* at e, and otherwise deletes all of es.                                  *)
 Transact(e, g, es) ==
     IF HasLive(e, g) THEN PutAll(es) ELSE DeleteAll(es, FALSE)
 
 DeleteEmptyZone == NothingAnswers /\ DeleteZone
 
-(* The store grants as many overrides as it is asked for; a model does not.*)
+(* The store grants any number of overrides, but a model needs a bound.    *)
 GrantOverrideWithin(at, uses) ==
     /\ lastOverride < MaxOverrides
     /\ GrantOverride(at, uses)
@@ -149,7 +153,8 @@ Next ==
     \/ DeleteEmptyZone
 
 -----------------------------------------------------------------------------
-(* One concern each, so that the models stay small.                        *)
+(* Each of the following specifications has only one group of commands, to *)
+(* keep its models small.                                                  *)
 
 Claiming ==
     \/ \E t \in Targets, g \in Generations : ClaimEnactment(t, g)
@@ -157,7 +162,8 @@ Claiming ==
     \/ \E t \in Targets, g \in Generations, es \in Reportable : ReportEnactment(t, g, es)
     \/ \E t \in Targets : ForgetTarget(t)
 
-(* Small limits on plans, which the machine is given too.                  *)
+(* Small limits on plans.  The comparison gives the state machine the same *)
+(* limits.                                                                 *)
 One == 1
 Two == 2
 

@@ -1,11 +1,434 @@
 ------------------------------ MODULE Consensus ------------------------------
 (***************************************************************************)
-(* The steps of ConsensusSteps in any order, within the bounds of a model, *)
-(* and what must hold.                                                     *)
+(* How the nodes of a cluster agree on one log.  This is Raft as Apache    *)
+(* Ratis runs it, with the parts that Holdfast replaces or adds.  The      *)
+(* first half of the module has the steps of a node.  Each action there is *)
+(* one step of the running code, and spec/README.md names that code.  The  *)
+(* second half lets these steps happen in any order within the bounds of a *)
+(* model, and states the properties.                                       *)
+(*                                                                         *)
+(* The model has no messages.  A step reads the node's own state, and      *)
+(* facts that never go away: who voted for whom, what a leader sent, and   *)
+(* who acknowledged what.  So a message can be late, repeated or out of    *)
+(* order, and a lost message is a step that does not happen.  In the same  *)
+(* way, a node that is down, paused or cut off is a node that takes no     *)
+(* steps.                                                                  *)
+(*                                                                         *)
+(* An election can begin at any time.  In the running code, timeouts,      *)
+(* refused connections and leaders that hand over decide when it begins,   *)
+(* but safety must not depend on that.                                     *)
 (***************************************************************************)
-EXTENDS ConsensusSteps
+EXTENDS Runs, FiniteSets, TLC, ConsensusRules
+
+CONSTANTS
+    Nodes,          \* all that are members at some time
+    FirstVoters,    \* the members of the new cluster with a vote,
+    FirstLearners,  \* and those without
+    Nobody,
+    Terms,          \* the bounds of a model: the last term,
+    Entries,        \* how many entries a log may have,
+    Parts           \* and what it has besides elections, entries and power cuts
+
+VARIABLES
+    (* On the disk of each node                                            *)
+    term,           \* the newest term it knows, synced before others learn of it
+    vote,           \* whom it voted for in that term, synced with it
+    log,            \* its log, together with what a snapshot has replaced
+    synced,         \* up to this index the log survives a power cut
+    durable,        \* up to this index the node answers DNS
+    (* In its memory                                                       *)
+    role,           \* "follower", "candidate", "leader", "down"; "lost" without its folder
+    commit,         \* up to this index it knows the log as committed
+    pending,        \* up to which index it still has to acknowledge entries, by leader's term
+    (* Facts that stay, whatever becomes of the node                       *)
+    asked,          \* the log of each candidate, by term and node
+    votes,          \* votes that were given: <<term, voter, candidate>>
+    sent,           \* the log that the leader of a term has sent, by term
+    acked,          \* up to which index nodes have acknowledged entries, by term and node
+    members,        \* the configurations that the leader of a term has logged, by index
+    acknowledged    \* the longest log that a leader has known as committed
+
+diskVars   == <<term, vote, log, synced, durable>>
+memoryVars == <<role, commit, pending>>
+factVars   == <<asked, votes, sent, acked, members, acknowledged>>
+vars       == <<diskVars, memoryVars, factVars>>
 
 -----------------------------------------------------------------------------
+(* Members.  A configuration lists the voters, the previous voters while a *)
+(* change is under way, the learners, and the learner that is becoming a   *)
+(* voter.                                                                  *)
+
+FirstMembers ==
+    [voters |-> FirstVoters, old |-> {}, learners |-> FirstLearners, promoting |-> {}]
+
+(* The indices at which run r of log l has a configuration.                *)
+LoggedIn(l, r) ==
+    IF l[r].term \in DOMAIN members THEN {i \in DOMAIN members[l[r].term] : i <= l[r].last} ELSE {}
+
+(* The index of the newest configuration in a log, or -1 if it has none.   *)
+(* A node uses that configuration whether it is committed or not.          *)
+ConfigurationIndex(l) ==
+    LET runs   == {r \in DOMAIN l : LoggedIn(l, r) # {}}
+        newest == LoggedIn(l, CHOOSE r \in runs : \A other \in runs : other <= r)
+    IN  IF runs = {} THEN -1 ELSE CHOOSE i \in newest : \A j \in newest : j <= i
+
+Configuration(l) ==
+    LET i == ConfigurationIndex(l)
+    IN  IF i = -1 THEN FirstMembers ELSE members[TermAt(l, i)][i]
+
+MembersWith(t, i, configuration) ==
+    LET ofTerm == IF t \in DOMAIN members THEN members[t] ELSE <<>>
+    IN  (t :> ((i :> configuration) @@ ofTerm)) @@ members
+
+Members(n) == Configuration(log[n])
+
+VotersOf(c) == c.voters \cup c.old
+
+IsMajorityOf(ns, voters) == 2 * Cardinality(ns \cap voters) > Cardinality(voters)
+
+(* While a change is under way, a decision needs a majority of the new     *)
+(* voters and a majority of the previous ones.                             *)
+IsMajority(ns, c) ==
+    /\ IsMajorityOf(ns, c.voters)
+    /\ c.old = {} \/ IsMajorityOf(ns, c.old)
+
+-----------------------------------------------------------------------------
+(* Terms, votes and leaders                                                *)
+
+IsUp(n) == role[n] \in {"follower", "candidate", "leader"}
+
+(* A node writes its term and its vote to disk before any other node       *)
+(* learns of them.                                                         *)
+Save(n, t, candidate, newRole, given) ==
+    /\ IsUp(n)
+    /\ term' = [term EXCEPT ![n] = t]
+    /\ vote' = [vote EXCEPT ![n] = candidate]
+    /\ role' = [role EXCEPT ![n] = newRole]
+    /\ votes' = votes \cup given
+    /\ UNCHANGED <<log, synced, durable, commit, pending, sent, acked, members, acknowledged>>
+
+(* Node n stands for election in a new term.                               *)
+Stand(n, t) ==
+    /\ t > term[n]
+    /\ n \in VotersOf(Members(n))
+    /\ Save(n, t, n, "candidate", {<<t, n, n>>})
+    /\ asked' = (<<t, n>> :> log[n]) @@ asked
+
+(* Node n learns of a newer term from a candidate, a leader or a voter.    *)
+LearnTerm(n, t) ==
+    /\ t > term[n]
+    /\ \E at \in DOMAIN asked : at[1] >= t
+    /\ Save(n, t, Nobody, "follower", {})
+    /\ UNCHANGED asked
+
+(* Whether n may vote for a candidate with this log.                       *)
+Supports(n, candidate, itsLog) ==
+    /\ candidate \in VotersOf(Members(n))
+    /\ n \notin Members(n).learners
+    /\ LongestLogWins => IsAsNew(itsLog, log[n])
+
+(* Ratis alone does not count the vote of a node without entries if the    *)
+(* candidate knows of a committed entry, because that node might have lost *)
+(* its data folder.  Holdfast counts the vote, and checks folders at the   *)
+(* start instead.                                                          *)
+IsCounted(n, candidate) == NewNodesCount \/ log[n] # <<>> \/ commit[candidate] = -1
+
+(* Node n grants a candidate's request for its vote.                       *)
+Vote(n, t, candidate) ==
+    /\ <<t, candidate>> \in DOMAIN asked
+    /\ t > term[n] \/ (t = term[n] /\ vote[n] = Nobody /\ role[n] = "follower")
+    /\ Supports(n, candidate, asked[<<t, candidate>>])
+    /\ Save(n, t, candidate, "follower",
+            IF IsCounted(n, candidate) THEN {<<t, n, candidate>>} ELSE {})
+    /\ UNCHANGED asked
+
+SaveVote(n, t, candidate) ==
+    CASE candidate = n      -> Stand(n, t)
+      [] candidate = Nobody -> LearnTerm(n, t)
+      [] OTHER              -> Vote(n, t, candidate)
+
+HasMajority(n, t) == IsMajority({m \in Nodes : <<t, m, n>> \in votes}, Members(n))
+
+(* A leader in Ratis cannot work with a configuration in which one member  *)
+(* is both a voter and a learner.                                          *)
+IsFitToLead(c) == VotersOf(c) \cap c.learners = {}
+
+(* A new leader writes an entry of its own before it sends anything.  If a *)
+(* change of the members was under way, that entry completes it.           *)
+BecomeLeader(n, t) ==
+    /\ role[n] = "candidate"
+    /\ term[n] = t
+    /\ HasMajority(n, t)
+    /\ IsFitToLead(Members(n))
+    /\ role' = [role EXCEPT ![n] = "leader"]
+    /\ log' = [log EXCEPT ![n] = Extend(@, t, LastIndex(@) + 1)]
+    /\ members' = IF Members(n).old = {} THEN members
+                  ELSE MembersWith(t, LastIndex(log'[n]), [Members(n) EXCEPT !.old = {}])
+    /\ sent' = (t :> log'[n]) @@ sent
+    /\ acked' = (t :> [m \in Nodes |-> -1]) @@ acked
+    /\ UNCHANGED <<term, vote, synced, durable, commit, pending, asked, votes, acknowledged>>
+
+-----------------------------------------------------------------------------
+(* The log *)
+
+(* The leader appends entries up to the index `last`.                      *)
+AppendAtLeader(n, last) ==
+    /\ role[n] = "leader"
+    /\ last > LastIndex(log[n])
+    /\ log' = [log EXCEPT ![n] = Extend(@, term[n], last)]
+    /\ sent' = [sent EXCEPT ![term[n]] = log'[n]]
+    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, acked, members,
+                   acknowledged>>
+
+(* The entries that n still has to acknowledge after its log was truncated *)
+(* behind index i.                                                         *)
+PendingUpTo(n, i) == [t \in DOMAIN pending[n] |-> Least(pending[n][t], i)]
+
+(* Node n acknowledges entries up to index i.  To each leader, it          *)
+(* acknowledges only entries that this leader has sent.                    *)
+Acknowledge(n, owed, i) ==
+    /\ acked' = [t \in DOMAIN acked |->
+           IF t \notin DOMAIN owed THEN acked[t]
+           ELSE [acked[t] EXCEPT ![n] = Greatest(@, Least(owed[t], i))]]
+    /\ pending' = [pending EXCEPT ![n] =
+           [t \in {t \in DOMAIN owed : owed[t] > i} |-> owed[t]]]
+
+(* Node n receives the entries after `previous` and up to `last` from the  *)
+(* leader of term t.  It keeps the entries that it already has, and        *)
+(* truncates its log where it differs, but it never replaces committed     *)
+(* entries.  It acknowledges only what is synced.  No other call can       *)
+(* change its term during this step.                                       *)
+AcceptEntries(n, t, previous, last) ==
+    /\ IsUp(n)
+    /\ role[n] # "leader"
+    /\ IF OneCallAtATime THEN t = term[n] ELSE t <= term[n]
+    /\ t \in DOMAIN sent
+    /\ previous <= last
+    /\ last <= LastIndex(sent[t])
+    /\ previous < last => commit[n] <= previous
+    /\ LET same  == AgreeUpTo(log[n], sent[t])
+           isNew == last > same
+           kept  == IF isNew THEN same ELSE LastIndex(log[n])
+           owed  == PendingUpTo(n, kept)
+           all   == IF t \in DOMAIN owed THEN Greatest(last, owed[t]) ELSE last
+       IN
+        /\ previous <= same
+        /\ log' = IF isNew THEN [log EXCEPT ![n] = Prefix(sent[t], last)] ELSE log
+        /\ synced' = [synced EXCEPT ![n] = Least(@, kept)]
+        /\ Acknowledge(n, (t :> all) @@ owed, IF SyncedCounts THEN synced'[n] ELSE last)
+    /\ role' = [role EXCEPT ![n] = "follower"]
+    /\ UNCHANGED <<term, vote, durable, commit, asked, votes, sent, members, acknowledged>>
+
+(* Node n syncs its log up to index i, and sends the acknowledgements that *)
+(* waited for that.                                                        *)
+Sync(n, i) ==
+    /\ IsUp(n)
+    /\ synced[n] < i
+    /\ i <= LastIndex(log[n])
+    /\ synced' = [synced EXCEPT ![n] = i]
+    /\ Acknowledge(n, pending[n], i)
+    /\ UNCHANGED <<term, vote, log, durable, role, commit, asked, votes, sent, members,
+                   acknowledged>>
+
+(* A leader counts itself and the voters that have acknowledged the entry. *)
+(* It commits entries of older terms only together with a later entry of   *)
+(* its own term.                                                           *)
+IsOnMajority(n, i) ==
+    LET c       == Members(n)
+        holders == {n} \cup {m \in Nodes : acked[term[n]][m] >= i}
+    IN  /\ OwnTermCommits => TermAt(log[n], i) = term[n]
+        /\ IF VotersCount THEN IsMajority(holders, c)
+           ELSE 2 * Cardinality(holders) > Cardinality(c.voters)
+
+(* A leader commits the entries that a majority holds.  A follower learns  *)
+(* from a leader which entries are committed.                              *)
+AdvanceCommit(n, i) ==
+    /\ IsUp(n)
+    /\ commit[n] < i
+    /\ i <= synced[n]
+    /\ IF role[n] = "leader" THEN IsOnMajority(n, i) ELSE Agree(log[n], acknowledged, i)
+    /\ commit' = [commit EXCEPT ![n] = i]
+    /\ acknowledged' =
+           IF i > LastIndex(acknowledged) /\ Agree(log[n], acknowledged, LastIndex(acknowledged))
+           THEN Prefix(log[n], i) ELSE acknowledged
+    /\ UNCHANGED <<diskVars, role, pending, asked, votes, sent, acked, members>>
+
+(* Node n syncs the index up to which it has applied the log.  DNS answers *)
+(* come only from the state up to that index.                              *)
+RecordDurable(n, i) ==
+    /\ IsUp(n)
+    /\ durable[n] < i
+    /\ i <= commit[n]
+    /\ durable' = [durable EXCEPT ![n] = i]
+    /\ UNCHANGED <<term, vote, log, synced, memoryVars, factVars>>
+
+(* A leader is ready once an entry of its own term is committed.  From     *)
+(* then on, its commit index includes everything that earlier leaders have *)
+(* committed.                                                              *)
+IsReady(n) == role[n] = "leader" /\ TermAt(log[n], commit[n]) = term[n]
+
+-----------------------------------------------------------------------------
+(* Changes of the members                                                  *)
+
+(* The configurations that may follow c, where `known` are the nodes that  *)
+(* are or were members.  Only one voter joins or leaves at a time, and the *)
+(* old and new majorities decide together until the next entry completes   *)
+(* the change.  A learner becomes a voter in two steps.  A node that was   *)
+(* removed never comes back.                                               *)
+ChangesOf(c, known) ==
+    LET voters(vs, ps) == [c EXCEPT !.voters = vs, !.old = c.voters, !.promoting = ps]
+    IN  IF c.old # {} THEN {[c EXCEPT !.old = {}]}
+        ELSE UNION {
+            {[c EXCEPT !.learners = @ \cup {m}] : m \in Nodes \ known},
+            {[c EXCEPT !.learners = @ \ {m}] : m \in c.learners},
+            IF c.promoting # {} THEN {voters(c.voters \cup c.promoting, {}), [c EXCEPT !.promoting = {}]}
+            ELSE {[c EXCEPT !.learners = @ \ {m}, !.promoting = {m}] : m \in c.learners}
+                 \cup {voters(c.voters \ {m}, {}) : m \in c.voters},
+            IF TwoSteps THEN {} ELSE {voters(c.voters \cup {m}, {}) : m \in c.learners},
+            IF OneAtATime THEN {} ELSE {voters(Nodes, {})} }
+
+(* The nodes that appear in any configuration in the log of n.             *)
+KnownTo(n) ==
+    LET ofRun(r) == {members[log[n][r].term][i] : i \in LoggedIn(log[n], r)}
+        cs       == {FirstMembers} \cup UNION {ofRun(r) : r \in DOMAIN log[n]}
+    IN  UNION {VotersOf(c) \cup c.learners \cup c.promoting : c \in cs}
+
+(* A ready leader logs the next configuration once the previous one is     *)
+(* committed.  It never removes itself.  Logging the same configuration    *)
+(* again changes nothing.                                                  *)
+ChangeMembers(n, i, configuration) ==
+    /\ IsReady(n)
+    /\ i = LastIndex(log[n]) + 1
+    /\ ConfigurationIndex(log[n]) <= commit[n]
+    /\ configuration = Members(n) \/ configuration \in ChangesOf(Members(n), KnownTo(n))
+    /\ n \in configuration.voters \/ n \notin Members(n).voters
+    /\ log' = [log EXCEPT ![n] = Extend(@, term[n], i)]
+    /\ sent' = [sent EXCEPT ![term[n]] = log'[n]]
+    /\ members' = MembersWith(term[n], i, configuration)
+    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, acked, acknowledged>>
+
+-----------------------------------------------------------------------------
+(* Reads *)
+
+(* To confirm a read, leader n notes its term t and then its commit index  *)
+(* i, and asks the voters for their terms.  A voter that answers t         *)
+(* afterwards had no newer term when n began, so the model treats the      *)
+(* whole round as one step at its beginning.  A follower asks the leader   *)
+(* for i, and reads its own state once it has applied the log up to i.     *)
+CanConfirm(n) ==
+    /\ IF ReadyLeaderReads THEN IsReady(n) ELSE role[n] = "leader"
+    /\ ReadsAreConfirmed =>
+          IsMajority({m \in Nodes : role[m] # "lost" /\ term[m] <= term[n]}, Members(n))
+
+ConfirmRead(n, t, i) ==
+    /\ CanConfirm(n)
+    /\ term[n] = t
+    /\ commit[n] = i
+    /\ UNCHANGED vars
+
+-----------------------------------------------------------------------------
+(* Snapshots *)
+
+(* Node n has fetched and synced a snapshot that ends with the entry of    *)
+(* term t at index i.  The snapshot replaces the log, unless the log       *)
+(* already has that entry.                                                 *)
+InstallSnapshot(n, i, t) ==
+    /\ IsUp(n)
+    /\ role[n] # "leader"
+    /\ commit[n] < i
+    /\ i <= LastIndex(acknowledged)
+    /\ t = TermAt(acknowledged, i) /\ t <= term[n]
+    /\ IF Agree(log[n], acknowledged, i) /\ LongerLogStays
+       THEN UNCHANGED <<log, pending>>
+       ELSE /\ log' = [log EXCEPT ![n] = Prefix(acknowledged, i)]
+            /\ pending' = [pending EXCEPT
+                   ![n] = PendingUpTo(n, AgreeUpTo(log[n], acknowledged))]
+    /\ synced' = [synced EXCEPT ![n] = Greatest(Least(@, LastIndex(log'[n])), i)]
+    /\ commit' = [commit EXCEPT ![n] = i]
+    /\ UNCHANGED <<term, vote, durable, role, factVars>>
+
+-----------------------------------------------------------------------------
+(* Crashes and starts *)
+
+Crash(n) ==
+    /\ IsUp(n)
+    /\ role' = [role EXCEPT ![n] = "down"]
+    /\ pending' = [pending EXCEPT ![n] = <<>>]
+    /\ UNCHANGED <<diskVars, commit, factVars>>
+
+(* After a power cut, the node may have forgotten entries that it had      *)
+(* applied but not recorded as durable.                                    *)
+PowerCut(n) ==
+    /\ IsUp(n)
+    /\ role' = [role EXCEPT ![n] = "down"]
+    /\ pending' = [pending EXCEPT ![n] = <<>>]
+    /\ commit' = [commit EXCEPT ![n] = durable[n]]
+    /\ UNCHANGED <<diskVars, factVars>>
+
+(* At its start, node n finds its log up to the index `last`, because      *)
+(* entries that were not synced may be gone.  It applies the log again up  *)
+(* to the index that it had recorded, without asking a leader.             *)
+Begin(n, last, recorded) ==
+    /\ synced[n] <= last
+    /\ last <= LastIndex(log[n])
+    /\ durable[n] <= recorded
+    /\ recorded <= commit[n]
+    /\ log' = [log EXCEPT ![n] = Prefix(@, last)]
+    /\ synced' = [synced EXCEPT ![n] = last]
+    /\ commit' = [commit EXCEPT ![n] = recorded]
+    /\ role' = [role EXCEPT ![n] = "follower"]
+    /\ pending' = [pending EXCEPT ![n] = <<>>]
+    /\ vote' = IF VotesStay THEN vote ELSE [vote EXCEPT ![n] = Nobody]
+    /\ UNCHANGED <<term, durable, factVars>>
+
+Start(n, last, recorded) ==
+    /\ role[n] = "down"
+    /\ Begin(n, last, recorded)
+
+(* The file with the term and the vote is damaged.  Node n starts in a     *)
+(* term far beyond any that it can have seen, and behaves as if it had     *)
+(* already voted in that term.                                             *)
+RepairVote(n, t) ==
+    /\ IsUp(n)
+    /\ t > term[n]
+    /\ role' = [role EXCEPT ![n] = "follower"]
+    /\ term' = [term EXCEPT ![n] = IF DamageIsRepaired THEN t ELSE LastTerm(log[n])]
+    /\ vote' = [vote EXCEPT ![n] = IF DamageIsRepaired THEN n ELSE Nobody]
+    /\ pending' = [pending EXCEPT ![n] = <<>>]
+    /\ asked' = (<<t, n>> :> log[n]) @@ asked
+    /\ UNCHANGED <<log, synced, durable, commit, votes, sent, acked, members, acknowledged>>
+
+(* The data folder of n is lost or replaced by an old copy, so n has       *)
+(* forgotten votes and entries.  The other members have recorded that n    *)
+(* had more, so n refuses to start, as does a node that was removed.  A    *)
+(* new member with another id takes its place.                             *)
+LoseFolder(n, t, last) ==
+    /\ IsUp(n)
+    /\ t <= term[n]
+    /\ last <= LastIndex(log[n])
+    /\ pending' = [pending EXCEPT ![n] = <<>>]
+    /\ IF FoldersAreChecked
+       THEN /\ role' = [role EXCEPT ![n] = "lost"]
+            /\ UNCHANGED <<diskVars, commit>>
+       ELSE /\ role' = [role EXCEPT ![n] = "follower"]
+            /\ term' = [term EXCEPT ![n] = t]
+            /\ vote' = [vote EXCEPT ![n] = Nobody]
+            /\ log' = [log EXCEPT ![n] = Prefix(@, last)]
+            /\ synced' = [synced EXCEPT ![n] = Least(@, last)]
+            /\ durable' = [durable EXCEPT ![n] = Least(@, last)]
+            /\ commit' = [commit EXCEPT ![n] = Least(durable[n], last)]
+    /\ UNCHANGED factVars
+
+(* A power cut and the following start in one step.  The models need no    *)
+(* separate steps for them, because a node that is down is like a node     *)
+(* that takes no steps.                                                    *)
+Restart(n, last) ==
+    /\ IsUp(n)
+    /\ Begin(n, last, durable[n])
+
+-----------------------------------------------------------------------------
+(* The model *)
+
 Init ==
     /\ term = [n \in Nodes |-> 0]
     /\ vote = [n \in Nodes |-> Nobody]
@@ -22,7 +445,7 @@ Init ==
     /\ members = <<>>
     /\ acknowledged = <<>>
 
-(* Whether ns could elect n in a later term.                               *)
+(* Whether the nodes ns could elect n in a later term.                     *)
 CanWin(n, ns) ==
     /\ n \in ns
     /\ n \in VotersOf(Members(n))
@@ -31,9 +454,9 @@ CanWin(n, ns) ==
 
 Remaining == {n \in Nodes : role[n] # "lost"}
 
-(* The steps of a model, within its bounds.  Steps that only take away     *)
-(* what a node can do otherwise are left out: votes that decide nothing,   *)
-(* terms without a leader, and restarts that lose nothing.                 *)
+(* The steps of a model follow, restricted to its bounds.  The model       *)
+(* leaves out steps that only reduce what a node can do later: votes that  *)
+(* decide nothing, terms without a leader, and restarts that lose nothing. *)
 MayWin(n, t) == role[n] = "candidate" /\ term[n] = t /\ ~HasMajority(n, t)
 
 Indices == 0 .. Entries - 1
@@ -46,53 +469,83 @@ CanCommit(n, i) ==
     /\ i <= synced[n]
     /\ IsOnMajority(n, i)
 
-(* Without "overlaps", elections and commits that have begun are finished  *)
-(* before anything else happens.  With three nodes, other orders only lead *)
-(* to states where less is known as committed.                             *)
+(* Without the part "overlaps", an election or a commit that has begun     *)
+(* finishes before anything else happens.  With three nodes, other orders  *)
+(* only lead to states in which fewer entries are known to be committed.   *)
 IsQuiet ==
     \/ "overlaps" \in Parts
     \/ \A n \in Nodes : role[n] # "candidate" /\ \A i \in Indices : ~CanCommit(n, i)
 
 Has(part) == part \in Parts /\ IsQuiet
 
-(* In a "calm" model only leaders restart, and with "folders" a minority   *)
-(* falls silent for ever, but the last term keeps its leader.  Nodes ask   *)
-(* before they stand whether others would vote for them, and leaders leave *)
-(* room in the log for the entries of the next.                            *)
+(* In a "calm" model, only leaders restart.  With "folders", a minority    *)
+(* also falls silent for ever, but the last term keeps its leader.  A node *)
+(* stands for election only if the others would vote for it, and a leader  *)
+(* leaves space in the log for the entries of later leaders.               *)
 IsCalm == "calm" \in Parts
 
+(* A node stands for election in a new term.                               *)
 Candidacy(n)   == \E t \in 1 .. Terms :
                       /\ IsQuiet
                       /\ IsCalm => CanWin(n, Remaining) /\ \A m \in Nodes : term[m] < t
                       /\ SaveVote(n, t, n)
+
+(* A node learns of a newer term.                                          *)
 LaterTerm(n)   == \E t \in 1 .. Terms : IsQuiet /\ t \in DOMAIN sent /\ SaveVote(n, t, Nobody)
+
+(* A node votes for a candidate.                                           *)
 Support(n)     == \E m \in Nodes \ {n} :
                       MayWin(m, term[m]) /\ term[n] <= term[m] /\ SaveVote(n, term[m], m)
+
+(* A candidate has a majority, becomes the leader, and writes its first    *)
+(* entry.                                                                  *)
 Election(n)    == HasRoom(n) /\ BecomeLeader(n, term[n])
+
+(* The leader appends an entry.                                            *)
 NewEntry(n)    == /\ IsQuiet /\ "members" \notin Parts
                   /\ LastIndex(log[n]) < Entries - 1 - (IF IsCalm THEN Terms - term[n] ELSE 0)
                   /\ AppendAtLeader(n, LastIndex(log[n]) + 1)
+
+(* A follower receives entries from a leader.                              *)
 Replication(n) == \E t \in 1 .. Terms, last \in Indices :
                       IsQuiet /\ AcceptEntries(n, t, commit[n], last)
+
+(* A node syncs its log.                                                   *)
 WrittenLog(n)  == IsQuiet /\ Sync(n, LastIndex(log[n]))
+
+(* The leader commits entries.                                             *)
 Commitment(n)  == \E i \in Indices : role[n] = "leader" /\ AdvanceCommit(n, i)
+
+(* A follower learns that entries are committed.                           *)
 HeardCommit(n) == \E i \in Indices : Has("answers") /\ role[n] # "leader" /\ AdvanceCommit(n, i)
+
+(* A node records entries as durable, and answers DNS from them.           *)
 NewAnswer(n)   == \E i \in Indices : Has("answers") /\ ~IsCalm /\ RecordDurable(n, i)
+
+(* A follower installs a snapshot.                                         *)
 Snapshot(n)    == \E i \in Indices :
                       Has("snapshots") /\ InstallSnapshot(n, i, TermAt(acknowledged, i))
+
+(* A node loses power, and starts again with what it had synced.           *)
 OutOfPower(n)  == /\ IsQuiet
                   /\ IF IsCalm THEN role[n] = "leader" /\ term[n] < Terms
                      ELSE synced[n] < LastIndex(log[n]) \/ "reboots" \in Parts
                   /\ Restart(n, synced[n])
+
+(* The leader logs a change of the members.                                *)
 NewMembers(n)  == /\ Has("members") /\ HasRoom(n) /\ role[n] = "leader"
                   /\ \E c \in ChangesOf(Members(n), KnownTo(n)) :
                         /\ Cardinality(c.voters) > 1 \/ "one voter" \in Parts
                         /\ ChangeMembers(n, LastIndex(log[n]) + 1, c)
+
+(* A node loses its data folder, or gets an old copy of it.                *)
 LostFolder(n)  == /\ Has("folders")
                   /\ IsCalm => /\ IsMajority(Remaining \ {n}, FirstMembers)
                                /\ role[n] = "leader" => term[n] < Terms
                   /\ IF FoldersAreChecked THEN LoseFolder(n, 0, -1)
                      ELSE \E t \in 0 .. Terms, last \in {-1} \cup Indices : LoseFolder(n, t, last)
+
+(* The file with a node's vote is damaged.                                 *)
 LostVote(n)    == Has("folders") /\ ~IsCalm /\ term[n] < Terms /\ RepairVote(n, term[n] + 1)
 
 Next ==
@@ -105,35 +558,40 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What must hold *)
+(* Safety *)
 
-(* A term has one leader.                                                  *)
+(* A term must have at most one leader.                                    *)
 OneLeader ==
     [][\A n \in Nodes :
           role'[n] = "leader" /\ role[n] # "leader" => term[n] \notin DOMAIN sent]_vars
 
-(* Nodes agree on what is committed, so they apply the same commands in    *)
-(* the same order.                                                         *)
+(* The nodes must agree on the committed entries, so that they apply the   *)
+(* same commands in the same order.                                        *)
 CommitsAgree ==
     \A n \in Nodes :
         Agree(log[n], acknowledged, Least(commit[n], LastIndex(acknowledged)))
 
-(* Every leader to come has what was acknowledged.                         *)
+(* Every node that could still win an election must have all entries that  *)
+(* were acknowledged.                                                      *)
 AcknowledgedStay ==
     \A n \in Nodes :
         Agree(log[n], acknowledged, LastIndex(acknowledged)) \/ ~CanWin(n, Remaining)
 
-(* A majority that can talk can elect a leader, whatever became of others. *)
+(* A majority of nodes that can reach each other must be able to elect a   *)
+(* leader, whatever has happened to the other nodes.                       *)
 LeaderIsPossible ==
     \A ns \in SUBSET Remaining :
         (ns # {} /\ \A n \in ns : IsMajority(ns, Members(n))) => \E n \in ns : CanWin(n, ns)
 
+(* A leader that can confirm a read must know of all entries that were     *)
+(* acknowledged.                                                           *)
 ReadsAreCurrent ==
     \A n \in Nodes : LastIndex(acknowledged) <= commit[n] \/ ~CanConfirm(n)
 
-(* What a node answers by DNS never gets older.                            *)
+(* The index from which a node answers DNS.                                *)
 Answered(n) == IF AnswersAreDurable THEN durable[n] ELSE commit[n]
 
+(* The DNS answers of a node must never go back to an older state.         *)
 AnswersAreKept ==
     [][\A n \in Nodes :
            Answered(n)' >= Answered(n) /\ Agree(log'[n], log[n], Answered(n))]_vars
@@ -145,7 +603,8 @@ Symmetry == Permutations(FirstVoters)
 
 Leads(n, t) == role[n] = "leader" /\ term[n] = t
 
-(* The facts that a later step can still read.                             *)
+(* TLC distinguishes states only by this view, which leaves out the facts  *)
+(* that no later step can read.                                            *)
 View ==
     << term, log, synced, durable, memoryVars, members, acknowledged,
        {n \in Nodes : vote[n] = Nobody /\ \E m \in Nodes \ {n} :
@@ -155,10 +614,11 @@ View ==
        [t \in {t \in DOMAIN acked : \E n \in Nodes : Leads(n, t)} |-> acked[t]] >>
 
 -----------------------------------------------------------------------------
-(* What must happen in the end, if the nodes that can talk go on: they     *)
-(* vote, store and commit, and stand for election when they miss a leader. *)
-(* Nothing has to arrive from one that is silent.  Steps that only add to  *)
-(* facts which nobody reads again do not count, hence View.                *)
+(* Liveness assumes that the nodes which can reach each other continue:    *)
+(* they vote, store and commit, and stand for election when they have no   *)
+(* leader.  It assumes nothing of a silent node.  Fairness is stated on    *)
+(* View, so that a step which only adds facts that nobody reads does not   *)
+(* count as progress.                                                      *)
 MissesLeader(n) == \A m \in Nodes : role[m] = "leader" => term[m] < term[n]
 
 HearsLeader(n)  == \E m \in Nodes : Leads(m, term[n])
@@ -170,8 +630,8 @@ GoesOn(n) ==
 
 FairSpec == Spec /\ WF_View(\E n \in Nodes : GoesOn(n))
 
-(* With a majority that can talk, a leader comes, and each of these nodes  *)
-(* gets all entries, however long it was silent.                           *)
+(* If a majority can reach each other, it must elect a leader in the end,  *)
+(* and each of its nodes must get all entries, however long it was silent. *)
 AllCatchUp ==
     <>[]\E n \in Remaining :
           /\ role[n] = "leader"

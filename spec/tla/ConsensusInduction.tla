@@ -105,7 +105,7 @@ CommittedIsHeld ==
         /\ acknowledged = Prefix(sent[e[1]], e[2])
         /\ IsMajority({n \in Nodes : Holds(n, e)}, FirstMembers)
 
-(* All but HeldIsAsked.                                                    *)
+(* This is the invariant without HeldIsAsked, and one step can break it.   *)
 WithoutAsked ==
     /\ VotesFit /\ LeadersFit /\ LogsFit /\ IndicesFit
     /\ HeldStay /\ DroppedIsFree /\ CommittedIsHeld

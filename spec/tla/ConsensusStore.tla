@@ -42,7 +42,7 @@ At(copy) == INSTANCE Commands WITH
 
 EmptyStore == [lastGeneration |-> 0, endpoints |-> <<>>]
 
-(* All that a copy can become.                                             *)
+(* All states that a copy can have.                                        *)
 Stores ==
     LET generations == 1 .. Entries
         live        == {[live |-> put, history |-> <<>>, changedBy |-> put.generation]
@@ -50,9 +50,10 @@ Stores ==
     IN  [lastGeneration : generations, endpoints : UNION {[es -> live] : es \in SUBSET Endpoints}]
 
 -----------------------------------------------------------------------------
-(* n applies its next entry.  Here each is a put, and the generations tell *)
-(* in which order.  Before an entry is applied nothing depends on what it  *)
-(* holds, so that is chosen then.                                          *)
+(* A node applies its next committed entry.  Each entry is a put here, and *)
+(* the generations show the order of the puts.  Nothing depends on the     *)
+(* content of an entry before it is applied, so the model chooses the      *)
+(* content at that moment.                                                 *)
 Apply(n) ==
     LET i     == applied[n] + 1
         at    == <<TermAt(log[n], i), i>>
@@ -66,9 +67,9 @@ Apply(n) ==
               /\ At(n)!PutRecordSets(e)
         /\ UNCHANGED vars
 
-(* A step of the consensus.  None depends on what is applied, so the nodes *)
-(* apply everything first.  After a restart a node begins with an empty    *)
-(* copy.                                                                   *)
+(* The nodes take a step of the consensus.  No such step depends on what   *)
+(* is applied, so the model lets the nodes apply all their entries first.  *)
+(* After a restart, a node begins with an empty copy.                      *)
 Agreement ==
     /\ \A n \in Nodes : applied[n] = commit[n]
     /\ Next
@@ -86,7 +87,7 @@ ClusterInit ==
 ClusterSpec == ClusterInit /\ [][Agreement \/ \E n \in Nodes : Apply(n)]_clusterVars
 
 -----------------------------------------------------------------------------
-(* What callers see is a run of Store, whichever nodes they ask.           *)
+(* Callers must see a single run of Store, whichever nodes they call.      *)
 RefinesStore == At(Callers)!StoreInit /\ [][At(Callers)!StoreNext]_(store[Callers])
 
 ClusterView     == <<View, commands, applied, store>>

@@ -225,6 +225,7 @@ TraceInit ==
 
 TraceSpec == TraceInit /\ [][TraceNext /\ taken' = taken + 1]_traceVars
 
-(* False on purpose: what breaks it is a run explained to its end.         *)
+(* The specification has explained all records of the run.  The property   *)
+(* is false on purpose, so that TLC reports when it has reached the end.   *)
 NotAccepted == Left # {}
 =============================================================================

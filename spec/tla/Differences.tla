@@ -1,16 +1,17 @@
 ----------------------------- MODULE Differences ------------------------------
 (***************************************************************************)
-(* Plans of differences: a planner names only the endpoints that do not    *)
-(* have what it wants.  An endpoint that is left out keeps its generation, *)
-(* and so the fence keeps nothing from it that is newer than that, though  *)
-(* older than the plan.                                                    *)
+(* Plans of differences, in which a planner names only the endpoints that  *)
+(* do not have the wanted content.  An endpoint that is left out keeps its *)
+(* generation.  So the fence does not protect it from a plan that is newer *)
+(* than that generation but older than the planner's own plan.             *)
 (*                                                                         *)
-(* The world moves between two values, so that what was wanted once is     *)
-(* wanted again.                                                           *)
+(* The sources, which are called the world here, alternate between two     *)
+(* values, so that an earlier content can be wanted again.                 *)
 (*                                                                         *)
 (* Planners wait for the plans of other planners.  Other callers may take  *)
-(* minutes to write theirs, so nobody waits for them: if such a plan goes  *)
-(* live after a newer comparison, the endpoint is compared again.          *)
+(* minutes to write a plan, so planners do not wait for them.  If such a   *)
+(* plan goes live after a newer comparison, a planner compares the         *)
+(* endpoint again.                                                         *)
 (***************************************************************************)
 EXTENDS Promises
 
@@ -37,14 +38,14 @@ Fresh   == [generation |-> Nothing, wants |-> Nothing, names |-> {}]
 
 Value == 1 + (world % 2)
 
-(* The sealed plans that are not live at e and can still be.               *)
+(* The sealed plans that are not live at e, but can still go live there.   *)
 Coming(e) == {g \in Sealed : e \in Covers(g) /\ g > LiveGeneration(e)}
 
 Live(e) ==
     IF e \in DOMAIN endpoints THEN endpoints[e].live
     ELSE [generation |-> 0, content |-> NoAddress]
 
-(* What e has once the newest of these plans is live there.                *)
+(* What e will have once the newest of these plans is live there.          *)
 After(coming, e) ==
     IF coming = {} THEN Live(e)
     ELSE LET g == CHOOSE g \in coming : \A h \in coming : h <= g
@@ -52,24 +53,28 @@ After(coming, e) ==
 
 Settled(e) == After(Coming(e), e)
 
-(* What a planner takes e to have, if it has not read these plans.         *)
+(* What a planner expects e to have, if it has not read the plans          *)
+(* `unread`.                                                               *)
 Found(unread, e) == IF SealedPlansCount THEN After(Coming(e) \ unread, e) ELSE Live(e)
 
 -----------------------------------------------------------------------------
+(* The wanted value changes.                                               *)
 WorldMoves ==
     /\ world < MaxWorld
     /\ world' = world + 1
     /\ UNCHANGED <<storeVars, witnessVars, planners, others, late, wanted>>
 
+(* A planner opens a plan and gets the next generation.                    *)
 OpenPlan(p) ==
     /\ planners[p] = Fresh
     /\ Store!OpenPlan
     /\ planners' = [planners EXCEPT ![p].generation = lastGeneration']
     /\ Witness({}) /\ UNCHANGED <<world, others, late, wanted>>
 
-(* It leaves e out if e has what it wants, under a generation that keeps   *)
-(* out every older plan of a planner that is still being written.  It need *)
-(* not have read the plans of others.                                      *)
+(* A planner compares the endpoints with the wanted value.  It leaves e    *)
+(* out only if e has that value, under a generation that fences off every  *)
+(* older open plan of a planner.  It need not have read the plans of other *)
+(* callers.                                                                *)
 Compare(p) == \E unread \in {{}, others} :
     LET own   == planners[p].generation
         older == {g \in Open \ others : g < own}
@@ -98,31 +103,34 @@ SealPlan(p) ==
     /\ Store!SealPlan(planners[p].generation)
     /\ Done(p)
 
-(* Nothing differs, so there is nothing to plan.                           *)
+(* A planner abandons its plan, because nothing differs.                   *)
 AbandonPlan(p) ==
     /\ planners[p].wants # Nothing /\ planners[p].names = {}
     /\ Store!AbandonPlan(planners[p].generation)
     /\ Done(p)
 
-(* A planner that crashes leaves its plan open and starts afresh: with a   *)
-(* comparison of all endpoints.                                            *)
+(* A planner crashes and leaves its plan open.  After its restart, it      *)
+(* compares all endpoints.                                                 *)
 Crash(p) ==
     /\ planners[p] # Fresh
     /\ planners' = [planners EXCEPT ![p] = Fresh]
     /\ late' = Endpoints
     /\ UNCHANGED <<storeVars, witnessVars, world, others, wanted>>
 
-(* Somebody else makes a plan, with any contents and in any time.          *)
+(* Another caller opens a plan.  That plan may have any content, and may   *)
+(* take any time.                                                          *)
 OpenByOthers ==
     /\ Store!OpenPlan
     /\ others' = others \cup {lastGeneration'}
     /\ Witness({}) /\ UNCHANGED <<world, planners, late, wanted>>
 
+(* The other caller adds an endpoint to its plan.                          *)
 StageByOthers(g, e, content) ==
     /\ g \in others
     /\ Store!StageRecordSets(g, e :> content)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
 
+(* The other caller seals its plan.                                        *)
 SealByOthers(g) ==
     /\ g \in others
     /\ Store!SealPlan(g)
@@ -144,7 +152,7 @@ CleanUp ==
     /\ Store!CleanUp(1, 0)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
 
-(* Somebody changes an endpoint by hand.                                   *)
+(* An operator changes an endpoint by hand.                                *)
 PutRecordSets(e) ==
     /\ Store!PutRecordSets(e)
     /\ Witness({}) /\ UNCHANGED <<world, planners, others, late, wanted>>
@@ -177,9 +185,10 @@ Spec == Init /\ [][Next]_vars
 Symmetry == Permutations(Planners) \cup Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* A plan of somebody else is older than a comparison and differs from it. *)
-(* It is about to be compared, or is not live yet, or a later comparison   *)
-(* found it as wanted.                                                     *)
+(* An older plan of another caller differs from a comparison, but the      *)
+(* difference is not lost.  Either the endpoint is due for another         *)
+(* comparison, or the plan is not live yet, or a later comparison has      *)
+(* dealt with it.                                                          *)
 IsNoticed(e) ==
     /\ Settled(e).generation \in others
     /\ \/ e \in late
@@ -190,18 +199,22 @@ IsNoticed(e) ==
        \/ \E h \in DOMAIN wanted :
               h > Settled(e).generation /\ wanted[h] = Settled(e).content
 
-(* Whatever a planner wanted is at each endpoint, named or left out, or on *)
-(* its way there, unless something newer is.  So nothing older comes back, *)
-(* and nothing wanted is lost.                                             *)
+(* The value that a planner wanted must be live or on its way at every     *)
+(* endpoint, whether its plan names that endpoint or not, unless something *)
+(* newer is.  So no older content comes back, and no wanted content is     *)
+(* lost.                                                                   *)
 AsWantedOrNewer ==
     \A g \in DOMAIN wanted : \A e \in Endpoints :
         \/ Settled(e).generation > g
         \/ Settled(e).content = wanted[g]
         \/ IsNoticed(e)
------------------------------------------------------------------------------
-(* Not a promise: false, and its model must find the state that shows it.  *)
 
-(* A plan leaves out an endpoint while an older one is being written.      *)
+-----------------------------------------------------------------------------
+(* The following property is not a promise.  It is false on purpose, so    *)
+(* that its counterexample shows that the model reaches the state which    *)
+(* its comment describes.                                                  *)
+
+(* A plan leaves out an endpoint while an older plan is still open.        *)
 AllNamedBesideOpenPlans ==
     \A p \in Planners :
         planners[p].wants # Nothing /\ (\E g \in Open \ others : g < planners[p].generation)

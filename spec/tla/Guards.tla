@@ -1,12 +1,14 @@
 -------------------------------- MODULE Guards --------------------------------
 (***************************************************************************)
-(* Guards, overrides and freezes, with addresses that can be counted.      *)
+(* Guards, overrides and freezes, in a model whose addresses can be        *)
+(* counted.                                                                *)
 (*                                                                         *)
-(* Here a plan says which addresses an endpoint is to hold, and remembers  *)
-(* what its planner saw live when it was made.  The guards judge what a    *)
-(* change does to what is live when it is written.  A person may grant an  *)
-(* override: so many uses, of these guards, at these endpoints, until it   *)
-(* ends.  A person may freeze: then nothing changes, override or not.      *)
+(* A plan here lists the addresses of one endpoint, and records what its   *)
+(* planner saw live when it made the plan.  The guards compare a change    *)
+(* with what is live at the moment of the write.  An operator may grant an *)
+(* override, which lifts some guards at some endpoints for a number of     *)
+(* uses, until it ends.  An operator may also freeze an endpoint, which    *)
+(* then does not change, with or without an override.                      *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC, Rules
 
@@ -49,8 +51,9 @@ Lifts(e)   == IF e \in override.at /\ override.left > 0 /\ ~override.over
 (* What the guards compare a plan with.                                    *)
 JudgedBy(plan) == IF GuardsSeeLive THEN Now(plan.at) ELSE plan.saw
 
-(* Makes addresses live at e, where the guards let it pass, or where an    *)
-(* override lifts those that do not; then it loses a use.                  *)
+(* Makes the addresses live at e if the guards accept them, or if an       *)
+(* override lifts the guards that do not.  In that case the override loses *)
+(* a use.                                                                  *)
 Write(e, g, addresses, old) ==
     /\ Breaks(old, addresses) \subseteq Lifts(e)
     /\ override' = IF Breaks(old, addresses) # {} /\ OverrideConsumed
@@ -59,12 +62,12 @@ Write(e, g, addresses, old) ==
           [generation |-> g, addresses |-> addresses, before |-> Now(e)]]
     /\ broken' = IF Breaks(Now(e), addresses) = {} THEN broken ELSE broken + 1
 
-(* Plans that can never go live any more are of no interest.               *)
+(* The model drops plans that can never go live.                           *)
 StillToCome(ps, e, g) == {p \in ps : p.at = e => p.generation > g}
 
 -----------------------------------------------------------------------------
-(* Drawn, written and sealed in one step: what matters here is what may    *)
-(* happen before it is enacted.                                            *)
+(* A planner opens, writes and seals a plan.  That is one step here,       *)
+(* because only the time until the plan is enacted matters.                *)
 Plan(e, addresses) ==
     /\ CanDraw
     /\ lastGeneration' = Drawn
@@ -72,6 +75,7 @@ Plan(e, addresses) ==
           {[generation |-> Drawn, at |-> e, addresses |-> addresses, saw |-> Now(e)]}
     /\ UNCHANGED <<live, frozen, override, asked, broken>>
 
+(* An enactor makes a plan live.                                           *)
 EnactPlan(g) ==
     /\ \E p \in plans :
         /\ p.generation = g
@@ -82,7 +86,7 @@ EnactPlan(g) ==
         /\ asked' = StillToCome(asked, p.at, g)
     /\ UNCHANGED <<lastGeneration, frozen>>
 
-(* An enactor that asks whether it may, and writes later.                  *)
+(* An enactor finds that the endpoint is not frozen, and will write later. *)
 AskIfFrozen(g) ==
     /\ \E p \in plans :
         /\ p.generation = g
@@ -90,8 +94,9 @@ AskIfFrozen(g) ==
         /\ asked' = asked \cup {p}
     /\ UNCHANGED <<lastGeneration, plans, live, frozen, override, broken>>
 
-(* A roll-back is judged like any change.  It freezes what it touched, so  *)
-(* that no plan undoes it unseen.                                          *)
+(* An operator rolls an endpoint back and freezes it.  The guards judge a  *)
+(* roll-back like any other change, and the freeze keeps a plan from       *)
+(* undoing it unnoticed.                                                   *)
 RollBack(e) ==
     /\ CanDraw
     /\ live[e].generation # 0
@@ -103,25 +108,28 @@ RollBack(e) ==
     /\ frozen' = frozen \cup {e}
 
 -----------------------------------------------------------------------------
-(* A person *)
+(* The operator *)
 
+(* An operator grants an override.                                         *)
 GrantOverride(lifts, es, uses) ==
     /\ override = Nothing
     /\ override' = [lifts |-> lifts, at |-> es, granted |-> uses, left |-> uses, over |-> FALSE]
     /\ UNCHANGED <<lastGeneration, plans, live, frozen, asked, broken>>
 
-(* Revoked, or expired by the stamp of an entry: at any time.              *)
+(* The override is revoked or expires, which can happen at any time.       *)
 OverrideEnds ==
     /\ override # Nothing
     /\ ~override.over
     /\ override' = [override EXCEPT !.over = TRUE]
     /\ UNCHANGED <<lastGeneration, plans, live, frozen, asked, broken>>
 
+(* An operator freezes an endpoint.                                        *)
 Freeze(e) ==
     /\ e \notin frozen
     /\ frozen' = frozen \cup {e}
     /\ UNCHANGED <<lastGeneration, plans, live, override, asked, broken>>
 
+(* An operator ends a freeze.                                              *)
 Unfreeze(e) ==
     /\ e \in frozen
     /\ frozen' = frozen \ {e}
@@ -151,7 +159,8 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* Enactors that ask first and write later.                                *)
+(* In this specification, enactors check for a freeze first and write      *)
+(* later.                                                                  *)
 TwoStepSpec == Init /\ [][Next \/ \E g \in Generations : AskIfFrozen(g)]_vars
 
 Symmetry == Permutations(Endpoints) \cup Permutations(Addresses)
@@ -173,38 +182,41 @@ TypeOK ==
     /\ asked \subseteq plans
     /\ broken \in 0..MaxGeneration
 
-(* Every break of a guard is a use of an override that a person granted.   *)
+(* Every change that breaks a guard must take one use of an override.      *)
 BreaksAreGranted == broken = override.granted - override.left
 
-(* So nothing is broken more often than was granted.                       *)
+(* Guards must not be broken more often than the override allows.          *)
 NoMoreThanGranted == broken <= override.granted
 
-(* The same, said of single steps: a change breaks a guard only where an   *)
-(* override in force lifts that guard there, and it loses a use by it.     *)
+(* A step may break a guard only if an override in force lifts that guard  *)
+(* at that endpoint, and the override must then lose a use.                *)
 GuardsHold ==
     [][\A e \in Endpoints :
           LET breaks == Breaks(live[e].addresses, live'[e].addresses) IN
           breaks # {} => /\ breaks \subseteq Lifts(e)
                          /\ override'.left = override.left - 1]_vars
 
-(* What is frozen stays as it is; there is no override of that.            *)
+(* A frozen endpoint must not change, and no override lifts a freeze.      *)
 FrozenStays == [][\A e \in frozen : live'[e] = live[e]]_vars
 
-(* Promise 1, with roll-backs.                                             *)
+(* Promise 1 is that every change raises the generation, even a roll-back. *)
 GoesForward ==
     [][\A e \in Endpoints : live'[e] = live[e]
                              \/ live'[e].generation > live[e].generation]_vars
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* A change has broken a guard by using the override.                      *)
 NothingIsBroken == broken = 0
 
-(* Two plans, each harmless by what its planner saw; after one of them the *)
-(* other is not.                                                           *)
+(* A plan passed the guards when it was made, but no longer passes them    *)
+(* because the endpoint has changed.                                       *)
 NoPlanTurnsHarmful ==
     \A p \in plans : Breaks(p.saw, p.addresses) = {} => Breaks(Now(p.at), p.addresses) = {}
 
-(* A plan older than a freeze waits for its end.                           *)
+(* A plan waits for the end of a freeze.                                   *)
 NothingWaits == \A p \in plans : p.at \notin frozen
 =============================================================================

@@ -1,7 +1,8 @@
 --------------------------- MODULE GuardsInduction ---------------------------
 (***************************************************************************)
-(* Why no guard is broken more often than a person granted, however long   *)
-(* the store runs: one step from every state in which Inductive is true.   *)
+(* This module shows that guards are never broken more often than an       *)
+(* override allows, however long the store runs.  TLC takes one step from  *)
+(* every state that satisfies Inductive.                                   *)
 (***************************************************************************)
 EXTENDS Guards
 
@@ -9,7 +10,7 @@ AnyPlan ==
     [generation : Generations, at : Endpoints,
      addresses : SUBSET Addresses, saw : SUBSET Addresses]
 
-(* A generation is one plan's.                                             *)
+(* No two plans have the same generation.                                  *)
 OnePlanEach == \A p, q \in plans : p.generation = q.generation => p = q
 
 AnyOverride ==
@@ -31,7 +32,8 @@ UsesFit == override.left \in 0..override.granted
 
 Inductive == UsesFit /\ BreaksAreGranted
 
-(* A bound, without the account behind it.                                 *)
+(* This invariant bounds the number of broken guards without relating it   *)
+(* to the uses that are left, and one step can break it.                   *)
 Bounded == UsesFit /\ NoMoreThanGranted
 
 StartInductive == Start /\ Inductive

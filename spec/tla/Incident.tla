@@ -1,16 +1,17 @@
 ------------------------------- MODULE Incident -------------------------------
 (***************************************************************************)
-(* The protocol of 2025, as it was: what Holdfast is an answer to.         *)
+(* The protocol that failed in 2025, and that Holdfast replaces.           *)
 (*                                                                         *)
-(* Enactors check once, when a pass starts, that their plan is the newer   *)
-(* one, then walk the endpoints, waiting where another enactor holds the   *)
-(* lock.  After a pass they delete plans many generations older than the   *)
-(* one they applied, with their records.  Every install also points a      *)
-(* rollback record at the plan that was active before, and is rejected     *)
-(* where that plan is gone.                                                *)
+(* An enactor checks only once, when its pass starts, that its plan is the *)
+(* newer one.  It then writes the endpoints one after the other, and waits *)
+(* wherever another enactor holds the lock.  After the pass, it deletes    *)
+(* the plans that are many generations older than its own, together with   *)
+(* their records.  Each write also points a rollback record at the plan    *)
+(* that was active before, and is rejected if that plan no longer exists.  *)
 (*                                                                         *)
-(* The lock itself is not here.  It gave mutual exclusion, which a step    *)
-(* has anyway, and made enactors wait, which they do by taking no step.    *)
+(* The model has no lock.  The lock gave mutual exclusion, which every     *)
+(* step has anyway.  It also made enactors wait, which they do here by     *)
+(* taking no step.                                                         *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC
 
@@ -39,7 +40,7 @@ vars == <<newest, plans, active, enactors, highest, rejected>>
 
 Plans == 1..MaxPlan
 
-(* Records live and die with their plan.                                   *)
+(* An endpoint has no records once its active plan has been deleted.       *)
 Empty(e) == active[e] # 0 /\ active[e] \notin plans
 
 Idle                == [doing |-> "idle"]
@@ -54,13 +55,16 @@ WalksOn(n, e) ==
                  ELSE Walking(enactors[n].plan, left))
 
 -----------------------------------------------------------------------------
+(* The planner proposes a new plan.                                        *)
 Propose ==
     /\ newest < MaxPlan
     /\ newest' = newest + 1
     /\ plans' = plans \cup {newest + 1}
     /\ UNCHANGED <<active, enactors, highest, rejected>>
 
-(* The freshness check.  It is true when it is made.                       *)
+(* An enactor checks that the newest plan is newer than the active ones,   *)
+(* and starts a pass.  The check is true at this moment, and is not        *)
+(* repeated.                                                               *)
 StartPass(n) ==
     /\ enactors[n] = Idle
     /\ \A e \in Endpoints : active[e] <= newest
@@ -68,7 +72,8 @@ StartPass(n) ==
     /\ Turns(n, Walking(newest, Endpoints))
     /\ UNCHANGED <<newest, plans, active, highest, rejected>>
 
-(* A plan that is gone has no records left to write.                       *)
+(* An enactor can write only a plan that still exists, because the records *)
+(* are part of the plan.                                                   *)
 HasLock(n, e) ==
     /\ enactors[n].doing = "walking"
     /\ enactors[n].plan \in plans
@@ -76,6 +81,7 @@ HasLock(n, e) ==
 MayWrite(n, e) == Compares = "in the write" => enactors[n].plan > active[e]
 RecordPoints(e) == RollbackRecord => ~Empty(e)
 
+(* An enactor makes its plan active at one endpoint.                       *)
 Install(n, e) ==
     /\ HasLock(n, e)
     /\ MayWrite(n, e)
@@ -86,15 +92,17 @@ Install(n, e) ==
     /\ WalksOn(n, e)
     /\ UNCHANGED <<newest, plans>>
 
-(* Only where the generation is compared in the write.                     *)
+(* An enactor skips an endpoint that already has its plan or a newer one.  *)
+(* This happens only if generations are compared in the write.             *)
 Skip(n, e) ==
     /\ HasLock(n, e)
     /\ ~MayWrite(n, e)
     /\ WalksOn(n, e)
     /\ UNCHANGED <<newest, plans, active, highest, rejected>>
 
-(* The rollback record would point at a plan that is gone: the batch fails *)
-(* whole, and the enactor gives its pass up.                               *)
+(* A write is rejected, because its rollback record would point at a       *)
+(* deleted plan.  The whole batch fails, and the enactor gives up its      *)
+(* pass.                                                                   *)
 Reject(n, e) ==
     /\ HasLock(n, e)
     /\ MayWrite(n, e)
@@ -103,12 +111,14 @@ Reject(n, e) ==
     /\ Turns(n, Idle)
     /\ UNCHANGED <<newest, plans, active, highest>>
 
+(* An enactor finds that its own plan was deleted, and gives up its pass.  *)
 PlanGone(n) ==
     /\ enactors[n].doing = "walking"
     /\ enactors[n].plan \notin plans
     /\ Turns(n, Idle)
     /\ UNCHANGED <<newest, plans, active, highest, rejected>>
 
+(* An enactor crashes and starts again.                                    *)
 Crash(n) ==
     /\ enactors[n] # Idle
     /\ Turns(n, Idle)
@@ -120,13 +130,16 @@ Live      == {active[e] : e \in Endpoints}
 
 Spared == IF CleanUpSpares = "nothing" THEN {} ELSE Live
 
+(* An enactor has finished its pass, and chooses the old plans to delete.  *)
 ChooseOldPlans(n) ==
     /\ enactors[n].doing = "walked"
     /\ LET doomed == Old(enactors[n].plan) \ Spared
        IN  Turns(n, IF doomed = {} THEN Idle ELSE Deleting(doomed))
     /\ UNCHANGED <<newest, plans, active, highest, rejected>>
 
-(* Where the look and the deletion are one step, the look is made again.   *)
+(* An enactor deletes an old plan, together with its records.  With "live  *)
+(* in one step", it checks again in the same step that the plan is not     *)
+(* active.                                                                 *)
 DeletePlan(n, p) ==
     /\ enactors[n].doing = "deleting"
     /\ p \in enactors[n].doomed
@@ -158,8 +171,8 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* Every enactor goes on while it can, and its crashes leave it the time   *)
-(* to install something now and then.                                      *)
+(* Liveness assumes that every enactor continues when it can, and has the  *)
+(* time to write an endpoint between its crashes now and then.             *)
 FairSpec ==
     /\ Spec
     /\ \A n \in Enactors :
@@ -181,19 +194,21 @@ TypeOK ==
     /\ highest \in [Endpoints -> 0..newest]
     /\ rejected \in [Endpoints -> SUBSET Enactors]
 
-(* NOERROR, no records: what the world saw at 23:48.                       *)
+(* No endpoint may lose its records.  In the outage, DNS answered with     *)
+(* NOERROR and no records.                                                 *)
 NeverEmpty == \A e \in Endpoints : ~Empty(e)
 
+(* No endpoint may go back to an older plan.                               *)
 ForwardOnly == \A e \in Endpoints : active[e] >= highest[e]
 
-(* Wedged: every enactor there is has tried to repair an endpoint, and was *)
-(* turned away.                                                            *)
+(* It must not happen that every enactor has tried to repair an endpoint   *)
+(* and has been rejected.                                                  *)
 NeverWedged == \A e \in Endpoints : rejected[e] # Enactors
 
-(* Said the other way round: nothing the machinery can do ever ends an     *)
-(* empty answer.                                                           *)
+(* No step ever repairs an empty endpoint.  That this property holds is    *)
+(* the defect.                                                             *)
 EmptyForEver == [][\A e \in Endpoints : Empty(e) => Empty(e)']_vars
 
-(* A protocol without the wedge would repair an empty endpoint in the end. *)
+(* An empty endpoint must get records again in the end.                    *)
 Recovers == \A e \in Endpoints : Empty(e) ~> ~Empty(e)
 =============================================================================

@@ -1,7 +1,8 @@
 -------------------------------- MODULE Leases --------------------------------
 (***************************************************************************)
-(* An operator permits once that DHCP leases end.  Their names go, and the *)
-(* permission empties no other name, however long it lasts.                *)
+(* An operator grants one override that allows DHCP leases to end.  The    *)
+(* names of these leases are then removed, but the override empties no     *)
+(* other name, however long it lasts.                                      *)
 (***************************************************************************)
 EXTENDS FiniteSets, TLC, Rules
 
@@ -14,14 +15,19 @@ VARIABLES
 
 vars == <<names, permitted, ended>>
 
+(* An operator grants the override.                                        *)
 GrantOverride  == ~permitted /\ permitted' = TRUE  /\ UNCHANGED <<names, ended>>
+
+(* An operator revokes the override.                                       *)
 RevokeOverride == permitted  /\ permitted' = FALSE /\ UNCHANGED <<names, ended>>
 
+(* A free name is given to a lease or to a server.                         *)
 PutRecordSets(n, kind) ==
     /\ names[n] = "free"
     /\ names' = [names EXCEPT ![n] = kind]
     /\ UNCHANGED <<permitted, ended>>
 
+(* A name is removed by using the override.                                *)
 DeleteRecordSets(n) ==
     /\ names[n] # "free"
     /\ permitted
@@ -50,12 +56,17 @@ TypeOK ==
     /\ names \in [Names -> {"free", "lease", "server"}]
     /\ permitted \in BOOLEAN
 
+(* The name of a server must never be removed.                             *)
 ServersStay == [][\A n \in Names : names[n] = "server" => names'[n] = "server"]_vars
 
 NoneEndsUnpermitted ==
     [][\A n \in Names : names[n] = "lease" /\ names'[n] # "lease" => permitted]_vars
 
 -----------------------------------------------------------------------------
-(* Not a promise: its model must find the state that shows it.             *)
+(* The following property is not a promise.  It is false on purpose, so    *)
+(* that its counterexample shows that the model reaches the state which    *)
+(* its comment describes.                                                  *)
+
+(* A lease has ended.                                                      *)
 NoneEnded == ended = {}
 =============================================================================

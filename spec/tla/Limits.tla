@@ -1,15 +1,15 @@
 -------------------------------- MODULE Limits --------------------------------
 (***************************************************************************)
-(* The limits on plans, with small numbers, and what makes room when they  *)
-(* are reached.                                                            *)
+(* The limits on plans, with small numbers, and the ways in which the      *)
+(* store makes space when a limit is reached.                              *)
 (*                                                                         *)
-(* Good planners open a plan, seal it, and start again.  Broken ones run   *)
-(* in a crash loop: they open plans and never seal one.  Nobody has to run *)
-(* a clean-up.                                                             *)
+(* Good planners open a plan, seal it, and start again.  Broken planners   *)
+(* run in a crash loop: they open plans and never seal one.  The model     *)
+(* does not assume that a clean-up ever runs.                              *)
 (*                                                                         *)
-(* Only the order of generations matters here.  So plans have no numbers   *)
-(* but stand in a sequence, oldest first: runs have no end, and the states *)
-(* are few.                                                                *)
+(* Only the order of generations matters here.  So plans have no numbers,  *)
+(* but stand in a sequence with the oldest first.  This allows endless     *)
+(* runs with few states.                                                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Rules
 
@@ -46,7 +46,8 @@ Idle      == {i \in DOMAIN plans : plans[i].status = "idle"}
 Sealed    == {i \in DOMAIN plans : plans[i].status = "sealed"}
 OpenOf(p) == {i \in Open : plans[i].caller = p}
 
-(* The newest sealed plan for e, and not live there yet.                   *)
+(* Whether plan i is the newest sealed plan for e, and is not yet live     *)
+(* there.                                                                  *)
 WantedAt(i, e) ==
     /\ e \in plans[i].due
     /\ \A j \in Sealed : j > i => e \notin plans[j].due
@@ -58,7 +59,7 @@ IsLiveAt(i, e) == e \in DOMAIN plans[i].ages /\ plans[i].ages[e] = 0
 NeededOutside(i) ==
     plans[i].claimed \/ (TargetReports /\ \E e \in Endpoints : IsLiveAt(i, e))
 
-(* What clean-up may take.                                                 *)
+(* The plans that clean-up may delete.                                     *)
 Cleanable ==
     {i \in Sealed : /\ ~IsWanted(i)
                     /\ ~NeededOutside(i)
@@ -74,8 +75,8 @@ PlansWithout(gone) ==
 -----------------------------------------------------------------------------
 (* Planners *)
 
-(* What OpenPlan cleans at the limit of sealed plans: the oldest of those  *)
-(* that nobody needs, until there is room.                                 *)
+(* The plans that OpenPlan deletes at the limit of sealed plans.  It takes *)
+(* the oldest plans that nothing needs, until there is space for one more. *)
 Surplus ==
     LET TooMany == Cardinality(Sealed) - MaxSealed + 1 IN
     IF OpenMakesRoom
@@ -88,20 +89,24 @@ HasRoomForOpen(p) ==
     /\ Cardinality(Open \ GivenUp) < MaxOpen
     /\ CallerLimit => Cardinality(OpenOf(p) \ GivenUp) < MaxOpenOfCaller
 
+(* A planner opens a plan.                                                 *)
 OpenPlan(p) ==
     /\ HasRoomForOpen(p)
     /\ HasRoomForSealed
     /\ plans' = Append(PlansWithout(GivenUp \cup Surplus), NewPlan(p))
 
+(* A good planner opens its next plan.                                     *)
 BeginPlan(p) == OpenOf(p) = {} /\ OpenPlan(p)
 
+(* A good planner seals its plan.                                          *)
 SealPlan(p, es) ==
     \E i \in OpenOf(p) :
         plans' = [plans EXCEPT ![i].status = "sealed",
                                ![i].caller = Nobody,
                                ![i].due = @ \cap es]
 
-(* Nothing was added to the plan for the idle time.                        *)
+(* The plan of a broken planner becomes idle, because nothing was added to *)
+(* it for a while.                                                         *)
 GoesIdle(i) ==
     /\ i \in Open \ Idle
     /\ plans[i].caller \in Broken
@@ -110,13 +115,14 @@ GoesIdle(i) ==
 -----------------------------------------------------------------------------
 (* Enactors, outside targets, operators                                    *)
 
-(* Something newer is live at e.                                           *)
+(* The ages of a plan's contents after a newer plan has gone live at e.    *)
 Aged(ages, e) ==
     IF e \notin DOMAIN ages THEN ages
     ELSE IF ages[e] < HistoryLength THEN [ages EXCEPT ![e] = @ + 1]
     ELSE [x \in DOMAIN ages \ {e} |-> ages[x]]
 
-(* Ages are kept only where something depends on them.                     *)
+(* An enactor makes a plan live at one endpoint.  The model records ages   *)
+(* only in the configurations that depend on them.                         *)
 EnactPlan(i, e) ==
     /\ i \in Sealed
     /\ e \in plans[i].due \ Stuck
@@ -128,23 +134,26 @@ EnactPlan(i, e) ==
 
 EnactNewest(i, e) == EnactPlan(i, e) /\ WantedAt(i, e)
 
+(* An enactor claims a plan for an outside target.                         *)
 ClaimEnactment(i) ==
     /\ i \in Sealed
     /\ ~plans[i].claimed
     /\ Cardinality({j \in Sealed : plans[j].claimed}) < MaxClaims
     /\ plans' = [plans EXCEPT ![i].claimed = TRUE]
 
+(* A claim expires.                                                        *)
 ClaimExpires(i) ==
     /\ i \in Sealed
     /\ plans[i].claimed
     /\ plans' = [plans EXCEPT ![i].claimed = FALSE]
 
+(* A clean-up deletes the plans that nothing needs.                        *)
 CleanUp ==
     /\ Cleanable \cup GivenUp # {}
     /\ plans' = PlansWithout(Cleanable \cup GivenUp)
 
-(* An operator steps in only where planners are refused and nothing else   *)
-(* helps: every plan is wanted, and this one cannot go live.               *)
+(* An operator abandons a plan that cannot go live.  This happens only if  *)
+(* planners are refused and every sealed plan is still needed.             *)
 AbandonPlan(i) ==
     /\ Abandonable
     /\ ~HasRoomForSealed
@@ -170,9 +179,10 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* Good planners repeat a refused request and get a turn now and then.     *)
-(* Time passes, enactors enact the newest plan, and the operator steps in  *)
-(* where needed.  Nothing is assumed of broken planners or of clean-up.    *)
+(* Liveness assumes that good planners repeat a refused request and        *)
+(* succeed when they can, that time passes, that enactors enact the newest *)
+(* plan, and that the operator abandons a plan when nothing else helps.    *)
+(* It assumes nothing of broken planners or of clean-up.                   *)
 FairSpec ==
     /\ Spec
     /\ \A p \in Good :
@@ -189,25 +199,31 @@ LimitsTypeOK ==
     /\ Cardinality(Open) <= MaxOpen
     /\ CallerLimit => \A p \in Good \cup Broken : Cardinality(OpenOf(p)) <= MaxOpenOfCaller
 
-(* Whatever limits are reached, every good planner gets to open another    *)
-(* plan, and the newest plan gets live wherever anything can.              *)
+(* Whichever limits are reached, every good planner must be able to open   *)
+(* another plan in the end, and the newest plan must go live wherever that *)
+(* is possible.                                                            *)
 NoWedge ==
     /\ \A p \in Good : []<><<BeginPlan(p)>>_vars
     /\ \A e \in Endpoints \ Stuck : []<>(\A i \in Sealed : ~WantedAt(i, e))
 
-(* One broken planner never keeps another planner from opening a plan.     *)
+(* A single broken planner must not keep another planner from opening a    *)
+(* plan.                                                                   *)
 OthersHaveRoom == \A p \in Good : OpenOf(p) = {} => HasRoomForOpen(p)
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
-(* A caller has as many open plans as it may have.                         *)
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* A caller has reached its limit of open plans.                           *)
 CallersBelowLimit == \A p \in Broken : Cardinality(OpenOf(p)) < MaxOpenOfCaller
 
-(* As many plans are open as may be, and no good planner can open one.     *)
+(* The store has reached its limit of open plans, so no good planner can   *)
+(* open one.                                                               *)
 OpenBelowLimit == Cardinality(Open \ GivenUp) < MaxOpen
 
-(* So many plans are sealed that another is opened only after cleaning.    *)
+(* The store has reached its limit of sealed plans, so it must delete one  *)
+(* before it opens another.                                                *)
 SealedBelowLimit == Cardinality(Sealed) < MaxSealed
 
 (* Every sealed plan is needed, and no plan can be opened.                 *)

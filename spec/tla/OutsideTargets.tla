@@ -1,12 +1,14 @@
 ---------------------------- MODULE OutsideTargets ----------------------------
 (***************************************************************************)
-(* Enactors push plans to an outside target, through a network that loses, *)
-(* delays and repeats, and report to the store what the target holds.      *)
+(* Enactors push plans to an outside target, and report to the store what  *)
+(* the target holds.  The network loses, delays and repeats their          *)
+(* messages.                                                               *)
 (*                                                                         *)
-(* The fence stands at the target: an update is accepted only where the    *)
-(* marker is still the one it was decided on.  The marker is shared, so an *)
-(* update of another endpoint can come between.  All else may be late,     *)
-(* lost or wrong: an update, its reply, a report, the enactor itself.      *)
+(* The fence is at the target, which accepts an update only if its marker  *)
+(* is still the one that the enactor has read.  Endpoints share the        *)
+(* marker, so an update of another endpoint can change it in between.      *)
+(* Everything else may be late, lost or wrong: an update, its reply, a     *)
+(* report, and the enactor itself.                                         *)
 (***************************************************************************)
 EXTENDS Target
 
@@ -27,7 +29,7 @@ Post(m) ==
     /\ mail' = mail \cup {m}
 
 -----------------------------------------------------------------------------
-(* Planners, as elsewhere                                                  *)
+(* Planners, which are the same as in PlanEnactCleanUp.                    *)
 
 OpenPlan ==
     /\ Cardinality(Open) < MaxOpen
@@ -41,7 +43,8 @@ SealPlan(g) == Store!SealPlan(g) /\ UNCHANGED targetVars
 -----------------------------------------------------------------------------
 (* Enactors *)
 
-(* The look at the store, which grows old.                                 *)
+(* An enactor picks a plan that the target lacks.  What it has read from   *)
+(* the store can be out of date by the time it pushes.                     *)
 TakePlan(n, g) ==
     /\ enactors[n] = Idle
     /\ IsDue(g)
@@ -52,9 +55,9 @@ At(n, e) ==
     /\ enactors[n].doing = "walking"
     /\ e \in enactors[n].left
 
-(* Reads the marker, finds e older there, and sends an update that holds   *)
-(* only against that marker.  Where the marker cannot tell, there is       *)
-(* nothing to compare.                                                     *)
+(* An enactor reads the marker, and sends an update that is valid only for *)
+(* that marker.  It does so if the marker has an older generation for e,   *)
+(* or if the marker does not show generations at all.                      *)
 Push(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders => Marker[e] < enactors[n].plan
@@ -62,47 +65,54 @@ Push(n, e) ==
     /\ Turns(n, Waiting(enactors[n].plan, enactors[n].left, e, Marker))
     /\ UNCHANGED <<storeVars, target, mostHeld>>
 
+(* An enactor finds a newer generation in the marker, and skips the        *)
+(* endpoint.                                                               *)
 FindsNewer(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders /\ Marker[e] > enactors[n].plan
     /\ WalksOn(n, enactors[n].left \ {e})
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
-(* Its own update took place and it did not hear, or another's did.        *)
+(* An enactor finds its own generation in the marker.  Either it missed    *)
+(* the reply to its update, or another enactor has pushed the same plan.   *)
 FindsDone(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders /\ Marker[e] = enactors[n].plan
     /\ Turns(n, Telling(enactors[n].plan, enactors[n].left, e))
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
-(* Refused, or no reply: it cannot tell which, and reads the marker anew.  *)
+(* An enactor stops waiting for a reply, and will read the marker again.   *)
+(* It cannot distinguish a refused update from a lost reply.               *)
 StopsWaiting(n) ==
     /\ enactors[n].doing = "waiting"
     /\ Turns(n, Walking(enactors[n].plan, enactors[n].left))
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
+(* An enactor sends the store a report of what the target holds.           *)
 Tell(n) ==
     /\ enactors[n].doing = "telling"
     /\ Post(Report(enactors[n].plan, enactors[n].endpoint))
     /\ WalksOn(n, enactors[n].left \ {enactors[n].endpoint})
     /\ UNCHANGED <<storeVars, target, mostHeld>>
 
+(* An enactor crashes, and forgets what it was doing.                      *)
 Crash(n) ==
     /\ Works(n)
     /\ Turns(n, Down)
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
+(* An enactor starts again.                                                *)
 Restart(n) ==
     /\ enactors[n] = Down
     /\ Turns(n, Idle)
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
 -----------------------------------------------------------------------------
-(* The network.  A message delivered may be delivered again; sooner or     *)
-(* later no copy of it is left.                                            *)
+(* The network.  A message may be delivered several times, until its last  *)
+(* copy is lost.                                                           *)
 
-(* The update writes the whole marker: for other endpoints, what the       *)
-(* enactor has read.                                                       *)
+(* An update writes the whole marker.  For the other endpoints, it writes  *)
+(* the generations that the enactor has read.                              *)
 Holds(m) ==
     /\ target' =
           [e \in Endpoints |->
@@ -112,12 +122,12 @@ Holds(m) ==
               ELSE [target[e] EXCEPT !.generation = IF MarkerOrders THEN m.expects[e] ELSE @]]
     /\ mostHeld' = [mostHeld EXCEPT ![m.endpoint] = IF @ < m.plan THEN m.plan ELSE @]
 
-(* What the target compares before that.                                   *)
+(* The condition under which the target accepts an update.                 *)
 Compares(m) ==
     IF WholeMarker THEN Marker = m.expects ELSE Marker[m.endpoint] = m.expects[m.endpoint]
 
-(* The enactors that hear the reply, if it gets through: those that wait   *)
-(* for this very update.                                                   *)
+(* If the reply gets through, it reaches the enactors that wait for        *)
+(* exactly this update.                                                    *)
 Hears(m) ==
     enactors' = [n \in Enactors |->
         IF /\ enactors[n].doing = "waiting"
@@ -125,7 +135,8 @@ Hears(m) ==
         THEN Telling(enactors[n].plan, enactors[n].left, enactors[n].endpoint)
         ELSE enactors[n]]
 
-(* One step: the marker is compared, and record sets and marker replaced.  *)
+(* An update arrives, and the target replaces the record sets and the      *)
+(* marker.  It compares the marker in the same step.                       *)
 UpdateTarget(m, heard) ==
     /\ m \in Updates
     /\ TargetCompares => Compares(m)
@@ -134,7 +145,8 @@ UpdateTarget(m, heard) ==
     /\ IF heard THEN Hears(m) ELSE UNCHANGED enactors
     /\ UNCHANGED <<storeVars, mail>>
 
-(* The first half of an update that is not whole: what stands there goes.  *)
+(* The first half of an update arrives, and deletes the old records.  This *)
+(* happens only without the rule "whole update".                           *)
 TearDown(m) ==
     /\ m \in Updates
     /\ ~WholeUpdate
@@ -143,18 +155,20 @@ TearDown(m) ==
     /\ target' = [target EXCEPT ![m.endpoint].content = NoAddress]
     /\ UNCHANGED <<storeVars, mail, enactors, mostHeld>>
 
+(* A report arrives at the store.                                          *)
 ReportEnactment(m) ==
     /\ m \in Reports
     /\ Store!ReportEnactment(TheTarget, m.plan, {m.endpoint})
     /\ UNCHANGED targetVars
 
+(* The last copy of a message is lost.                                     *)
 LoseMail(m) ==
     /\ m \in mail
     /\ mail' = mail \ {m}
     /\ UNCHANGED <<storeVars, target, enactors, mostHeld>>
 
-(* Somebody reports of any plan that the target holds it, or that it holds *)
-(* nothing, true or not.                                                   *)
+(* A caller reports that the target holds some plan, whether that is true  *)
+(* or not.  With Deny, it makes the store forget the target.               *)
 Lie(g, es) == Store!ReportEnactment(TheTarget, g, es) /\ UNCHANGED targetVars
 Deny       == Store!ForgetTarget(TheTarget) /\ UNCHANGED targetVars
 
@@ -183,21 +197,22 @@ Network ==
 
 Spec == Init /\ [][Planners \/ Fleet \/ Network]_vars
 
-(* Reports are of no use for safety: they may as well be lies.             *)
+(* Safety does not depend on reports, so they may as well be false.        *)
 LyingSpec ==
     Init /\ [][\/ Planners \/ Fleet \/ Network
                \/ \E g \in Generations, es \in SUBSET Endpoints : Lie(g, es)
                \/ Deny]_vars
 
-(* A target that takes down before it puts up.                             *)
+(* In this specification, the target deletes old records before it adds    *)
+(* new ones.                                                               *)
 HalvesSpec == Init /\ [][Planners \/ Fleet \/ Network \/ \E m \in Messages : TearDown(m)]_vars
 
 Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* What must happen in the end, if everyone goes on while they can, some   *)
-(* enactor gets its turn between crashes now and then, and a message sent  *)
-(* again and again gets through some day.                                  *)
+(* Liveness assumes that each program continues when it can, that some     *)
+(* enactor makes progress between crashes now and then, and that a message *)
+(* which is sent again and again arrives in the end.                       *)
 FairSpec ==
     /\ Spec
     /\ \A n \in Enactors :
@@ -211,33 +226,36 @@ FairSpec ==
     /\ SF_vars(\E m \in mail : ReportEnactment(m))
     /\ WF_vars(\E m \in mail : LoseMail(m))
 
-(* The newest plan reaches the target: what an endpoint holds in the end   *)
-(* is that plan, or something newer.                                       *)
+(* In the end, the target must hold each sealed plan or a newer one, at    *)
+(* every endpoint of that plan.                                            *)
 NewestReachesTarget ==
     \A g \in Generations, e \in Endpoints :
         (g \in Sealed /\ e \in Covers(g)) ~> (target[e].generation >= g)
 
-(* And the store gets to know.                                             *)
+(* In the end, the store must record that the target holds the newest      *)
+(* plan.                                                                   *)
 StoreLearns ==
     \A g \in Generations, e \in Endpoints :
         IsNewestAt(g, e) ~> (Reported(e) >= g \/ ~IsNewestAt(g, e))
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
-(* An update under way that is older than what the target holds.           *)
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* An update on its way is older than what the target holds.               *)
 NoneIsLate == \A m \in Updates : m.plan >= target[m.endpoint].generation
 
-(* An update took place, and the enactor that sent it waits to hear.       *)
+(* An update has taken effect, and its enactor still waits for the reply.  *)
 NoReplyIsLost ==
     \A n \in Enactors : enactors[n].doing = "waiting" =>
         target[enactors[n].endpoint].generation < enactors[n].plan
 
-(* A report under way that is older than what the store knows.             *)
+(* A report on its way is older than what the store has recorded.          *)
 NoReportIsLate == \A m \in Reports : m.plan >= Reported(m.endpoint)
 
-(* An enactor dies between pushing and telling: the target holds what the  *)
-(* store has not heard of.                                                 *)
+(* All enactors are down, and the target holds an update that none of them *)
+(* has reported to the store.                                              *)
 NoneDiesUnheard ==
     (mail = {} /\ \A n \in Enactors : enactors[n] = Down) =>
         \A e \in Endpoints : Reported(e) = target[e].generation

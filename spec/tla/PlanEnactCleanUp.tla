@@ -1,8 +1,9 @@
 --------------------------- MODULE PlanEnactCleanUp ---------------------------
 (***************************************************************************)
-(* Planners plan, enactors enact, clean-up cleans up: the store with the   *)
-(* programs around it, any number of each, none of them trusted to be      *)
-(* fast, alone, or alive.                                                  *)
+(* The store with the programs around it: planners that write plans,       *)
+(* enactors that make them live, clean-up that deletes old plans, and an   *)
+(* operator.  Each program may be slow, may run beside others of its kind, *)
+(* and may crash.                                                          *)
 (***************************************************************************)
 EXTENDS Promises
 
@@ -13,7 +14,7 @@ CONSTANTS
     Keeps         \* the clean-up policies in use: how many of the newest plans to keep
 
 VARIABLES
-    enactors      \* enactor -> what it is doing, all of it lost in a crash
+    enactors      \* enactor -> what it is doing, which a crash erases
 
 Store == INSTANCE Store
 
@@ -31,8 +32,9 @@ Turns(n, to) == enactors' = [enactors EXCEPT ![n] = to]
 OnlyTheEnactors == UNCHANGED <<storeVars, witnessVars>>
 
 -----------------------------------------------------------------------------
-(* Planners.  An open plan is all there is of a planner: it does not       *)
-(* matter who stages and seals it, nor how long that takes.                *)
+(* Planners.  The model needs no state for a planner beyond its open plan, *)
+(* because it does not matter who stages and seals a plan, or how long     *)
+(* that takes.                                                             *)
 
 OpenPlan ==
     /\ Cardinality(Open) < MaxOpen
@@ -46,8 +48,8 @@ SealPlan(g) == Store!SealPlan(g) /\ Witness({}) /\ UNCHANGED enactors
 -----------------------------------------------------------------------------
 (* Enactors *)
 
-(* The look at the world that grows old: an enactor walks its plan by what *)
-(* was true when it read the list.                                         *)
+(* An enactor picks a plan, and notes the endpoints at which it is newer.  *)
+(* This list can be out of date by the time the enactor writes.            *)
 ReadPlans(n, g) ==
     /\ enactors[n] = Idle
     /\ IsWanted(g)
@@ -63,13 +65,15 @@ WalksOn(n, slice) ==
     LET left == enactors[n].left \ slice
     IN  Turns(n, IF left = {} THEN Idle ELSE Enacting(enactors[n].plan, left))
 
-(* One slice of a pass.  Between two of them anything may happen.          *)
+(* An enactor sends one slice of its plan, and the store makes it live     *)
+(* where it is newer.  Any other step may happen between two slices.       *)
 EnactPlan(n, slice) ==
     /\ MayEnact(n, slice)
     /\ Store!EnactPlan(enactors[n].plan, slice, "independent")
     /\ WalksOn(n, slice)
     /\ Witness({})
 
+(* An enactor sends one slice of its plan, and the store refuses it.       *)
 EnactPlanRefused(n, slice) ==
     /\ MayEnact(n, slice)
     /\ \/ ~Store!Enactable(enactors[n].plan)
@@ -77,23 +81,25 @@ EnactPlanRefused(n, slice) ==
     /\ WalksOn(n, slice)
     /\ OnlyTheEnactors
 
-(* What an enactor does that compares generations itself, and then writes  *)
-(* without asking again.  No rule of the store is off but one: the         *)
-(* comparison is a step of its own.                                        *)
+(* An enactor compares the generations itself, and finds that its plan is  *)
+(* newer.  This action and the next one occur only in the models that      *)
+(* switch off the rule "one step".                                         *)
 Compare(n, e) ==
     /\ MayEnact(n, {e})
     /\ enactors[n].plan > LiveGeneration(e)
     /\ Turns(n, Writing(enactors[n].plan, enactors[n].left, e))
     /\ OnlyTheEnactors
 
+(* The enactor writes its plan without comparing the generations again.    *)
 WriteUnasked(n) ==
     /\ enactors[n].doing = "writing"
     /\ Store!EnactPlan(enactors[n].plan, {enactors[n].endpoint}, "independent")
     /\ WalksOn(n, {enactors[n].endpoint})
     /\ Witness({})
 
-(* Clean-up is two steps at the caller: settling what to ask for, and      *)
-(* asking.  Only the policy travels; what it means is decided in the store.*)
+(* An enactor decides to request a clean-up.  The request carries only the *)
+(* policy, and the store chooses the plans when the request arrives.       *)
+(* Without the rule "decide in store", it carries a list of plans.         *)
 DecideCleanUp(n, keep) ==
     /\ enactors[n] = Idle
     /\ Store!Deletable(keep, 0) # {}
@@ -101,6 +107,7 @@ DecideCleanUp(n, keep) ==
                 ELSE CleaningList(Store!Deletable(keep, 0)))
     /\ OnlyTheEnactors
 
+(* The request for a clean-up arrives, and the store deletes plans.        *)
 CleanUp(n) ==
     /\ enactors[n].doing \in {"cleaning by policy", "cleaning by list"}
     /\ LET doomed == IF DecideInStore THEN Store!Deletable(enactors[n].keep, 0)
@@ -109,11 +116,13 @@ CleanUp(n) ==
     /\ Turns(n, Idle)
     /\ Witness({})
 
+(* An enactor crashes, and forgets what it was doing.                      *)
 Crash(n) ==
     /\ enactors[n].doing \notin {"idle", "down"}
     /\ Turns(n, Down)
     /\ OnlyTheEnactors
 
+(* An enactor starts again.                                                *)
 Restart(n) ==
     /\ enactors[n] = Down
     /\ Turns(n, Idle)
@@ -156,10 +165,11 @@ Zones == CreateZone \/ DeleteZone
 
 Spec == Init /\ [][Planners \/ Fleet \/ Operator \/ Zones]_vars
 
-(* The automation alone: room for more enactors and more plans.            *)
+(* This specification has no operator, so a model can afford more enactors *)
+(* and more plans.                                                         *)
 FleetSpec == Init /\ [][Planners \/ Fleet]_vars
 
-(* Enactors that compare first and write later.                            *)
+(* In this variant, enactors compare first and write later.                *)
 TwoSteps ==
     \/ Planners
     \/ \E n \in Enactors, g \in Generations : ReadPlans(n, g)
@@ -172,9 +182,10 @@ EnactorSymmetry == Permutations(Enactors)
 Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* What must happen in the end, if everyone goes on while they can and an  *)
-(* enactor that crashes again and again still gets its turn now and then.  *)
-(* Nobody has to plan, to clean up, or to put anything right by hand.      *)
+(* Liveness assumes that each program continues when it can, and that an   *)
+(* enactor which crashes again and again still makes progress now and      *)
+(* then.  It does not assume that anyone opens a plan, starts a clean-up,  *)
+(* or repairs anything by hand.                                            *)
 FairSpec ==
     /\ Init /\ [][Planners \/ Fleet \/ Operator]_vars
     /\ \A g \in Generations : WF_vars(SealPlan(g))
@@ -185,36 +196,40 @@ FairSpec ==
         /\ WF_vars(\E slice \in SUBSET Endpoints : EnactPlanRefused(n, slice))
         /\ SF_vars(\E slice \in SUBSET Endpoints : EnactPlan(n, slice))
 
-(* A sealed plan gets live wherever it is the newest: what an endpoint has *)
-(* in the end is that plan, or something newer.                            *)
+(* In the end, every endpoint of a sealed plan must have that plan or a    *)
+(* newer generation.                                                       *)
 NewestGetsLive ==
     \A g \in Generations, e \in Endpoints :
         (g \in Sealed /\ e \in Covers(g)) ~> (LiveGeneration(e) >= g)
 
-(* Whatever has happened before, a plan begun now gets live.               *)
+(* Whatever has happened before, every endpoint of an open plan must get   *)
+(* that plan or a newer generation in the end.                             *)
 Recovers ==
     \A g \in Generations, e \in Endpoints :
         (g \in Open /\ e \in Covers(g)) ~> (LiveGeneration(e) >= g)
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
-(* An enactor about to write an older plan over a newer one.               *)
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* An enactor is about to write an older plan over a newer one.            *)
 NoneIsLate ==
     \A n \in Enactors : enactors[n].doing = "enacting" =>
         \A e \in enactors[n].left : enactors[n].plan > LiveGeneration(e)
 
-(* An enactor about to write a plan that was cleaned up.                   *)
+(* An enactor is about to write a plan that clean-up has deleted.          *)
 NoneHoldsACleanedPlan ==
     \A n \in Enactors : enactors[n].doing = "enacting" =>
         enactors[n].plan \in Sealed
 
-(* A plan live at one endpoint, wanted at another, and its enactor dead.   *)
+(* A plan is live at one endpoint and still wanted at another, and all     *)
+(* enactors are down.                                                      *)
 NonePassesHalf ==
     (\A n \in Enactors : enactors[n] = Down) =>
         \A g \in LiveSomewhere : ~IsWanted(g)
 
-(* Two endpoints, each at a generation of its own, with nothing left to do.*)
+(* Two endpoints have different generations, and no plan is waiting.       *)
 NoneSettles == (\A g \in Sealed : ~IsWanted(g)) => Cardinality(LiveSomewhere) <= 1
 
 =============================================================================

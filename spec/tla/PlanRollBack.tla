@@ -2,9 +2,9 @@
 (***************************************************************************)
 (* The roll-back of a plan restores exactly what the plan changed.         *)
 (*                                                                         *)
-(* Plans here name every endpoint, as those of `plan submit` do, and       *)
-(* restate what they do not change.  So the generation that is live at an  *)
-(* endpoint does not tell which plan changed it.                           *)
+(* Plans in this module name every endpoint, as those of `plan submit` do, *)
+(* and restate the endpoints that they do not change.  So the live         *)
+(* generation of an endpoint does not show which plan changed it.          *)
 (***************************************************************************)
 EXTENDS Commands
 
@@ -13,7 +13,7 @@ VARIABLE
 
 vars == <<storeVars, author>>
 
-(* The store never reads this.                                             *)
+(* Updates `author`, which the store never reads.                          *)
 Witness ==
     author' = [e \in Endpoints |->
                   IF Answer(e)' = Answer(e) THEN author[e] ELSE LiveGeneration(e)']
@@ -23,17 +23,28 @@ Init == StoreInit /\ author = [e \in Endpoints |-> 0]
 (* To keep the model small, each plan goes live before the next change.    *)
 Settled == Open = {} /\ \A g \in Sealed : ~IsWanted(g)
 
+(* A planner opens a plan.                                                 *)
 Begin == Settled /\ lastGeneration \in 1..(MaxGeneration - 2) /\ OpenPlan /\ Witness
 
+(* The planner stages every endpoint, and changes some of them.            *)
 Write(g, changed) ==
     /\ g \in Open /\ Covers(g) = {}
     /\ StageRecordSets(g, [e \in Endpoints |-> IF e \in changed THEN g ELSE Answer(e)])
     /\ Witness
 
+(* The planner seals its plan.                                             *)
 Seal(g)    == SealPlan(g) /\ Witness
+
+(* The plan goes live at all its endpoints.                                *)
 Enact(g)   == EnactWholePlan(g, "atomic", FALSE) /\ Witness
+
+(* A plan is deleted.                                                      *)
 Abandon(g) == Settled /\ AbandonPlan(g) /\ Witness
+
+(* An operator writes some endpoints directly.                             *)
 Put(es)    == Settled /\ PutAll(es) /\ Witness
+
+(* An operator rolls a plan back.                                          *)
 Undo(g)    == Settled /\ RollBackPlanAndFreeze(g, Previous) /\ Witness
 
 Step ==
@@ -50,14 +61,15 @@ RollBackSpec == Init /\ [][Step]_vars
 -----------------------------------------------------------------------------
 Authored(g) == {e \in Endpoints : author[e] = g}
 
-(* It restores and freezes the endpoints whose answers are the plan's      *)
-(* doing, and no others.                                                   *)
+(* The roll-back of a plan must restore and freeze exactly the endpoints   *)
+(* whose answers that plan has changed.                                    *)
 RestoresWhatChanged ==
     [][\A g \in Generations : Undo(g) =>
           /\ {e \in Endpoints : Answer(e)' # Answer(e)} = Authored(g)
           /\ frozen' = frozen \cup Authored(g)]_vars
 
-(* Neither later plans nor clean-up make that impossible.                  *)
+(* Neither later plans nor clean-up may prevent the roll-back of a plan    *)
+(* whose changes are still live.                                           *)
 CanBeRolledBack ==
     \A g \in DOMAIN plans :
         (/\ CanDraw /\ Settled

@@ -21,8 +21,8 @@ Restrict(f, keys) == [key \in keys |-> f[key]]
 
 ZonesOf(p) == IF p \in DOMAIN reports THEN reports[p] ELSE {}
 
-(* A zone is missing from a planner's next report if its files were        *)
-(* removed.                                                                *)
+(* A planner reports its zones.  A zone is missing from its next report if *)
+(* the files of that zone were removed.                                    *)
 ReportPlanner(p, zones) ==
     LET replaced == {q \in silent \ {p} : SilentReportsStay => reports[q] \subseteq zones}
     IN  /\ reports' = [q \in (DOMAIN reports \ replaced) \cup {p} |->
@@ -30,12 +30,14 @@ ReportPlanner(p, zones) ==
         /\ silent' = silent \ (replaced \cup {p})
         /\ planned' = (planned \ ZonesOf(p)) \cup zones
 
+(* An operator removes the report of a planner.                            *)
 ForgetPlanner(p) ==
     /\ p \in DOMAIN reports
     /\ reports' = Restrict(reports, DOMAIN reports \ {p})
     /\ silent' = silent \ {p}
     /\ planned' = planned \ reports[p]
 
+(* A planner stops reporting.                                              *)
 FallSilent(p) ==
     /\ p \in DOMAIN reports \ silent
     /\ silent' = silent \cup {p}
@@ -51,7 +53,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* A planned zone is in the report of a running planner, or in a silent    *)
-(* one, which raises the alert.                                            *)
+(* Every planned zone must be in the report of a running planner, or in    *)
+(* that of a silent planner, which raises the alert.                       *)
 NoZoneIsLostUnnoticed == \A zone \in planned : \E p \in DOMAIN reports : zone \in reports[p]
 =============================================================================

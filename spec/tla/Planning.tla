@@ -1,10 +1,12 @@
 ------------------------------- MODULE Planning -------------------------------
 (***************************************************************************)
-(* Why the generation is drawn before the planner looks at the world.      *)
+(* This module shows why a planner must get its generation before it reads *)
+(* its sources.                                                            *)
 (*                                                                         *)
-(* The world moves on while planners look, think and stall.  Here an       *)
-(* endpoint's content is the version of the world it was true of, so that  *)
-(* the age of an answer can be seen.                                       *)
+(* The sources, which are called the world here, change while planners     *)
+(* read, compute and stall.  The content of an endpoint is the version of  *)
+(* the world from which it was computed, so that the age of an answer is   *)
+(* visible.                                                                *)
 (***************************************************************************)
 EXTENDS Promises
 
@@ -24,11 +26,13 @@ vars == <<storeVars, witnessVars, world, planners, drawnAt>>
 Nothing == 0
 Fresh   == [generation |-> Nothing, saw |-> Nothing]
 
+(* The sources of the planners change.                                     *)
 WorldMoves ==
     /\ world < MaxWorld
     /\ world' = world + 1
     /\ UNCHANGED <<storeVars, witnessVars, planners, drawnAt>>
 
+(* A planner opens a plan and gets the next generation.                    *)
 OpenPlan(p) ==
     /\ planners[p].generation = Nothing
     /\ IF DrawFirst THEN planners[p].saw = Nothing ELSE planners[p].saw # Nothing
@@ -37,6 +41,7 @@ OpenPlan(p) ==
     /\ drawnAt' = Append(drawnAt, world)
     /\ Witness({}) /\ UNCHANGED world
 
+(* A planner reads its sources.                                            *)
 Look(p) ==
     /\ planners[p].saw = Nothing
     /\ DrawFirst => planners[p].generation # Nothing
@@ -54,7 +59,7 @@ SealPlan(p) ==
     /\ planners' = [planners EXCEPT ![p] = Fresh]
     /\ Witness({}) /\ UNCHANGED <<world, drawnAt>>
 
-(* A planner that crashes leaves its plan open and starts afresh.          *)
+(* A planner crashes, leaves its plan open, and starts again.              *)
 Crash(p) ==
     /\ planners[p] # Fresh
     /\ planners' = [planners EXCEPT ![p] = Fresh]
@@ -84,21 +89,24 @@ Spec == Init /\ [][Next]_vars
 Symmetry == Permutations(Planners) \cup Permutations(Endpoints)
 
 -----------------------------------------------------------------------------
-(* What is live was true of the world after its generation was drawn, and  *)
-(* so after every generation that was live before it was drawn.  However   *)
-(* slow a planner is, it cannot bring back a world from before.            *)
+(* A live content must come from sources that were read after its          *)
+(* generation was allocated.  So even a very slow planner cannot bring     *)
+(* back a state of the sources from before that moment.                    *)
 NoOlderThanItsNumber ==
     \A e \in DOMAIN endpoints :
         endpoints[e].live.content >= drawnAt[endpoints[e].live.generation]
------------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
 
-(* A plan still being written while a newer one is live.                   *)
+-----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* A plan is still open while a newer one is live.                         *)
 NoneIsSlow == \A g \in Open : \A e \in Endpoints : g > LiveGeneration(e)
 
-(* Two planners at work at the same time may see the world in another      *)
-(* order than they drew their numbers.                                     *)
+(* Holdfast does not promise this property.  Two planners that work at the *)
+(* same time may read their sources in another order than they got their   *)
+(* generations.                                                            *)
 NumbersFollowTheWorld ==
     \A g, h \in Sealed : g < h =>
         \A e \in Covers(g) \cap Covers(h) : plans[g].content[e] <= plans[h].content[e]

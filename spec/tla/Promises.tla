@@ -1,7 +1,8 @@
 ------------------------------- MODULE Promises -------------------------------
 (***************************************************************************)
-(* What the store promises, and the little that must be remembered beside  *)
-(* the store to tell whether it keeps it.  The store never reads it.       *)
+(* The promises of the store.  Some of them refer to the past, so this     *)
+(* module adds two witness variables that record it.  The store never      *)
+(* reads a witness.                                                        *)
 (***************************************************************************)
 EXTENDS State
 
@@ -15,8 +16,9 @@ WitnessInit ==
     /\ highest = [e \in Endpoints |-> 0]
     /\ owed = {}
 
-(* Taken along by every command.  `retired` are the endpoints whose answer *)
-(* the command was allowed to end, by an override of never-empty.          *)
+(* Every command updates the witnesses with this action.  `retired` are    *)
+(* the endpoints that the command was allowed to empty, by an override of  *)
+(* the guard never-empty.                                                  *)
 Witness(retired) ==
     /\ highest' = [e \in Endpoints |->
           IF e \in DOMAIN endpoints' /\ endpoints'[e].live.generation > highest[e]
@@ -29,24 +31,27 @@ TypeOK ==
     /\ highest \in [Endpoints -> 0..MaxGeneration]
     /\ owed \subseteq Endpoints
 
-(* Promise 1.  Nothing older than what was ever live at an endpoint is     *)
-(* live there, not even after the endpoint or its zone was deleted.        *)
+(* Promise 1 is that an endpoint never goes back to an older generation,   *)
+(* even after the endpoint or its zone was deleted.                        *)
 ForwardOnly ==
     \A e \in DOMAIN endpoints : endpoints[e].live.generation >= highest[e]
 
-(* The same, said of single steps; and no content changes unnoticed under  *)
-(* the generation it went live with.                                       *)
+(* Promise 1 for single steps is that each step either raises the          *)
+(* generation of an endpoint, or leaves its generation and content as they *)
+(* are.                                                                    *)
 StepsForward ==
     [][\A e \in DOMAIN endpoints \cap DOMAIN endpoints' :
           \/ endpoints'[e].live.generation > endpoints[e].live.generation
           \/ endpoints'[e].live = endpoints[e].live]_storeVars
 
-(* Promise 2.  An endpoint that answers keeps answering.                   *)
+(* Promise 2 is that an endpoint with an address keeps at least one,       *)
+(* unless it is retired on purpose.                                        *)
 NeverEmpty == \A e \in owed : Answer(e) # NoAddress
 
-(* What is live under a plan's generation is what that plan says, as long  *)
-(* as there is a plan to ask.  What is live without one (cleaned, put,     *)
-(* rolled back, retired) was never put forward later than its generation.  *)
+(* While a plan exists, the content that is live under its generation must *)
+(* be the content of that plan, and the plan must be sealed.  Any other    *)
+(* live content (from a deleted plan, a put, a roll-back or a retirement)  *)
+(* must not be newer than its generation.                                  *)
 LiveEqualsPlan ==
     \A e \in DOMAIN endpoints :
         LET live == endpoints[e].live IN
@@ -56,22 +61,24 @@ LiveEqualsPlan ==
              /\ live.content = plans[live.generation].content[e]
         ELSE live.content <= live.generation
 
-(* Promise 3.  Whatever clean-up deleted, all that is live or remembered   *)
-(* can still be told.                                                      *)
+(* Promise 3 is that the store still has every live or earlier content,    *)
+(* whichever plans clean-up has deleted.                                   *)
 NoDanglingReference ==
     \A e \in DOMAIN endpoints :
         /\ Recall(endpoints[e].live, e) = endpoints[e].live.content
         /\ \A i \in DOMAIN endpoints[e].history :
               LET old == endpoints[e].history[i] IN Recall(old, e) = old.content
 
-(* A history tells changes apart: no two contents in a row are the same.   *)
+(* Two neighbouring entries of a history must have different contents.     *)
 HistoryIsOfChanges ==
     \A e \in DOMAIN endpoints :
         LET all == <<endpoints[e].live>> \o endpoints[e].history IN
         \A i \in DOMAIN all : i > 1 => all[i].content # all[i - 1].content
+
 -----------------------------------------------------------------------------
-(* What the world sees of the store.  A name that is gone with its zone    *)
-(* answers nothing, and is as old as whatever was live there.              *)
+(* The store as DNS clients see it.  A name that was deleted with its zone *)
+(* has no address, and keeps the highest generation that was ever live     *)
+(* there.                                                                  *)
 Seen ==
     [e \in Endpoints |->
         [generation |-> IF e \in DOMAIN endpoints THEN endpoints[e].live.generation
@@ -81,7 +88,7 @@ Seen ==
 
 World == INSTANCE Answers WITH answers <- Seen
 
-(* Promises 1 and 2 at once, as the world sees them: the store refines     *)
-(* Answers.                                                                *)
+(* Every change that DNS clients see must be a step of Answers, which      *)
+(* combines promises 1 and 2.                                              *)
 RefinesAnswers == World!Spec
 =============================================================================

@@ -242,6 +242,7 @@ TakeIn(p, version, had, entered) ==
     /\ WishChanges({n \in Names : version[n] # Version(Latest)[n] \/ entered[n] = generation'})
     /\ UNCHANGED <<plans, live>>
 
+(* A planner takes in the current files.                                   *)
 ReadFiles(p) ==
     /\ planners[p].open = 0 /\ Version(p) # files
     /\ TakeIn(p, files, planners[p].had \cup {Version(p)},
@@ -249,12 +250,15 @@ ReadFiles(p) ==
                                THEN generation + 1 ELSE planners[p].entered[n]])
     /\ UNCHANGED worldVars
 
+(* A planner finds a difference, opens a plan and gets the next            *)
+(* generation.                                                             *)
 OpenPlan(p) ==
     /\ planners[p].open = 0 /\ HasWork(p) /\ ToWithdraw(p) = {} /\ ~alarm
     /\ generation' = generation + 1
     /\ planners' = [planners EXCEPT ![p].open = generation', ![p].refused = FALSE]
     /\ UNCHANGED <<worldVars, plans, live, edits>>
 
+(* The planner compares again, and writes the differences into its plan.   *)
 (* Completions get a plan of their own.                                    *)
 Compare(p) ==
     LET completions == {n \in ToPropose(p) : KeepsHandEdit(p, n)}
@@ -267,6 +271,7 @@ Compare(p) ==
                              !.completion = (wishes = {})]]
         /\ UNCHANGED <<worldVars, storeVars, edits>>
 
+(* The planner seals its plan.                                             *)
 SealPlan(p) ==
     LET own  == planners[p]
         plan == [planner |-> p, origin |-> own.origin, contents |-> own.contents,
@@ -277,6 +282,7 @@ SealPlan(p) ==
               !.proposed = IF StoreIsCompared THEN <<>> ELSE own.contents @@ @]]
         /\ UNCHANGED <<worldVars, generation, live, edits>>
 
+(* The store refuses a proposal because of an alarm.                       *)
 BeRefused(p) ==
     /\ alarm
     /\ planners[p].contents # <<>> \/ (planners[p].open = 0 /\ HasWork(p))
@@ -288,6 +294,8 @@ Delete(g) ==
     /\ WishIsLost(g)
     /\ UNCHANGED <<generation, live, planners>>
 
+(* A planner withdraws a plan that waits at a name which has left its      *)
+(* files.                                                                  *)
 Withdraw(p) ==
     /\ planners[p].open = 0
     /\ \E g \in ToWithdraw(p) : Delete(g)
@@ -304,7 +312,10 @@ Enact(g, n) ==
     /\ edits' = Noted
     /\ UNCHANGED <<worldVars, generation, planners>>
 
+(* An enactor makes the newest waiting plan live at a name.                *)
 EnactNewest(n) == Waits(n) /\ Enact(Max(Waiting(n)), n)
+
+(* A slow enactor makes an older waiting plan live at a name.              *)
 EnactOlder(n)  == \E g \in Waiting(n) : g # Max(Waiting(n)) /\ Enact(g, n)
 
 -----------------------------------------------------------------------------
@@ -314,12 +325,14 @@ Disturb(kind) ==
     /\ kind \in Disturbances /\ disturbed < MaxDisturbances
     /\ disturbed' = disturbed + 1
 
+(* An operator edits the entry of a name in the files, or removes it.      *)
 EditFiles(n, entry) ==
     /\ Disturb(IF entry = Absent THEN "remove" ELSE "edit")
     /\ files[n] # entry
     /\ files' = [files EXCEPT ![n] = entry]
     /\ UNCHANGED <<down, frozen, alarm, storeVars, planners, edits>>
 
+(* A backend fails or recovers.                                            *)
 ChangeHealth(n) ==
     /\ Disturb("health")
     /\ down' = IF n \in down THEN down \ {n} ELSE down \cup {n}
@@ -334,38 +347,46 @@ ByHand(n, types, contents) ==
     /\ Edited(n, types, contents)
     /\ UNCHANGED <<files, down, frozen, alarm, planners>>
 
+(* An operator changes one record type by hand.                            *)
 Put(n, type, value) ==
     /\ Disturb("put")
     /\ ByHand(n, {type}, [live[n].contents EXCEPT ![type] = value])
 
+(* An operator rolls a name back.                                          *)
 RollBack(n) == Disturb("roll back") /\ ByHand(n, Types, First)
 
+(* An operator abandons a waiting plan.                                    *)
 Abandon ==
     /\ Disturb("abandon")
     /\ \E g \in DOMAIN plans : Delete(g)
     /\ UNCHANGED <<files, down, frozen, alarm>>
 
+(* An operator freezes a name.                                             *)
 Freeze(n) ==
     /\ Disturb("freeze") /\ n \notin frozen
     /\ frozen' = frozen \cup {n}
     /\ UNCHANGED <<files, down, alarm, storeVars, planners, edits>>
 
+(* An operator ends a freeze.                                              *)
 Unfreeze(n) ==
     /\ n \in frozen
     /\ frozen' = frozen \ {n}
     /\ UNCHANGED <<files, down, alarm, disturbed, storeVars, planners, edits>>
 
+(* The store raises an alarm, and refuses proposals from now on.           *)
 RaiseAlarm ==
     /\ Disturb("alarm") /\ ~alarm
     /\ alarm' = TRUE
     /\ UNCHANGED <<files, down, frozen, storeVars, planners, edits>>
 
+(* The alarm ends.                                                         *)
 EndAlarm ==
     /\ alarm
     /\ alarm' = FALSE
     /\ UNCHANGED <<files, down, frozen, disturbed, storeVars, planners, edits>>
 
-(* The planner keeps only its name.  Its folder may still have old files.  *)
+(* A planner restarts, and keeps only its name.  Its folder may still have *)
+(* old files.                                                              *)
 Restart(p) ==
     /\ Disturb("restart")
     /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
@@ -415,7 +436,7 @@ Work ==
 FairSpec == Spec /\ WF_vars(Work)
 
 -----------------------------------------------------------------------------
-(* The live contents are the wish, but for what people wrote and may stay. *)
+(* The live contents equal the wish, except for hand edits that may stay.  *)
 OnlyHandEditsDiffer(p, n) ==
     \A type \in Types :
         \/ live[n].contents[type] = Wanted(p, n)[type]
@@ -429,22 +450,23 @@ IsTrue(reason, p, n) ==
       [] reason = "newer files"     -> \E q \in Planners : Since(q) > Since(p)
       [] OTHER                      -> FALSE
 
-(* In the end every name is as wanted, or is listed with a true reason.    *)
-(* "waiting" is not among these, because enactors go on.  So without a     *)
-(* freeze or an alarm, only hand edits from after the last change of the   *)
-(* wish remain at the names of the planner with the newest files.          *)
+(* In the end, every name must be as wanted, or be listed as drift with a  *)
+(* true reason.  "waiting" is not such a reason, because enactors          *)
+(* continue.  So without a freeze or an alarm, the names of the planner    *)
+(* with the newest files differ only by hand edits from after the last     *)
+(* change of the wish.                                                     *)
 AsWantedOrListed ==
     <>[](\A p \in Planners : \A n \in Named(Version(p)) :
             live[n].contents = Wanted(p, n) \/ IsTrue(Drift(p, n), p, n))
 
-(* A hand edit is not undone before the wish changes.                      *)
+(* A hand edit must not be undone before the wish changes.                 *)
 HandEditsAreKept ==
     \A n \in Names : \A type \in edits[n].must :
         live[n].contents[type] = edits[n].values[type]
 
-(* When all planners have the same files and are at rest, no plan waits    *)
-(* that would bring other contents: not at a name that has left the files, *)
-(* and not from a wish that was taken back.                                *)
+(* When all planners have the same files and are at rest, no waiting plan  *)
+(* may bring other contents, neither at a name that has left the files nor *)
+(* from a wish that was taken back.                                        *)
 NothingUnwantedWaits ==
     AllAtRest /\ (\A p \in Planners : Version(p) = files) =>
         \A n \in {n \in Names : Waits(n)} :
@@ -452,37 +474,44 @@ NothingUnwantedWaits ==
             /\ \A type \in Types \ Noted[n].may :
                   Newest(n).contents[n][type] = Wish(files, n)[type]
 
-(* Planners with the same files stand in for each other, so one of them    *)
-(* may stop.  Only a planner that has had other files can be in the way.   *)
+(* A planner must not leave a name to a planner with the same files,       *)
+(* because that planner may have stopped.                                  *)
 SameFilesAreNotNewer ==
     \A p \in Planners : \A n \in Named(Version(p)) :
         Drift(p, n) = "newer files" =>
             \/ live[n].origin.version # Version(p)
             \/ Waits(n) /\ Newest(n).origin.version # Version(p)
 
-(* The planner with the newest files leaves no name to another planner,    *)
-(* which may have stopped.                                                 *)
+(* The planner with the newest files must not leave a name to another      *)
+(* planner, which may have stopped.                                        *)
 NewestFilesCount == \A n \in Named(Version(Latest)) : Drift(Latest, n) # "newer files"
 
-(* A name that returns to the files is planned again, even with its old    *)
-(* entry.  This is not true if the planner restarts at that moment: the    *)
-(* store has no trace of the time in which the files did not name it.      *)
+(* A name that returns to the files must be planned again, even with its   *)
+(* old entry.  This is not true if the planner restarts at that moment,    *)
+(* because the store has no record of the time in which the files lacked   *)
+(* the name.                                                               *)
 ReturnEndsHandEdit ==
     [][\A p \in Planners, n \in Names :
           n \notin Named(Version(p)) => (n \in Named(Version(p)) => ~KeepsHandEdit(p, n))']_vars
 
-(* Planners come to rest, also while they have different files: each       *)
-(* disturbance leads to only a few generations.                            *)
+(* Planners must come to rest, even while they have different files: each  *)
+(* disturbance may lead to only a few generations.                         *)
 ComesToRest == generation <= 1 + 5 * Cardinality(Planners) * disturbed
 
 -----------------------------------------------------------------------------
-(* Not promises: each is false, and its model must find the state that     *)
-(* shows it.                                                               *)
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
 
 IsListed(reason) == \E p \in Planners : \E n \in Named(Version(p)) : Drift(p, n) = reason
 
+(* A planner lists a name as frozen.                                       *)
 NoneIsFrozen   == ~IsListed("frozen")
+
+(* A planner lists a name because the store has refused its proposal.      *)
 NoneIsRefused  == ~IsListed("refused")
+
+(* A planner leaves a name to a planner with newer files.                  *)
 NoneIsLeft     == ~IsListed("newer files")
 
 (* A plan completes a change of the files that a put has overtaken.        *)

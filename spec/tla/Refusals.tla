@@ -1,11 +1,13 @@
 ------------------------------- MODULE Refusals -------------------------------
 (***************************************************************************)
-(* Why the store refuses: for every command of Commands, the rules that    *)
-(* stand against it in the present state.                                  *)
+(* The reasons for which the store refuses a command.  For every command   *)
+(* of Commands, an operator here gives the rules that forbid it in the     *)
+(* present state.                                                          *)
 (*                                                                         *)
-(* Store says when a command is a step; callers must also be told the      *)
-(* right reason when it is none.  A refusal is a rule and the endpoints it *)
-(* is about, none where it is about the command as a whole.                *)
+(* Store defines when a command is accepted, but a caller must also get    *)
+(* the right reason when it is not.  A refusal consists of a rule and the  *)
+(* endpoints to which it applies.  It has no endpoints if it applies to    *)
+(* the command as a whole.                                                 *)
 (***************************************************************************)
 EXTENDS Store
 
@@ -13,7 +15,8 @@ Because(rule)        == {[rule |-> rule, at |-> {}]}
 BecauseAt(rule, e)   == {[rule |-> rule, at |-> {e}]}
 BecauseOf(rule, es)  == {[rule |-> rule, at |-> es]}
 
-(* The plan is not in the status a command needs.                          *)
+(* The refusal for a plan that does not have the status which a command    *)
+(* needs.                                                                  *)
 WrongStatus(g, wanted) ==
     IF g \notin DOMAIN plans THEN Because("plan-not-found")
     ELSE IF plans[g].status = wanted THEN {}
@@ -31,14 +34,14 @@ WhyNotOpenPlan ==
 
 WhyNotPlanGoesIdle(g) == {}
 
-(* The first endpoint that is named again is the one that is told.         *)
+(* If a chunk repeats endpoints, the refusal names the first of them.      *)
 WhyNotStageRecordSets(g, chunk) ==
     LET again == Covers(g) \cap DOMAIN chunk IN
     IF ~HasStatus(g, "open") THEN WrongStatus(g, "open")
     ELSE IF again # {} THEN BecauseOf("endpoint-twice", again)
     ELSE {}
 
-(* Sealing what is sealed is a repeat.                                     *)
+(* Sealing a sealed plan counts as a repeated request, and is not refused. *)
 WhyNotSealPlan(g) ==
     IF HasStatus(g, "sealed") THEN {}
     ELSE IF ~HasStatus(g, "open") THEN WrongStatus(g, "open")
@@ -48,17 +51,19 @@ WhyNotSealPlan(g) ==
 -----------------------------------------------------------------------------
 (* Making contents live *)
 
-(* Where the guards are lifted; nowhere, or at all there is.               *)
+(* The endpoints at which the guards are lifted, which are all or none.    *)
 Lifted(override) == IF override THEN EndpointsAndZone ELSE {}
 
-(* No override lifts a freeze.  All guards that refuse are told.           *)
+(* No override lifts a freeze.  The refusal names every guard that         *)
+(* refuses.                                                                *)
 WhyNotGuarded(e, content, lifted) ==
     IF IsFrozen(e) THEN BecauseAt("frozen", e)
     ELSE IF e \in lifted THEN {}
     ELSE UNION {IF KeepsAnswering(e, content) THEN {} ELSE BecauseAt("never-empty", e),
                 IF HoldsEnough(e, content) THEN {} ELSE BecauseAt("min-addresses", e)}
 
-(* What stands against g at e, in the order in which it is judged.         *)
+(* The rules that forbid plan g at e, in the order in which the store      *)
+(* checks them.                                                            *)
 WhyNotAt(g, e, lifted) ==
     IF e \notin Covers(g) THEN BecauseAt("not-in-plan", e)
     ELSE IF ~zone.exists THEN BecauseAt("no-such-zone", e)
@@ -66,8 +71,9 @@ WhyNotAt(g, e, lifted) ==
     ELSE IF g <= LiveGeneration(e) THEN BecauseAt("stale-generation", e)
     ELSE WhyNotGuarded(e, plans[g].content[e], lifted)
 
-(* All that refuse are told, not the first.  So also where each endpoint   *)
-(* has its own verdict and others go live.                                 *)
+(* The refusal names every endpoint that is refused, not only the first.   *)
+(* This also applies to an independent enactment, in which other endpoints *)
+(* go live.                                                                *)
 WhyNotEnact(g, es, lifted) ==
     IF ~HasStatus(g, "sealed") THEN WrongStatus(g, "sealed")
     ELSE UNION {WhyNotAt(g, e, lifted) : e \in es}
@@ -133,12 +139,12 @@ WhyNotPutAll(es) ==
 
 WhyNotPutRecordSets(e) == WhyNotPutAll({e})
 
-(* Endpoints without an address have none to lose.                         *)
+(* An endpoint without an address has nothing to lose.                     *)
 WhyNotDeleteAll(es, override) ==
     UNION {WhyNotGuarded(e, NoAddress, Lifted(override))
            : e \in {e \in es : Answer(e) # NoAddress}}
 
-(* Whether e answers, by generation g.                                     *)
+(* Whether generation g is live at e and has an address.                   *)
 HasLive(e, g) == Answer(e) # NoAddress /\ LiveGeneration(e) = g
 
 WhyNotTransact(e, g, es) ==
@@ -176,8 +182,8 @@ WhyNotSetGuards(s, least)     == WhyNotInZone
 WhyNotSetHistoryLimit(limit)  == WhyNotInZone
 
 -----------------------------------------------------------------------------
-(* Overrides.  One that is not in force is refused even where nothing      *)
-(* needs it, and before all else.                                          *)
+(* Overrides.  A command that names an override which is not in force is   *)
+(* refused before any other check, even if it does not need that override. *)
 
 WhyNotInForce(o) ==
     IF o \notin DOMAIN overrides THEN Because("override-unknown")
@@ -219,7 +225,7 @@ WhyNotCreateZone ==
     ELSE IF ZoneIsFrozen THEN Because("frozen")
     ELSE {}
 
-(* A freeze of anything in it holds a zone up.                             *)
+(* A freeze of the zone or of anything in it prevents its deletion.        *)
 WhyNotRemoveZone(lifted) ==
     IF ~zone.exists THEN Because("no-such-zone")
     ELSE IF frozen # {} THEN Because("frozen")

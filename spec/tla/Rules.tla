@@ -2,9 +2,10 @@
 (***************************************************************************)
 (* The protective rules, each with a switch.                               *)
 (*                                                                         *)
-(* The store keeps them all.  A model whose name contains _bug_ runs       *)
-(* Without some of them and must then break a promise: a rule whose loss   *)
-(* nothing notices is either not needed or not checked.                    *)
+(* The store follows all of them.  A configuration with _bug_ in its name  *)
+(* lists some of them in Without, and must then break a promise.  If       *)
+(* nothing breaks without a rule, either the rule is not needed or the     *)
+(* model does not check it.                                                *)
 (***************************************************************************)
 CONSTANT Without    \* the rules switched off; {} is the store as it is
 
@@ -59,10 +60,10 @@ SealedOnly == "sealed only" \notin Without
 \* A sealed plan takes no more record sets.
 SealIsFinal == "seal is final" \notin Without
 
-\* A planner draws its generation before it looks at the world.
+\* A planner gets its generation before it reads its sources.
 DrawFirst == "draw first" \notin Without
 
-\* What is live, and what was, is held by value: it does not point at a plan.
+\* Live and earlier contents are stored by value, and do not point to a plan.
 LiveByValue == "live by value" \notin Without
 
 \* The guard: an endpoint that answers keeps an address.
@@ -87,10 +88,10 @@ ZoneFloor == "zone floor" \notin Without
 \* A request the store has answered before is not carried out again.
 RequestTable == "request table" \notin Without
 
-\* Nor is one that it may have answered and forgotten.
+\* The store refuses a request that it may have answered and forgotten.
 ForgottenTold == "forgotten told" \notin Without
 
-\* Clean-up is told a policy and picks its plans itself, as it deletes them.
+\* Clean-up gets a policy, and chooses the plans in the step that deletes them.
 DecideInStore == "decide in store" \notin Without
 
 \* Clean-up spares plans that are wanted, and plans that an outside target
@@ -110,7 +111,7 @@ OnlyChanges == "only changes" \notin Without
 \* A report counts only if it is newer than what was reported before.
 ReportForward == "report forward" \notin Without
 
-\* What is frozen does not change: the write asks, and so does a zone's deletion.
+\* Each write checks for a freeze, and so does the deletion of a zone.
 FrozenInWrite    == "frozen in write"    \notin Without
 FrozenInDeletion == "frozen in deletion" \notin Without
 
@@ -227,7 +228,7 @@ SilentReportsStay == "silent reports stay" \notin Without
 -----------------------------------------------------------------------------
 (* Outside targets *)
 
-\* The marker at a target says which generation stands there.
+\* The marker at a target records which generation the target holds.
 MarkerOrders == "marker orders" \notin Without
 
 \* The target compares the marker in the update itself.
@@ -242,7 +243,7 @@ WholeUpdate == "whole update" \notin Without
 \* A claim is part of the store's state: no restart forgets it.
 ClaimsOutliveRestarts == "claims outlive restarts" \notin Without
 
-\* It ends by itself, since whoever made it may be dead.
+\* A claim expires, because its enactor may have crashed.
 ClaimsExpire == "claims expire" \notin Without
 
 -----------------------------------------------------------------------------
@@ -265,7 +266,7 @@ SingleChanges == "single changes" \notin Without
 -----------------------------------------------------------------------------
 (* Backends *)
 
-\* A backend is down if most of the planners say so that check it.
+\* A backend is down if most of the planners that check it report it down.
 MostDecide == "most decide" \notin Without
 
 \* Of these, only those count whose callers plan in the zone, and each caller
@@ -291,25 +292,25 @@ Abandonable == "abandon" \notin Without
 -----------------------------------------------------------------------------
 (* Access *)
 
-\* Whether the caller may do it is asked in the write.
+\* The store checks the rights of a caller in the write itself.
 PermittedInWrite == "permitted in write" \notin Without
 
 \* A role counts over its scope only.
 ScopeHeeded == "scope heeded" \notin Without
 
-\* Who has no role may do nothing.
+\* A caller without a role may do nothing.
 DenyByDefault == "deny by default" \notin Without
 
 \* The last admin of the store is not revoked while access is enabled.
 LastAdminStays == "last admin stays" \notin Without
 
-\* Whoever enables access can take it back.
+\* Only an admin of the whole store can enable access control.
 EnablerIsAdmin == "enabler is admin" \notin Without
 
 \* At a zone cut, each of the two zones has an endpoint of its own.
 OwnSides == "own sides" \notin Without
 
-\* A zone made anew begins after the last serial of the deleted one.
+\* A recreated zone begins after the last serial of the deleted one.
 SerialsOutlive == "serials outlive" \notin Without
 
 \* An override without an end lets DHCP leases end, and nothing else.

@@ -58,18 +58,28 @@ Outdates == report' = IF ThisVersion /\ Published(zone') # Published(zone) THEN 
 
 ByOperator == Outdates /\ UNCHANGED <<ttl, late, parent>> /\ Cache
 
+(* The operator signs the zone.                                            *)
 Sign   == SignZone(IF PastTtlsCount THEN ttl.longest ELSE ttl.now) /\ ByOperator
+
+(* The operator cancels the unsigning of the zone.                         *)
 Resume == SetSigning(ttl.longest) /\ ByOperator
+
+(* The operator starts the roll-over of a key.                             *)
 Roll   == \E ksk \in BOOLEAN : RollKey(ksk) /\ ByOperator
+
+(* The operator starts to unsign the zone.                                 *)
 Unsign == Unsigns /\ UnsignZone /\ ByOperator
 
+(* The TTL of the zone's records changes.                                  *)
 ChangeTtl ==
     /\ \E t \in RecordTtls \ {ttl.now} : ttl' = [now |-> t, longest |-> Max({t, ttl.longest})]
     /\ UNCHANGED <<zone, made, late, report, parent>>
     /\ Cache
 
+(* The late server gets the current state of the zone.                     *)
 CatchUp == late # Served /\ late' = Served /\ UNCHANGED <<zone, made, ttl, report, parent>> /\ Cache
 
+(* The leader reports that all servers have the last step.                 *)
 Report ==
     /\ zone.stage # "unsigned" /\ ~report
     /\ AllServersFirst => late.zone = Published(zone)
@@ -79,6 +89,7 @@ Report ==
 View == [all |-> parent.ds \cap parent.late, some |-> parent.ds \cup parent.late,
          ttl |-> IF parent.ds \cup parent.late = {} THEN 0 ELSE parent.ttl]
 
+(* The store takes the next step of signing, if its waiting time is over.  *)
 Advance(asks) ==
     /\ AdvanceSigning(report, IF asks THEN View ELSE NotAsked)
     /\ Outdates
@@ -94,32 +105,37 @@ ByParent(next) ==
 
 HasSeenTtl == zone.dsTtl >= parent.ttl
 
+(* The parent publishes the DS records for which a CDS asks.               *)
 ParentFollows ==
     \E cds \in {Published(zone).cds, late.zone.cds} \ {{0}} :
         /\ ~parent.unseen
         /\ parent.ds # {} => HasSeenTtl
         /\ ByParent([parent EXCEPT !.ds = cds])
 
+(* The parent's late server gets the current DS records.                   *)
 ParentCatchesUp ==
     /\ ~parent.unseen
     /\ parent.late # {} => HasSeenTtl
     /\ ByParent([parent EXCEPT !.late = parent.ds])
 
+(* The parent lowers the TTL of the DS records.                            *)
 ParentLowersTtl ==
     \E t \in DsTtls : t < parent.ttl /\ HasSeenTtl /\ ByParent([parent EXCEPT !.ttl = t])
 
+(* The parent returns to the DS of the old key.                            *)
 ParentFallsBack ==
     /\ zone.ksk.switched /\ zone.stage = "signed"
     /\ parent.ds = {zone.ksk.next}
     /\ ByParent([parent EXCEPT !.ds = {zone.ksk.key}, !.unseen = TRUE])
 
+(* One tick passes, and cached answers get older.                          *)
 Tick ==
     /\ TimePasses
     /\ \E now \in {Answers}, older \in {{<<a[1], a[2], a[3] - 1>> : a \in cached}} :
         cached' = Longest(now \cup {a \in older : a[3] > 0}) \ now
     /\ UNCHANGED <<ttl, late, report, parent>>
 
-\* The clocks of all nodes jump ahead, and no cache gets older.
+(* The clocks of all nodes jump ahead, but no cached answer gets older.    *)
 ClocksJump ==
     /\ IF SteadyTimeCounts THEN UNCHANGED <<zone, made>> ELSE TimePasses
     /\ UNCHANGED <<ttl, late, report, parent, cached>>
@@ -143,14 +159,23 @@ Spec == Init /\ [][Next]_vars
 -----------------------------------------------------------------------------
 Held(answers, kind) == {a[2] : a \in {b \in answers : b[1] = kind}}
 
-\* A resolver with a DS accepts all keys and records that it can have with it.
+(* A resolver that has a DS must be able to validate all keys and records  *)
+(* that it can get or have cached at the same time.                        *)
 NeverBogus ==
     \A all \in {cached \cup Answers} : \A ds \in Held(all, "ds"), keys \in Held(all, "keys") :
         ds \cap keys[2] # {} /\ Held(all, "records") \subseteq keys[1]
 
 -----------------------------------------------------------------------------
-(* Not promises: their models must find the states that show them.         *)
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* The key-signing key and its DS have been replaced.                      *)
 NoKskRolled == zone.ksk.key <= 1 \/ parent.ds # {zone.ksk.key} \/ zone.zsk.key # 2
+
+(* The zone-signing key has been replaced while the parent has a DS.       *)
 NoZskRolled == zone.zsk.key <= 2 \/ zone.ksk.key # 1 \/ parent.ds = {}
+
+(* A zone that was signed is unsigned again.                               *)
 NeverUnsigned == made = 0 \/ zone.stage # "unsigned"
 =============================================================================

@@ -1,34 +1,34 @@
 -------------------------------- MODULE State --------------------------------
 (***************************************************************************)
-(* What the store keeps, and the words for looking at it.                  *)
+(* The variables of the store, and the operators that read them.           *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Rules
 
 CONSTANTS
-    Endpoints,        \* the names that plans and commands are about
-    MaxGeneration,    \* how many generations a run may draw
+    Endpoints,        \* the names that plans and commands can change
+    MaxGeneration,    \* how many generations a run may allocate
     HistoryLength     \* how many earlier contents an endpoint remembers
 
-(* Limits on plans, as the machine has them.  A model that wants to reach   *)
-(* them puts small ones in their place.                                    *)
+(* The limits on plans, with the values that the Java state machine has.   *)
+(* A model that needs to reach a limit replaces it with a small number.    *)
 OpenLimit         == 1024    \* open plans in all
-OpenOfCallerLimit == 64      \* of one caller; the commands here all have the same
+OpenOfCallerLimit == 64      \* open plans of one caller; these models have only one
 SealedLimit       == 2000    \* sealed plans, when another plan is opened
 
 VARIABLES
-    lastGeneration,   \* the generation drawn last
-    plans,            \* generation -> [status, content]; never opened: absent
-    endpoints,        \* endpoint -> [live, history, changedBy]; never anything live: absent
-    zone,             \* [exists, floor]: the one zone all endpoints stand in
+    lastGeneration,   \* the last generation that was allocated
+    plans,            \* generation -> [status, content], for each plan ever opened
+    endpoints,        \* endpoint -> [live, history, changedBy], once something is live
+    zone,             \* [exists, floor]: the one zone that contains all endpoints
     frozen,           \* what is frozen: endpoints, ZoneItself, StoreItself
     guards,           \* where min-addresses is set -> the least number
     historyLimit,     \* how many earlier contents the zone's endpoints keep now
     lastOverride,     \* how many overrides were granted
     overrides,        \* id -> [at, uses, expired, forEnactors, usedBy];
-                      \* revoked or forgotten: absent
-    claims,           \* <<target, generation>>: claims that have not run out
+                      \* an override leaves when it is revoked or cleaned up
+    claims,           \* <<target, generation>>: claims that have not expired
     held              \* target -> endpoint -> the generation reported to be there;
-                      \* a target the store was never told of: absent
+                      \* a target appears with its first claim or report
 
 liveVars  == <<lastGeneration, plans, endpoints, zone>>
 limitVars == <<guards, historyLimit>>
@@ -43,14 +43,14 @@ StoreItself == "store"
 
 EndpointsAndZone == Endpoints \cup {ZoneItself}
 
-(***************************************************************************)
-(* A content stands for an endpoint's record sets: 0 holds no address, and *)
-(* n holds the addresses first put forward under generation n.             *)
-(***************************************************************************)
+(* A content is a number that stands for the record sets of an endpoint.   *)
+(* Content 0 has no address, and content n has the addresses that          *)
+(* generation n first proposed.                                            *)
 NoAddress == 0
 Contents  == {NoAddress} \cup Generations
 
-(* How many they are: two and one by turns, so that a guard can count.     *)
+(* Odd contents have two addresses and even contents have one, so that the *)
+(* guard min-addresses has something to count.                             *)
 AddressesIn(content) == IF content = NoAddress THEN 0 ELSE 1 + (content % 2)
 
 Lives     == [generation : Generations, content : Contents]
@@ -101,7 +101,8 @@ StoreTypeOK ==
         /\ \A e \in DOMAIN held[t] : held[t][e] \in 1..lastGeneration
 
 -----------------------------------------------------------------------------
-(* An idle plan is an open one to which nothing was added for long.        *)
+(* An idle plan is an open plan to which nothing was added for a long      *)
+(* time.                                                                   *)
 HasStatus(g, status) ==
     /\ g \in DOMAIN plans
     /\ \/ plans[g].status = status
@@ -112,33 +113,27 @@ Open      == {g \in DOMAIN plans : plans[g].status \in {"open", "idle"}}
 IdlePlans == {g \in DOMAIN plans : plans[g].status = "idle"}
 Covers(g) == DOMAIN plans[g].content
 
-(***************************************************************************)
-(* The generation that a change of e must exceed.  A name where nothing    *)
-(* was live yet counts as old as its zone's floor.                         *)
-(***************************************************************************)
+(* The generation that a change of e must exceed.  For a name at which     *)
+(* nothing was live yet, this is the floor of its zone.                    *)
 LiveGeneration(e) ==
     IF e \in DOMAIN endpoints THEN endpoints[e].live.generation
     ELSE IF zone.exists THEN zone.floor
     ELSE 0
 
-(***************************************************************************)
-(* What a live or remembered entry of e really holds.  By value that is    *)
-(* what stands in it.  By reference it is whatever the plan still says,    *)
-(* which is nothing once the plan is cleaned.                              *)
-(***************************************************************************)
+(* The content of a live or earlier entry of e.  The store keeps it by     *)
+(* value, in the entry itself.  Without that rule, the entry only points   *)
+(* to its plan, and has no content once clean-up has deleted the plan.     *)
 Recall(entry, e) ==
     IF LiveByValue \/ entry.generation \notin DOMAIN plans THEN entry.content
     ELSE IF e \in Covers(entry.generation) THEN plans[entry.generation].content[e]
     ELSE NoAddress
 
-(* What a query for e is told.                                             *)
+(* The content with which a query for e is answered.                       *)
 Answer(e) ==
     IF e \in DOMAIN endpoints THEN Recall(endpoints[e].live, e) ELSE NoAddress
 
-(***************************************************************************)
-(* A plan is wanted at e while it is the newest sealed plan that covers e  *)
-(* and has not arrived there.                                              *)
-(***************************************************************************)
+(* A plan is wanted at e while it is the newest sealed plan that covers e, *)
+(* and is newer than what is live there.                                   *)
 WantedAt(g, e) ==
     /\ e \in Covers(g)
     /\ g > LiveGeneration(e)
@@ -149,18 +144,20 @@ IsWanted(g) ==
 
 NothingAnswers == \A e \in Endpoints : Answer(e) = NoAddress
 
-(* An endpoint is frozen with its zone, and the zone with the store.       *)
+(* A freeze of the store includes the zone, and a freeze of the zone       *)
+(* includes its endpoints.                                                 *)
 ZoneIsFrozen == {ZoneItself, StoreItself} \cap frozen # {}
 IsFrozen(e)  == e \in frozen \/ ZoneIsFrozen
 
-(* The setting of min-addresses at e: the nearer wins.                     *)
+(* The value of min-addresses at e.  The endpoint's own setting takes      *)
+(* precedence over that of the zone.                                       *)
 LeastAddresses(e) ==
     IF e \in DOMAIN guards /\ NearerWins THEN guards[e]
     ELSE IF ZoneItself \in DOMAIN guards THEN guards[ZoneItself]
     ELSE IF e \in DOMAIN guards THEN guards[e]
     ELSE 0
 
-(* What target t was last reported to hold at e.                           *)
+(* The generation that target t was last reported to hold at e.            *)
 HeldBy(t, e) ==
     IF t \in DOMAIN held THEN IF e \in DOMAIN held[t] THEN held[t][e] ELSE 0 ELSE 0
 
@@ -169,6 +166,7 @@ Claimed       == {claim[2] : claim \in claims}
 
 LiveSomewhere == {endpoints[e].live.generation : e \in DOMAIN endpoints}
 
+(* The generations that are in the history of some endpoint.               *)
 Remembered ==
     UNION { {endpoints[e].history[i].generation : i \in DOMAIN endpoints[e].history}
             : e \in DOMAIN endpoints }

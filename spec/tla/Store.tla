@@ -1,12 +1,16 @@
 -------------------------------- MODULE Store --------------------------------
 (***************************************************************************)
-(* The store's commands: one action each, named as in the Java machine and *)
-(* in the same order.                                                      *)
+(* The commands of the store.  Each command is one action, with the same   *)
+(* name and in the same order as in the Java state machine.                *)
 (*                                                                         *)
-(* A command that is accepted is a step.  One that is refused changes      *)
-(* nothing and is no step.  Nothing here knows who calls, when, or how     *)
-(* often: the modules above bring callers as slow, late and forgetful as   *)
-(* they come.                                                              *)
+(* An accepted command is a step.  A refused command changes nothing, so   *)
+(* it is not a step.  This module does not say who sends a command, when,  *)
+(* or how often.  The modules that use it add the callers, which may be    *)
+(* slow, late or forgetful.                                                *)
+(*                                                                         *)
+(* Names such as Fence and SpareWanted are the switches of Rules.tla.  All *)
+(* of them are TRUE except in the configurations that switch one off on    *)
+(* purpose.                                                                *)
 (***************************************************************************)
 EXTENDS State
 
@@ -14,12 +18,16 @@ CanDraw == lastGeneration < MaxGeneration
 Drawn   == lastGeneration + 1
 
 -----------------------------------------------------------------------------
-(* What is cleaned, by CleanUp or to make room for another plan            *)
+(* The plans that are deleted, by CleanUp or to make space for another     *)
+(* plan.                                                                   *)
 
-\* TLC evaluates a bound variable once, and a definition at each use: traces have 1000 plans.
+(* The newest `keep` sealed plans.  Sealed is bound to `all` for speed:    *)
+(* TLC evaluates a bound variable once but a definition at each use, and a *)
+(* trace can have 1000 plans.                                              *)
 NewestSealed(keep) ==
     UNION {{g \in all : Cardinality({h \in all : h > g}) < keep} : all \in {Sealed}}
 
+(* The sealed plans that clean-up must keep.                               *)
 Spared(keep) ==
     UNION { NewestSealed(keep),
             IF SpareWanted  THEN {g \in Sealed : IsWanted(g)} ELSE {},
@@ -27,21 +35,22 @@ Spared(keep) ==
             IF SpareHeld    THEN HeldSomewhere ELSE {},
             IF NeededOnly   THEN {} ELSE LiveSomewhere \cup Remembered }
 
-(* Open plans to which nothing was added for the idle time.  They are given *)
-(* up only where there are as many open plans as there may be.             *)
+(* The open plans to which nothing was added for the idle time.  The store *)
+(* gives them up only when the number of open plans has reached a limit.   *)
 GivenUp ==
     LET open == Cardinality(Open)
         full == open >= OpenLimit \/ (CallerLimit /\ open >= OpenOfCallerLimit)
     IN  IF IdleGivenUp /\ full THEN IdlePlans ELSE {}
 
-(* What a policy would delete now: sealed plans nothing needs, and open    *)
-(* plans that nobody finished.  Older plans were opened earlier, so the    *)
-(* expired ones are those up to some generation.                           *)
+(* The plans that a clean-up with this policy would delete now: sealed     *)
+(* plans that nothing needs, and open plans that were never finished.      *)
+(* Older plans were opened earlier, so the expired plans are all those up  *)
+(* to the generation `expired`.                                            *)
 Deletable(keep, expired) ==
     (Sealed \ Spared(keep)) \cup GivenUp \cup {g \in Open : g <= expired}
 
-(* At the limit of sealed plans: the oldest that nothing needs, until      *)
-(* there is room.                                                          *)
+(* The plans that OpenPlan deletes at the limit of sealed plans.  It takes *)
+(* the oldest plans that nothing needs, until there is space for one more. *)
 Surplus ==
     LET cleanable == Sealed \ Spared(0)
         tooMany   == Cardinality(Sealed) - SealedLimit + 1
@@ -49,7 +58,7 @@ Surplus ==
         THEN {g \in cleanable : Cardinality({h \in cleanable : h < g}) < tooMany}
         ELSE {}
 
-(* A cleaned plan stays known by its number; what it said is gone.         *)
+(* The store keeps the generation of a deleted plan, but not its content.  *)
 PlansWithout(generations) ==
     [g \in DOMAIN plans |->
         IF g \in generations THEN [status |-> "cleaned", content |-> <<>>] ELSE plans[g]]
@@ -65,8 +74,9 @@ HasRoomForOpen ==
 
 HasRoomForSealed == Cardinality(Sealed) < SealedLimit \/ Surplus # {}
 
-(* The number comes first, before the planner looks at the world: a slow   *)
-(* planner is old by its own number.                                       *)
+(* A planner opens a plan and gets the next generation.  It does this      *)
+(* before it reads its sources, so the plan of a slow planner has an old   *)
+(* generation.                                                             *)
 OpenPlan ==
     /\ CanDraw
     /\ HasRoomForOpen
@@ -76,8 +86,9 @@ OpenPlan ==
                 @@ (Drawn :> [status |-> "open", content |-> <<>>])
     /\ UNCHANGED <<endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
 
-(* A chunk is a function from some endpoints to contents.  An endpoint is  *)
-(* named once in a plan.                                                   *)
+(* A planner adds record sets to an open plan.  A chunk is a function from *)
+(* some endpoints to their contents.  A plan names each endpoint only      *)
+(* once.                                                                   *)
 StageRecordSets(g, chunk) ==
     /\ g \in Open \/ (~SealIsFinal /\ g \in Sealed)
     /\ SealIsFinal => Covers(g) \cap DOMAIN chunk = {}
@@ -85,12 +96,13 @@ StageRecordSets(g, chunk) ==
                               ![g].status = IF @ = "idle" THEN "open" ELSE @]
     /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
 
-(* Time passes, and nothing is added.                                      *)
+(* An open plan becomes idle, because nothing was added to it for a while. *)
 PlanGoesIdle(g) ==
     /\ g \in Open \ IdlePlans
     /\ plans' = [plans EXCEPT ![g].status = "idle"]
     /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
 
+(* A planner seals its plan, which can then be enacted.                    *)
 SealPlan(g) ==
     /\ g \in Open
     /\ Covers(g) # {}
@@ -100,12 +112,13 @@ SealPlan(g) ==
 -----------------------------------------------------------------------------
 (* Making contents live *)
 
-(* The guards look at what is live now, inside the write, never at what a  *)
-(* planner once saw.                                                       *)
+(* The guard never-empty.  Like every guard, it compares with what is live *)
+(* at the moment of the write, and never with what a planner saw earlier.  *)
 KeepsAnswering(e, content) ==
     NeverEmptyGuard => (Answer(e) # NoAddress => content # NoAddress)
 
-(* What has too few addresses already may stay so, and may gain some.      *)
+(* The guard min-addresses.  An endpoint that already has too few          *)
+(* addresses may keep that number or gain some, but may not lose any.      *)
 HoldsEnough(e, content) ==
     LET before == AddressesIn(Answer(e))
         after  == AddressesIn(content)
@@ -116,31 +129,33 @@ HoldsEnough(e, content) ==
 
 GuardsPass(e, content) == KeepsAnswering(e, content) /\ HoldsEnough(e, content)
 
-(* What a freeze holds up.                                                 *)
+(* Whether a freeze prevents a change of e.                                *)
 IsHeldUp(e) == FrozenInWrite /\ IsFrozen(e)
 
-(* What is live at e and what was, newest first.                           *)
+(* The live entry of e and then its history, newest first.                 *)
 Kept(e) ==
     IF e \notin DOMAIN endpoints THEN <<>>
     ELSE <<endpoints[e].live>> \o endpoints[e].history
 
-(* What e remembers once something new is live.                            *)
+(* The history that e will have once a new content is live.                *)
 Past(e) ==
     LET most == IF HistoryLimited THEN historyLimit ELSE HistoryLength
     IN  SubSeq(Kept(e), 1, IF Len(Kept(e)) < most THEN Len(Kept(e)) ELSE most)
 
-(* Whether e holds these very contents already.                            *)
+(* Whether this content is already live at e.                              *)
 Holds(e, content) == e \in DOMAIN endpoints /\ endpoints[e].live.content = content
 
-(* The generation that gave e its contents, once g has put these there.    *)
-(* It is 0 for a name that has never held anything.                        *)
+(* The generation that last changed the content of e, after g has written  *)
+(* `content` there.  It is 0 for a name that has never had an address.     *)
 ChangedBy(e, g, content) ==
     IF Holds(e, content)
     THEN IF ChangeOutlivesRestating THEN endpoints[e].changedBy ELSE 0
     ELSE IF e \notin DOMAIN endpoints /\ content = NoAddress THEN 0
     ELSE g
 
-(* Contents that stay as they are only take the new generation.            *)
+(* Makes generation g live at the endpoints es.  An endpoint whose content *)
+(* stays the same gets the new generation, but no new entry in its         *)
+(* history.                                                                *)
 MakeLive(es, g, ContentAt(_)) ==
     endpoints' = [e \in DOMAIN endpoints \cup es |->
         IF e \in es
@@ -152,8 +167,9 @@ MakeLive(es, g, ContentAt(_)) ==
 
 AlreadyLive(g, e) == e \in DOMAIN endpoints /\ LiveGeneration(e) = g
 
-(* The fence, and all else that must be true at e for g to go live there,  *)
-(* where the guards are lifted at some endpoints.                          *)
+(* Whether plan g may go live at e: it must pass the fence, the freezes    *)
+(* and the guards.  An override lifts the guards at the endpoints          *)
+(* `lifted`.                                                               *)
 AcceptsLifting(g, e, lifted) ==
     /\ zone.exists
     /\ e \in Covers(g)
@@ -166,8 +182,9 @@ Accepts(g, e) == AcceptsLifting(g, e, {})
 
 Enactable(g) == g \in Sealed \/ (~SealedOnly /\ g \in Open)
 
-(* Atomic: all of es or none.  Independent: each endpoint by its own       *)
-(* verdict.  Where g is live already there is nothing left to do.          *)
+(* An atomic enactment changes all endpoints of es or none.  An            *)
+(* independent enactment judges each endpoint by itself.  An endpoint at   *)
+(* which g is already live needs no change, and does not count as refused. *)
 EnactLifting(g, es, mode, lifted) ==
     /\ Enactable(g)
     /\ LET accepted == {e \in es : AcceptsLifting(g, e, lifted)} IN
@@ -177,12 +194,14 @@ EnactLifting(g, es, mode, lifted) ==
         /\ MakeLive(accepted, g, LAMBDA e : plans[g].content[e])
     /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, lastOverride, outerVars>>
 
+(* The endpoints at which override o lifts the guards.                     *)
 LiftedBy(o) == IF OverrideScope THEN overrides[o].at ELSE EndpointsAndZone
 
-(* Whether an earlier slice of g has taken a use of o.                     *)
+(* Whether an earlier slice of plan g has already taken a use of override  *)
+(* o.                                                                      *)
 HasUsed(g, o) == OneUseAPlan /\ g \in overrides[o].usedBy
 
-(* The overrides that an enactment of g brings without naming them.        *)
+(* The overrides that an enactment of g may use without naming them.       *)
 Offered(g) ==
     {o \in DOMAIN overrides :
         /\ EnactmentsBring
@@ -192,23 +211,25 @@ Offered(g) ==
 
 LiftedFor(g) == UNION {LiftedBy(o) : o \in Offered(g)}
 
-(* The one that is used at e: the oldest of those that g has used already, *)
-(* or else the oldest.                                                     *)
+(* The override that plan g uses at e.  It is the oldest of those that g   *)
+(* has already used, or else the oldest of all that apply.                 *)
 Taken(g, e) ==
     LET all  == {o \in Offered(g) : e \in LiftedBy(o)}
         used == {o \in all : HasUsed(g, o)}
         best == IF used # {} THEN used ELSE all
     IN  CHOOSE o \in best : \A other \in best : o <= other
 
-(* An override for enactors loses one use for each plan that needs it.     *)
+(* Override o after plan g has used it.  An override for enactors loses    *)
+(* one use for each plan that needs it, however many slices that plan has. *)
 UsedByPlan(g, o) ==
     IF ~OverrideConsumed \/ HasUsed(g, o) THEN overrides[o]
     ELSE [overrides[o] EXCEPT
              !.uses = @ - 1,
              !.usedBy = IF overrides[o].forEnactors THEN (@ \cap Sealed) \cup {g} ELSE @]
 
-(* What an enactment of g at es uses.  The caller has named the overrides  *)
-(* `named`, which lift the guards at `lifted`; they are used first.        *)
+(* Takes the uses that an enactment of g at es needs.  The caller has      *)
+(* named the overrides `named`, which lift the guards at the endpoints     *)
+(* `lifted`.  These overrides are used before any others.                  *)
 UseForPlan(g, es, named, lifted) ==
     IF DOMAIN overrides = {} THEN UNCHANGED overrides
     ELSE LET needing == {e \in es : /\ AcceptsLifting(g, e, lifted \cup LiftedFor(g))
@@ -218,15 +239,17 @@ UseForPlan(g, es, named, lifted) ==
          IN  overrides' = [o \in DOMAIN overrides |->
                               IF o \in used THEN UsedByPlan(g, o) ELSE overrides[o]]
 
+(* An enactor makes a sealed plan live at some of its endpoints.  The      *)
+(* store compares the generations and writes in this one step.             *)
 EnactPlan(g, es, mode) ==
     /\ EnactLifting(g, es, mode, LiftedFor(g))
     /\ UseForPlan(g, es, {}, {})
 
-(* What e keeps of generation g.                                           *)
+(* The entries of e, live or in its history, that have generation g.       *)
 KeptOf(e, g) == {Kept(e)[i] : i \in {i \in DOMAIN Kept(e) : Kept(e)[i].generation = g}}
 
-(* Old content under a new generation, live in the same step.  It asks     *)
-(* neither for the old plan nor for an enactor.                            *)
+(* A roll-back makes an old content live under a new generation, in a      *)
+(* single step.  It needs neither the old plan nor an enactor.             *)
 RollBackLifting(e, to, lifted) ==
     /\ CanDraw
     /\ ~IsHeldUp(e)
@@ -236,17 +259,21 @@ RollBackLifting(e, to, lifted) ==
     /\ lastGeneration' = IF RollBackDraws THEN Drawn ELSE lastGeneration
     /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
 
+(* An operator rolls an endpoint back to an earlier content, under a new   *)
+(* generation.                                                             *)
 RollBack(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ UNCHANGED <<frozen, overrides>>
 
-(* The same, and no later plan undoes it unseen.                           *)
+(* An operator rolls an endpoint back and freezes it.  The freeze keeps a  *)
+(* later plan from undoing the roll-back unnoticed.                        *)
 RollBackAndFreeze(e, to) ==
     /\ RollBackLifting(e, to, {})
     /\ frozen' = IF RollBackFreezes THEN frozen \cup {e} ELSE frozen
     /\ UNCHANGED overrides
 
-(* Open, seal and enact in one step: the plain key-value face.             *)
+(* A caller writes an endpoint directly, under a new generation.  This has *)
+(* the effect of opening, sealing and enacting a plan in one step.         *)
 PutRecordSets(e) ==
     /\ CanDraw
     /\ zone.exists
@@ -256,9 +283,9 @@ PutRecordSets(e) ==
     /\ lastGeneration' = Drawn
     /\ UNCHANGED <<plans, zone, frozen, limitVars, leaveVars, outerVars>>
 
-(* Retires an endpoint that answers, where the guards are lifted.  The     *)
-(* endpoint stays, because its generation must outlive its records: a late *)
-(* plan is older than the retirement too.                                  *)
+(* Removes the addresses of an endpoint at which the guards are lifted.    *)
+(* The endpoint itself stays, because its generation must outlive its      *)
+(* records: the fence has to refuse a late plan after a retirement too.    *)
 Retire(e) ==
     /\ CanDraw
     /\ Answer(e) # NoAddress
@@ -269,7 +296,8 @@ Retire(e) ==
     /\ lastGeneration' = Drawn
     /\ UNCHANGED <<plans, zone, frozen, limitVars, lastOverride, outerVars>>
 
-(* Here the override it takes is there for the asking.                     *)
+(* An operator retires an endpoint on purpose.  This action assumes that   *)
+(* the necessary override was granted.                                     *)
 DeleteRecordSets(e) ==
     /\ Retire(e)
     /\ UNCHANGED overrides
@@ -282,17 +310,19 @@ Clean(generations) ==
     /\ Deleted(generations)
     /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, leaveVars, outerVars>>
 
+(* The overrides that have expired.                                        *)
 RunOut == {o \in DOMAIN overrides : overrides[o].expired}
 
-(* Decided and deleted in one step: nothing can go live in between.        *)
-(* Overrides that have run out are forgotten on the way.                   *)
+(* The store deletes the plans that nothing needs.  It chooses and deletes *)
+(* them in one step, so no plan can go live in between.  It also forgets   *)
+(* the overrides that have expired.                                        *)
 CleanUp(keep, expired) ==
     /\ Deletable(keep, expired) # {} \/ RunOut # {}
     /\ Deleted(Deletable(keep, expired))
     /\ overrides' = [o \in DOMAIN overrides \ RunOut |-> overrides[o]]
     /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, lastOverride, outerVars>>
 
-(* Gives up one plan by name, open or sealed.                              *)
+(* A caller gives up one plan, which may be open or sealed.                *)
 AbandonPlan(g) ==
     /\ g \in Open \cup Sealed
     /\ SpareClaimed => g \notin Claimed
@@ -302,22 +332,26 @@ AbandonPlan(g) ==
 -----------------------------------------------------------------------------
 (* Outside targets *)
 
-(* What is known of t, which may be that there is such a target.           *)
+(* What target t has reported.  The empty function records only that the   *)
+(* target exists.                                                          *)
 Known(t) == IF t \in DOMAIN held THEN held[t] ELSE <<>>
 
-(* Whoever claims a plan for a target can rely on finding it there.        *)
+(* An enactor claims a plan for an outside target.  Clean-up keeps the     *)
+(* plan for as long as the claim lasts.                                    *)
 ClaimEnactment(t, g) ==
     /\ HasStatus(g, "sealed")
     /\ claims' = claims \cup {<<t, g>>}
     /\ held' = (t :> Known(t)) @@ held
     /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars>>
 
+(* A claim expires.                                                        *)
 ClaimExpires(t, g) ==
     /\ <<t, g>> \in claims
     /\ claims' = claims \ {<<t, g>>}
     /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars, held>>
 
-(* A report says what t holds.  One that is late says nothing.             *)
+(* An enactor reports which plan an outside target holds.  The store       *)
+(* ignores a report that is older than the one it has.                     *)
 ReportEnactment(t, g, es) ==
     /\ HasStatus(g, "sealed")
     /\ LET newer == {e \in es \cap Covers(g) :
@@ -326,6 +360,8 @@ ReportEnactment(t, g, es) ==
         /\ held' = (t :> ([e \in newer |-> g] @@ Known(t))) @@ held
     /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars, claims>>
 
+(* An operator makes the store forget a target, with its claims and        *)
+(* reports.                                                                *)
 ForgetTarget(t) ==
     /\ t \in DOMAIN held
     /\ claims' = {claim \in claims : claim[1] # t}
@@ -333,14 +369,16 @@ ForgetTarget(t) ==
     /\ UNCHANGED <<liveVars, frozen, limitVars, leaveVars>>
 
 -----------------------------------------------------------------------------
-(* Freezing.  What is frozen: the store, the zone, or some endpoints, be   *)
-(* there anything live at them or not.                                     *)
+(* Freezes.  The subject of a freeze is the store, the zone, or some       *)
+(* endpoints.  An endpoint can be frozen even if nothing is live there.    *)
 
+(* An operator freezes endpoints, the zone or the store.                   *)
 Freeze(subjects) ==
     /\ subjects \cap frozen = {}
     /\ frozen' = frozen \cup subjects
     /\ UNCHANGED <<liveVars, limitVars, leaveVars, outerVars>>
 
+(* An operator ends a freeze.                                              *)
 Unfreeze(subjects) ==
     /\ subjects \subseteq frozen
     /\ frozen' = frozen \ subjects
@@ -349,22 +387,25 @@ Unfreeze(subjects) ==
 -----------------------------------------------------------------------------
 (* Guards and limits *)
 
-(* Sets min-addresses for the zone or at an endpoint; 0 unsets it there.   *)
+(* An operator sets the guard min-addresses for the zone or for an         *)
+(* endpoint.  The value 0 removes the setting.                             *)
 SetGuards(s, least) ==
     /\ zone.exists
     /\ guards' = IF least = 0 THEN [x \in DOMAIN guards \ {s} |-> guards[x]]
                  ELSE (s :> least) @@ guards
     /\ UNCHANGED <<liveVars, frozen, historyLimit, leaveVars, outerVars>>
 
-(* Endpoints forget at their next change what is beyond it.                *)
+(* An operator sets the length of the history.  Each endpoint drops the    *)
+(* entries beyond that limit at its next change.                           *)
 SetHistoryLimit(limit) ==
     /\ zone.exists
     /\ historyLimit' = limit
     /\ UNCHANGED <<liveVars, frozen, guards, leaveVars, outerVars>>
 
 -----------------------------------------------------------------------------
-(* Overrides.  One lifts the guards at the endpoints it names, and with    *)
-(* ZoneItself among them it lets the zone be deleted.                      *)
+(* Overrides.  An override lifts the guards at the endpoints that it       *)
+(* names.  If it also names ZoneItself, it allows the deletion of the      *)
+(* zone.                                                                   *)
 
 Grant(at, uses, forEnactors) ==
     /\ lastOverride' = lastOverride + 1
@@ -373,45 +414,53 @@ Grant(at, uses, forEnactors) ==
                              forEnactors |-> forEnactors, usedBy |-> {}])
     /\ UNCHANGED <<liveVars, frozen, limitVars, outerVars>>
 
+(* An operator grants an override, which a change has to name in order to  *)
+(* use it.                                                                 *)
 GrantOverride(at, uses) == Grant(at, uses, FALSE)
 
-(* Every enactment brings this one by itself.                              *)
+(* An operator grants an override that every enactment may use without     *)
+(* naming it.                                                              *)
 GrantForEnactors(at, uses) == Grant(at, uses, TRUE)
 
+(* An operator revokes an override.                                        *)
 RevokeOverride(o) ==
     /\ o \in DOMAIN overrides
     /\ overrides' = [x \in DOMAIN overrides \ {o} |-> overrides[x]]
     /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars>>
 
+(* An override expires.                                                    *)
 OverrideRunsOut(o) ==
     /\ o \in DOMAIN overrides
     /\ ~overrides[o].expired
     /\ overrides' = [overrides EXCEPT ![o].expired = TRUE]
     /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars>>
 
-(* A change may bring an override that is in force.                        *)
+(* Whether a change may use override o.                                    *)
 InForce(o) ==
     /\ o \in DOMAIN overrides
     /\ OverrideUses => overrides[o].uses > 0
     /\ OverrideExpires => ~overrides[o].expired
 
-(* It is used once however many endpoints need it, and not at all where no *)
-(* guard stood in the way.                                                 *)
+(* A change takes one use, however many of its endpoints need the          *)
+(* override.  It takes none if no guard would have refused the change.     *)
 Use(o, needed) ==
     overrides' = IF needed /\ OverrideConsumed
                  THEN [overrides EXCEPT ![o].uses = @ - 1] ELSE overrides
 
+(* A caller enacts a plan, and names an override.                          *)
 EnactPlanBringing(g, es, mode, o) ==
     /\ InForce(o)
     /\ EnactLifting(g, es, mode, LiftedBy(o) \cup LiftedFor(g))
     /\ UseForPlan(g, es, {o}, LiftedBy(o))
 
+(* An operator rolls an endpoint back, and names an override.              *)
 RollBackBringing(e, to, o) ==
     /\ InForce(o)
     /\ RollBackLifting(e, to, LiftedBy(o))
     /\ Use(o, \E old \in KeptOf(e, to) : ~GuardsPass(e, Recall(old, e)))
     /\ UNCHANGED frozen
 
+(* An operator retires an endpoint, and names an override.                 *)
 DeleteRecordSetsBringing(e, o) ==
     /\ InForce(o)
     /\ e \in LiftedBy(o)
@@ -421,7 +470,7 @@ DeleteRecordSetsBringing(e, o) ==
 -----------------------------------------------------------------------------
 (* Zones *)
 
-(* A new zone's apex takes a generation of its own.                        *)
+(* An operator creates the zone.  Its apex takes a generation of its own.  *)
 CreateZone ==
     /\ ~zone.exists
     /\ ~ZoneIsFrozen
@@ -430,9 +479,10 @@ CreateZone ==
     /\ zone' = [zone EXCEPT !.exists = TRUE]
     /\ UNCHANGED <<plans, endpoints, frozen, limitVars, leaveVars, outerVars>>
 
-(* Deleting a zone forgets its endpoints, and with them their generations; *)
-(* the floor stays behind in their place.  What was set for the zone goes  *)
-(* with it; what is frozen keeps it there.                                 *)
+(* Deleting a zone removes its endpoints, and their generations with them. *)
+(* The floor takes their place: no plan up to that generation can go live  *)
+(* in the zone if it is created again.  The settings of the zone are       *)
+(* removed too.  A freeze of any kind prevents the deletion.               *)
 RemoveZone ==
     /\ zone.exists
     /\ FrozenInDeletion => frozen = {}
@@ -442,10 +492,13 @@ RemoveZone ==
     /\ historyLimit' = HistoryLength
     /\ UNCHANGED <<lastGeneration, plans, frozen, lastOverride, outerVars>>
 
+(* An operator deletes the zone.  This action assumes that the necessary   *)
+(* override was granted.                                                   *)
 DeleteZone ==
     /\ RemoveZone
     /\ UNCHANGED overrides
 
+(* An operator deletes the zone, and names an override.                    *)
 DeleteZoneBringing(o) ==
     /\ InForce(o)
     /\ NothingAnswers \/ ZoneItself \in LiftedBy(o)

@@ -1,15 +1,17 @@
 ---------------------------- MODULE StoreInduction ----------------------------
 (***************************************************************************)
-(* Why the store keeps its promises however long it runs.                  *)
+(* This module shows that the store keeps its promises however long it     *)
+(* runs.                                                                   *)
 (*                                                                         *)
-(* The other models start where the store starts and go as far as their    *)
-(* generations last.  Here TLC starts in every state in which Inductive is *)
-(* true, reachable or not, and takes one step: if Inductive is true again, *)
-(* no number of steps breaks it.  The bounds are those of the state alone. *)
+(* The other models start in the store's initial state, and stop when      *)
+(* their generations are used up.  Here TLC starts in every state that     *)
+(* satisfies Inductive, whether it is reachable or not, and takes one      *)
+(* step.  If Inductive is always true after that step, no number of steps  *)
+(* can break it.  The bounds limit only the size of a state.               *)
 (***************************************************************************)
 EXTENDS AnyCaller
 
-(* Of what these models leave alone.                                       *)
+(* The variables that these models never change.                           *)
 Quiet ==
     /\ frozen = {}
     /\ guards = <<>>
@@ -43,8 +45,8 @@ AnyPlans ==
 -----------------------------------------------------------------------------
 (* What is always true, piece by piece.                                    *)
 
-(* What is live was drawn, and what came before it is older; nothing is    *)
-(* put forward later than it goes live.                                    *)
+(* Every live generation has been allocated, the entries of a history are  *)
+(* older than the live one, and no content is newer than its generation.   *)
 EndpointsFit ==
     /\ ~zone.exists => endpoints = <<>>
     /\ \A e \in DOMAIN endpoints :
@@ -55,8 +57,9 @@ EndpointsFit ==
 
 LiveIsHighest == \A e \in DOMAIN endpoints : endpoints[e].live.generation = highest[e]
 
-(* A name that is gone comes back above its zone's floor, which is above   *)
-(* all that was live there.                                                *)
+(* The floor of the zone is at least the highest generation of every       *)
+(* deleted name, so such a name can only come back with a newer            *)
+(* generation.                                                             *)
 FloorIsAbove == \A e \in Endpoints \ DOMAIN endpoints : highest[e] <= zone.floor
 
 OwedIsAnswering == owed = {e \in Endpoints : Answer(e) # NoAddress}
@@ -70,12 +73,13 @@ Inductive ==
     /\ EndpointsFit /\ LiveIsHighest /\ FloorIsAbove /\ OwedIsAnswering
     /\ PlansFit /\ LiveEqualsPlan
 
-(* The same without the floor.                                             *)
+(* This is the invariant without FloorIsAbove, and one step can break it.  *)
 WithoutFloor ==
     /\ EndpointsFit /\ LiveIsHighest /\ OwedIsAnswering
     /\ PlansFit /\ LiveEqualsPlan
 
-(* The promises alone say too little about states that never come about.   *)
+(* The promises alone allow unreachable states from which one step breaks  *)
+(* them.                                                                   *)
 PromisesAlone == ForwardOnly /\ NeverEmpty /\ LiveEqualsPlan
 
 -----------------------------------------------------------------------------
@@ -102,9 +106,9 @@ StartPromising ==
     /\ owed \in SUBSET Endpoints /\ NeverEmpty
     /\ AnyPlans /\ LiveEqualsPlan
 
-(* One step, and no further.                                               *)
+(* TLC takes only one step from each initial state.                        *)
 JustOneStep == TLCGet("level") <= 0
 
-(* What is true of all states of Inductive is what was promised.           *)
+(* The promises, which must follow from Inductive.                         *)
 Promised == ForwardOnly /\ NeverEmpty /\ NoDanglingReference /\ NoWedge
 =============================================================================

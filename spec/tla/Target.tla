@@ -1,10 +1,10 @@
 -------------------------------- MODULE Target --------------------------------
 (***************************************************************************)
-(* An outside target: a DNS server or service that is not the store, which *)
-(* enactors push plans to.  What it holds, what travels to it and about    *)
-(* it, and what must be true of it.                                        *)
+(* An outside target is a DNS server or service other than the store, to   *)
+(* which enactors push plans.  This module defines what a target holds,    *)
+(* the messages to it and about it, and the promises that apply to it.     *)
 (*                                                                         *)
-(* One target is all targets: no step is about two of them.                *)
+(* One target is enough for a model, because no step involves two targets. *)
 (***************************************************************************)
 EXTENDS State
 
@@ -22,7 +22,7 @@ VARIABLES
 
 targetVars == <<target, mail, enactors, mostHeld>>
 
-(* A target as it is found: nothing in it is ours.                         *)
+(* At the start, the target holds nothing that Holdfast has written.       *)
 Bare == [generation |-> 0, content |-> NoAddress, token |-> 0]
 
 TargetInit ==
@@ -32,18 +32,20 @@ TargetInit ==
     /\ mostHeld = [e \in Endpoints |-> 0]
 
 -----------------------------------------------------------------------------
-(* One marker has the generations of many endpoints, here of all.  An      *)
-(* update replaces it in the same step as the record sets of its endpoint. *)
-(* A lock says who wrote and when: enough to tell one write from another,  *)
-(* not enough to tell which is the older.                                  *)
+(* One marker holds the generations of many endpoints, and here of all of  *)
+(* them.  An update replaces the marker in the same step as the record     *)
+(* sets of its endpoint.  Without the rule "marker orders", the marker is  *)
+(* a lock that records who wrote and when.  That distinguishes two writes, *)
+(* but does not show which one is older.                                   *)
 Marker ==
     [e \in Endpoints |-> IF MarkerOrders THEN target[e].generation ELSE target[e].token]
 
-(* An update carries the marker it was decided on.                         *)
+(* An update carries the marker that the enactor read before it sent the   *)
+(* update.                                                                 *)
 Update(g, e, expects) == [to |-> "target", plan |-> g, endpoint |-> e, expects |-> expects]
 Report(g, e)          == [to |-> "store", plan |-> g, endpoint |-> e]
 
-(* All the messages there can be.                                          *)
+(* All possible messages.                                                  *)
 Messages ==
     {Update(g, e, x) : g \in Generations, e \in Endpoints, x \in [Endpoints -> 0..MaxGeneration]}
     \cup {Report(g, e) : g \in Generations, e \in Endpoints}
@@ -60,15 +62,17 @@ Telling(g, left, e)     == [doing |-> "telling", plan |-> g, left |-> left, endp
 
 Works(n) == enactors[n].doing \in {"walking", "waiting", "telling"}
 
-(* The newest sealed plan that covers e.                                   *)
+(* Whether g is the newest sealed plan that covers e.                      *)
 IsNewestAt(g, e) ==
     /\ g \in Sealed /\ e \in Covers(g)
     /\ \A h \in Sealed : h > g => e \notin Covers(h)
 
-(* What the store was told the target holds: it may be behind.             *)
+(* The generation that the target holds according to the store, which may  *)
+(* be behind.                                                              *)
 Reported(e) == HeldBy(TheTarget, e)
 
-(* What an enactor finds to do in the store's books.                       *)
+(* The endpoints of plan g that the target still lacks according to the    *)
+(* store.                                                                  *)
 Lacking(g) == {e \in Covers(g) : g > Reported(e)}
 IsDue(g)   == g \in Sealed /\ \E e \in Lacking(g) : IsNewestAt(g, e)
 
@@ -83,19 +87,22 @@ TargetTypeOK ==
     /\ mail \subseteq Messages /\ Cardinality(mail) <= MaxMail
     /\ \A n \in Enactors : Works(n) \/ enactors[n] \in {Idle, Down}
 
-(* Promise 1, at the target: it holds nothing older than it ever held.     *)
+(* Promise 1 at a target is that it never goes back to an older            *)
+(* generation.                                                             *)
 TargetForwardOnly == \A e \in Endpoints : target[e].generation >= mostHeld[e]
 
-(* Promise 2, at the target: what answered once keeps answering.           *)
+(* Promise 2 at a target is that an endpoint with an address keeps at      *)
+(* least one.                                                              *)
 TargetNeverEmpty == \A e \in Endpoints : mostHeld[e] > 0 => target[e].content # NoAddress
 
-(* The content at the target is its generation's, never a bit of another.  *)
+(* The content at the target must be exactly that of its generation.       *)
 TargetIsWhole == \A e \in Endpoints : target[e].content = target[e].generation
 
-(* What the store was told, the target has held; it may hold more by now.  *)
+(* The store must not record a generation that the target has never held.  *)
+(* The target may already hold a newer one.                                *)
 StoreBelievesNoMore == \A e \in Endpoints : Reported(e) <= mostHeld[e]
 
-(* What the world sees of the target.                                      *)
+(* The target as DNS clients see it.                                       *)
 SeenAtTarget ==
     [e \in Endpoints |->
         [generation |-> target[e].generation,
@@ -104,7 +111,8 @@ SeenAtTarget ==
 
 TargetWorld == INSTANCE Answers WITH answers <- SeenAtTarget
 
-(* The target refines Answers, like the store; only that nobody ever has   *)
-(* the permission to end an answer there.                                  *)
+(* Every change that DNS clients see at the target must be a step of       *)
+(* Answers.  Unlike in the store, nobody has the permission to empty a     *)
+(* name there.                                                             *)
 TargetRefinesAnswers == TargetWorld!Spec
 =============================================================================

@@ -1,16 +1,17 @@
 --------------------------- MODULE TargetInduction ---------------------------
 (***************************************************************************)
-(* Why an outside target goes neither back nor empty however long it is    *)
-(* pushed to: one step from every state in which Inductive is true.        *)
+(* This module shows that an outside target never goes back or empty,      *)
+(* however long enactors push to it.  TLC takes one step from every state  *)
+(* that satisfies Inductive.                                               *)
 (***************************************************************************)
 EXTENDS OutsideTargets
 
-(* What a plan says of an endpoint does not matter here, only that it      *)
-(* covers it.                                                              *)
+(* The content of a plan does not matter here, only the endpoints that it  *)
+(* covers.                                                                 *)
 AnyPlan(statuses) ==
     [status : statuses, content : UNION {[es -> {NoAddress}] : es \in SUBSET Endpoints}]
 
-(* A store in which plans are written, and nothing is live: any of those.  *)
+(* Any state of the store in which plans are written and nothing is live.  *)
 AnyStore ==
     /\ lastGeneration \in 0..MaxGeneration
     /\ plans \in [1..lastGeneration -> AnyPlan({"open", "sealed"})]
@@ -43,11 +44,11 @@ AnyEnactors == enactors \in [Enactors -> AnyWork]
 TargetFits == \A e \in Endpoints :
     mostHeld[e] = target[e].generation /\ target[e].content = target[e].generation
 
-(* An update names a marker that is older than what it brings: so if the   *)
-(* marker is still that one, it brings something newer.                    *)
+(* An update expects a marker that is older than its plan.  So if the      *)
+(* target still has that marker, the update brings a newer generation.     *)
 UpdatesGoForward == \A m \in Updates : m.expects[m.endpoint] < m.plan
 
-(* Nobody says of the target what it did not hold.                         *)
+(* No report names a newer generation than the target has held.            *)
 ReportsAreTrue  == \A m \in Reports : m.plan <= mostHeld[m.endpoint]
 BeliefsAreTrue  == \A e \in Endpoints : Reported(e) <= mostHeld[e]
 TellersSpeakTrue ==
@@ -57,9 +58,12 @@ TellersSpeakTrue ==
 Inductive ==
     TargetFits /\ UpdatesGoForward /\ ReportsAreTrue /\ BeliefsAreTrue /\ TellersSpeakTrue
 
-(* The same, without what is said of updates under way, or of enactors     *)
-(* about to report.                                                        *)
+(* This is the invariant without its part about updates on their way, and  *)
+(* one step can break it.                                                  *)
 WithoutUpdates == TargetFits /\ ReportsAreTrue /\ BeliefsAreTrue /\ TellersSpeakTrue
+
+(* This is the invariant without its part about enactors that are about to *)
+(* report, and one step can break it.                                      *)
 WithoutTellers == TargetFits /\ UpdatesGoForward /\ ReportsAreTrue /\ BeliefsAreTrue
 
 -----------------------------------------------------------------------------

@@ -393,6 +393,7 @@ TraceNext ==
 
 TraceSpec == TraceInit /\ [][TraceNext]_<<storeVars, traceVars>>
 
-(* False on purpose: what breaks it is a trace explained to its end.       *)
+(* The specification has explained every event of the trace.  The property *)
+(* is false on purpose, so that TLC reports when it has reached the end.   *)
 NotAccepted == at <= Len(Rows)
 =============================================================================

@@ -1,14 +1,15 @@
 ------------------------------- MODULE Velocity -------------------------------
 (***************************************************************************)
-(* How fast an endpoint may lose its addresses: the guard that remembers.  *)
+(* The guard that limits how fast an endpoint may lose its addresses.      *)
 (*                                                                         *)
-(* The other guards judge one change.  Many small changes can do what none *)
-(* of them may do alone, so this one counts what was removed within a      *)
-(* window of stamped time, whoever removed it.                             *)
+(* The other guards judge one change at a time.  But many small changes    *)
+(* can remove more than any one of them may, so this guard adds up all     *)
+(* removals within a window of the store's time, whoever made them.        *)
 (*                                                                         *)
-(* A roll-back is free of it: whoever put a wrong address into an answer   *)
-(* must be able to take it out again at once.  So is the replacement of an *)
-(* endpoint's only address: that is no pool, of which a part could stay.   *)
+(* A roll-back is exempt, because an operator must be able to remove a     *)
+(* wrong address at once.  The replacement of an endpoint's only address   *)
+(* is exempt too, because a single address is not a pool of which a part   *)
+(* could stay.                                                             *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Rules
 
@@ -30,12 +31,14 @@ vars == <<now, count, removals, past>>
 RECURSIVE Sum(_)
 Sum(numbers) == IF numbers = <<>> THEN 0 ELSE Head(numbers) + Sum(Tail(numbers))
 
-(* What was removed by entries that still count at that time.              *)
+(* The number of addresses that these entries removed within the window    *)
+(* that ends at `time`.                                                    *)
 RemovedWithin(entries, time) ==
     Sum([i \in DOMAIN entries |->
             IF entries[i].at > time - Window THEN entries[i].removed ELSE 0])
 
-(* All that goes within the window, as a part of all there was to go.      *)
+(* Whether all removals within the window stay within the allowed share of *)
+(* all addresses that could have been removed.                             *)
 Allowed(before, removed, has) ==
     removed = 0 \/ 100 * (before + removed) <= Percent * (before + has)
 
@@ -59,15 +62,17 @@ Write(removed, added, undoes) ==
            undoes |-> undoes])
     /\ UNCHANGED now
 
+(* A change removes and adds some addresses.                               *)
 Change(removed, added) ==
     /\ removed + added > 0
     /\ Write(removed, added, FALSE)
 
-(* What was live before the last change is live again.                     *)
+(* An operator undoes the last change.                                     *)
 RollBack ==
     /\ past # <<>>
     /\ Write(past[Len(past)].added, past[Len(past)].removed, TRUE)
 
+(* One tick passes.                                                        *)
 TimePasses ==
     /\ now < MaxTime
     /\ now' = now + 1
@@ -99,14 +104,15 @@ TypeOK ==
     /\ Len(past) <= MaxChanges
     /\ Len(removals) <= Len(past)
 
-(* Every other change that was let through was allowed, by all that ever   *)
-(* happened and not only by what the store remembers of it.                *)
+(* Every change that is not exempt must be within the limit, judged by the *)
+(* whole past and not only by the removals that the store remembers.       *)
 NoFasterThanAllowed ==
     \A i \in DOMAIN past :
         ~past[i].undoes /\ ~ReplacesOnlyAddress(past[i].before, past[i].added) =>
         Allowed(RemovedWithin(SubSeq(past, 1, i - 1), past[i].at), past[i].removed, past[i].before)
 
-(* So what gains nothing within a window keeps its share through it.       *)
+(* An endpoint that gains no address within a window must keep the         *)
+(* required share of its addresses throughout that window.                 *)
 KeepsItsShare ==
     \A i, j \in DOMAIN past :
         (/\ i <= j
@@ -114,13 +120,17 @@ KeepsItsShare ==
          /\ \A k \in i..j : past[k].added = 0 /\ ~past[k].undoes)
         => 100 * (past[j].before - past[j].removed) >= (100 - Percent) * past[i].before
 
-(* Each change can be undone at once.                                      *)
+(* It must be possible to undo each change at once.                        *)
 EachCanBeUndone == past # <<>> /\ Len(past) < MaxChanges => ENABLED RollBack
 
-(* A server with one address can move at any time.                         *)
+(* It must always be possible to replace an endpoint's only address.       *)
 SingleCanMove == count = 1 /\ Len(past) < MaxChanges => ENABLED Change(1, 1)
 
 -----------------------------------------------------------------------------
-(* Not a promise: given time, an endpoint may lose more.                   *)
+(* The following property is not a promise.  It is false on purpose, so    *)
+(* that its counterexample shows that the model reaches the state which    *)
+(* its comment describes.                                                  *)
+
+(* Over several windows, an endpoint has lost more than one window allows. *)
 NothingGoesInTime == 100 * count >= (100 - Percent) * MaxAddresses
 =============================================================================

@@ -1,14 +1,15 @@
 -------------------------- MODULE VelocityInduction --------------------------
 (***************************************************************************)
-(* Why a window that remembers only itself is enough, however much it has  *)
-(* forgotten: one step from every state in which Inductive is true.        *)
+(* This module shows that the store needs to remember only the removals    *)
+(* within the current window.  TLC takes one step from every state that    *)
+(* satisfies Inductive.                                                    *)
 (***************************************************************************)
 EXTENDS Velocity, TLC
 
 SomeOf(entries, most) == UNION {[1..n -> entries] : n \in 0..most}
 
-(* For now and for any time to come, what is remembered adds up to what    *)
-(* happened.                                                               *)
+(* Now and at any later time, the removals that the store remembers add up *)
+(* to those that happened within the window.                               *)
 RemembersTheWindow ==
     \A time \in now..MaxTime + Window :
         RemovedWithin(removals, time) = RemovedWithin(past, time)
@@ -19,7 +20,8 @@ PastFits ==
 
 Inductive == PastFits /\ NoFasterThanAllowed /\ RemembersTheWindow
 
-(* The same, without what is said of the store's memory.                   *)
+(* This is the invariant without RemembersTheWindow, and one step can      *)
+(* break it.                                                               *)
 WithoutMemory == PastFits /\ NoFasterThanAllowed
 
 Start ==

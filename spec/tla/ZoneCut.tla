@@ -1,9 +1,9 @@
 ------------------------------- MODULE ZoneCut --------------------------------
 (***************************************************************************)
-(* A zone within another one.  Both have records at the inner zone's apex: *)
-(* the outer one its delegation, the inner one all the rest.  Zones are    *)
-(* imported, deleted and imported again in any order, and a secondary      *)
-(* copies the inner one.                                                   *)
+(* A zone within another zone.  Both have records at the apex of the inner *)
+(* zone: the outer zone has the delegation, and the inner zone has all     *)
+(* others.  The zones are imported, deleted and imported again in any      *)
+(* order, and a secondary copies the inner zone.                           *)
 (***************************************************************************)
 EXTENDS Naturals, Rules
 
@@ -26,6 +26,7 @@ Both  == {Outer, Inner}
 (* The zone that answers for the name.                                     *)
 Answering(z) == IF Inner \in zones THEN Inner ELSE z
 
+(* An operator imports a zone, which creates it if necessary.              *)
 ImportZone(z) ==
     /\ changes < MaxChanges
     /\ changes' = changes + 1
@@ -36,6 +37,7 @@ ImportZone(z) ==
           IF z \in zones \/ SerialsOutlive THEN @ + 1 ELSE 1]
     /\ UNCHANGED copy
 
+(* An operator deletes a zone.                                             *)
 DeleteZone(z) ==
     /\ z \in zones
     /\ zones' = zones \ {z}
@@ -43,7 +45,8 @@ DeleteZone(z) ==
     /\ meant' = [meant EXCEPT ![z] = 0]
     /\ UNCHANGED <<serials, copy, changes>>
 
-(* A secondary copies only what has a newer serial than it holds.          *)
+(* The secondary copies the inner zone.  It does so only if the zone has a *)
+(* newer serial than its own copy.                                         *)
 CopyZone ==
     /\ Inner \in zones
     /\ serials[Inner] > copy.serial
@@ -71,14 +74,20 @@ TypeOK ==
     /\ held \in [Both -> 0..changes]
     /\ serials \in [Both -> 0..changes]
 
-(* Whatever the order, each zone holds what was written to it.             *)
+(* Each zone must hold what was written to it, in whichever order the      *)
+(* zones were imported.                                                    *)
 EachHoldsItsOwn == \A z \in zones : held[z] = meant[z]
 
-(* A secondary that sees no newer serial has the zone as it is.            *)
+(* A secondary that sees no newer serial must have the current content of  *)
+(* the zone.                                                               *)
 CopiesAreCurrent ==
     Inner \in zones /\ copy.serial >= serials[Inner] => copy.held = held[Inner]
 
 -----------------------------------------------------------------------------
-(* Not a promise: its model must find the state that shows it.             *)
+(* The following property is not a promise.  It is false on purpose, so    *)
+(* that its counterexample shows that the model reaches the state which    *)
+(* its comment describes.                                                  *)
+
+(* Both zones have records at the cut.                                     *)
 NoneDiffer == zones = Both => held[Outer] = 0 \/ held[Inner] = 0
 =============================================================================

@@ -6,13 +6,13 @@ package dev.holdfast.spec;
 ///   name of its module
 public record Check(Set set, String configuration, Expectation expected) {
 
-  /// When a check is run.
+  /// How long a check takes. This decides how TLC is started, and which runs include the check.
   public enum Set {
-    /// In `./mvnw verify`. So short that optimising compilation would cost more than it saves.
+    /// It takes a few seconds at most, so optimising compilation would cost more than it saves.
     FAST,
-    /// In `.ci/run`.
+    /// It takes up to about a minute, and gets a JVM of its own.
     LARGE,
-    /// On request: the same checks in larger bounds.
+    /// It has larger bounds, and `holdfast check` runs it only by name or with `--all`.
     LONG
   }
 

@@ -22,17 +22,33 @@ final class CheckList {
       }
       Check check = check(line, number);
       if (!configurations.add(check.configuration())) {
-        throw problem(number, check.configuration() + " stands in the table twice");
+        throw problem(number, check.configuration() + " is listed twice");
       }
       checks.add(check);
     }
     return List.copyOf(checks);
   }
 
+  /// The checks that `names` lists, one configuration a line, in the order of these lines.
+  static List<Check> select(List<Check> checks, String names) {
+    return names
+        .lines()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(name ->
+            checks.stream()
+                .filter(check -> check.configuration().equals(name.strip()))
+                .findFirst()
+                .orElseThrow(() ->
+                    new CheckException(
+                        "models/default.txt names %s, which is not in models/checks.txt."
+                            .formatted(name.strip()))))
+        .toList();
+  }
+
   private static Check check(String line, int number) {
     List<String> words = List.of(line.trim().split("\\s+"));
     if (words.size() < 3) {
-      throw problem(number, "a check is a set, a configuration and an expectation");
+      throw problem(number, "a line needs a set, a configuration and an expectation");
     }
     Check.Set set =
         switch (words.getFirst()) {
@@ -40,7 +56,7 @@ final class CheckList {
           case "large" -> Check.Set.LARGE;
           case "long" -> Check.Set.LONG;
           default ->
-              throw problem(number, "the set is fast, large or long, not " + words.getFirst());
+              throw problem(number, "the set must be fast, large or long, not " + words.getFirst());
         };
     return new Check(set, words.get(1), expectation(words.subList(2, words.size()), number));
   }
@@ -61,7 +77,7 @@ final class CheckList {
       return new Expectation.Holds(new TreeSet<>());
     }
     if (!never.getFirst().equals("never") || never.size() == 1) {
-      throw problem(number, "after holds comes nothing, or never and the actions never taken");
+      throw problem(number, "holds can only be followed by never and the names of actions");
     }
     return new Expectation.Holds(new TreeSet<>(never.subList(1, never.size())));
   }
@@ -72,7 +88,7 @@ final class CheckList {
 
   private static String property(List<String> words, int number) {
     if (words.size() != 2) {
-      throw problem(number, "after %s comes one property".formatted(words.getFirst()));
+      throw problem(number, "%s must be followed by one property".formatted(words.getFirst()));
     }
     return words.getLast();
   }

@@ -30,7 +30,7 @@ public final class CheckRun {
     Optional<String> model = Resources.model(check.configuration());
     if (family.isEmpty() || model.isEmpty()) {
       String missing = family.isEmpty() ? check.module() + ".tla" : check.configuration() + ".cfg";
-      return withoutTlc("there is no " + missing, start);
+      return withoutTlc("There is no file " + missing + ".", start);
     }
     Configuration configuration = Configuration.read(model.get());
     Optional<String> problem = problem(check, family.get(), configuration);
@@ -41,7 +41,7 @@ public final class CheckRun {
       TlcReport report = run(check, family.get(), model.get(), workers, pool, states);
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
-      throw new CheckException("cannot run TLC for " + check.configuration(), e);
+      throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);
     }
   }
 
@@ -63,13 +63,13 @@ public final class CheckRun {
         configuration.constants().stream().filter(name -> !declared.contains(name)).findFirst();
     if (unknown.isPresent()) {
       return Optional.of(
-          "the configuration gives a value to %s, a constant that %s does not declare"
+          "The configuration sets the constant %s, which %s does not declare."
               .formatted(unknown.get(), check.module()));
     }
     return expectedProperty(check)
         .filter(name -> !configuration.invariants().contains(name))
         .filter(name -> !configuration.properties().contains(name))
-        .map("the configuration does not ask for %s, so nothing could break it"::formatted);
+        .map("The configuration does not check %s, so TLC cannot find it broken."::formatted);
   }
 
   private static Optional<String> expectedProperty(Check check) {

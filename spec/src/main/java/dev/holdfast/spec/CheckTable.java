@@ -1,82 +1,104 @@
 package dev.holdfast.spec;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/// Prints results as a table.
+/// Prints checks and their results as a table, with one line for each configuration. The widths of
+/// the columns do not depend on the results, so each line can be printed as soon as it is known.
 public final class CheckTable {
 
-  private static final List<String> HEADINGS =
-      List.of("module", "configuration", "expected", "found", "distinct states", "depth", "time");
-  private static final List<Boolean> RIGHT = List.of(false, false, false, false, true, true, true);
+  private static final String NAME = "configuration";
 
-  private CheckTable() {}
+  private final int nameWidth;
 
-  /// The table, a line for each unexpected result, and a line with the totals.
+  public CheckTable(List<Check> checks) {
+    nameWidth =
+        checks.stream()
+            .mapToInt(check -> check.configuration().length())
+            .reduce(NAME.length(), Math::max);
+  }
+
+  /// The whole table of these results, with its conclusion.
   public static String render(List<CheckResult> results) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(HEADINGS);
-    results.forEach(result -> rows.add(row(result)));
-    StringBuilder text = new StringBuilder();
-    List<Integer> widths = widths(rows);
-    rows.forEach(row -> text.append(line(row, widths)).append('\n'));
-    text.append('\n');
-    results.stream()
-        .filter(result -> !result.isAsExpected())
-        .forEach(result -> text.append(complaint(result)).append('\n'));
-    return text.append(count(results)).append('\n').toString();
+    CheckTable table = new CheckTable(results.stream().map(CheckResult::check).toList());
+    return table.heading()
+        + results.stream().map(table::row).collect(Collectors.joining())
+        + "\n"
+        + conclusion(results);
   }
 
-  private static List<String> row(CheckResult result) {
-    return List.of(
-        result.module(),
-        result.configuration(),
-        result.expected().toString(),
-        found(result),
-        String.format(Locale.ROOT, "%,d", result.distinctStates()).replace(',', ' '),
-        result.depth().isPresent() ? Integer.toString(result.depth().getAsInt()) : "-",
-        String.format(Locale.ROOT, "%.1f s", result.elapsed().toMillis() / 1000.0));
-  }
-
-  private static String found(CheckResult result) {
-    return result.expected() instanceof Expectation.Reaches && result.isAsExpected()
-        ? result.expected().toString()
-        : result.found().toString();
-  }
-
-  private static List<Integer> widths(List<List<String>> rows) {
-    List<Integer> widths = new ArrayList<>(Collections.nCopies(HEADINGS.size(), 0));
-    for (List<String> row : rows) {
-      for (int i = 0; i < row.size(); i++) {
-        widths.set(i, Math.max(widths.get(i), row.get(i).length()));
-      }
+  /// The checks with their expected results, for a reader who has not run them.
+  public static String list(List<Check> checks) {
+    CheckTable table = new CheckTable(checks);
+    List<Check> byDefault = Checks.select(Checks.Extent.DEFAULT);
+    StringBuilder text =
+        new StringBuilder(table.listLine(NAME, "expected", "runs with", "what it shows"));
+    for (Check check : checks) {
+      String option = check.set() == Check.Set.LONG ? "--all" : "--thorough";
+      text.append(
+          table.listLine(
+              check.configuration(),
+              word(check.expected()),
+              byDefault.contains(check) ? "default" : option,
+              Sources.summary(check.configuration())));
     }
-    return widths;
+    return text.toString();
   }
 
-  private static String line(List<String> row, List<Integer> widths) {
-    StringBuilder line = new StringBuilder();
-    for (int i = 0; i < row.size(); i++) {
-      String padding = " ".repeat(widths.get(i) - row.get(i).length());
-      line.append(i == 0 ? "" : "  ");
-      line.append(RIGHT.get(i) ? padding + row.get(i) : row.get(i) + padding);
-    }
-    return line.toString().stripTrailing();
+  public String heading() {
+    return line(NAME, "result", "states", "time", "what it shows");
   }
 
-  private static String complaint(CheckResult result) {
+  /// The line of a result. An unexpected result has shown nothing, so its line gives the reason in
+  /// place of the configuration's summary.
+  public String row(CheckResult result) {
+    Check check = result.check();
+    String states = String.format(Locale.ROOT, "%,d", result.distinctStates());
+    String time = String.format(Locale.ROOT, "%.1f s", result.elapsed().toMillis() / 1000.0);
+    String name = check.configuration();
     return switch (result.verdict()) {
-      case Verdict.AsExpected() -> "";
-      case Verdict.Unexpected(String why) -> result.configuration() + ": " + why;
+      case Verdict.AsExpected() ->
+          line(name, word(check.expected()), states, time, Sources.summary(name));
+      case Verdict.Unexpected(String why) -> line(name, "FAILED", states, time, why);
     };
   }
 
-  private static String count(List<CheckResult> results) {
-    long good = results.stream().filter(CheckResult::isAsExpected).count();
-    return good == results.size()
-        ? "all %d checks as expected".formatted(good)
-        : "%d of %d checks not as expected".formatted(results.size() - good, results.size());
+  /// A line that says whether all results were the expected ones, and names those that were not.
+  public static String conclusion(List<CheckResult> results) {
+    List<String> failed =
+        results.stream()
+            .filter(result -> !result.isAsExpected())
+            .map(result -> result.check().configuration())
+            .toList();
+    if (results.size() == 1) {
+      return failed.isEmpty()
+          ? "This is the expected result.\n"
+          : "This is not the expected result.\n";
+    }
+    return failed.isEmpty()
+        ? "All %d configurations gave the expected result.\n".formatted(results.size())
+        : "%d of %d configurations did not give the expected result: %s.\n"
+            .formatted(failed.size(), results.size(), String.join(", ", failed));
+  }
+
+  private static String word(Expectation expected) {
+    return switch (expected) {
+      case Expectation.Holds _ -> "holds";
+      case Expectation.Breaks _ -> "breaks";
+      case Expectation.Reaches _ -> "reaches";
+    };
+  }
+
+  private String line(String name, String result, String states, String time, String text) {
+    return "%s  %-7s %9s %7s  %s\n".formatted(padded(name), result, states, time, text);
+  }
+
+  private String listLine(String name, String expected, String option, String text) {
+    return "%s  %-8s  %-10s  %s\n".formatted(padded(name), expected, option, text);
+  }
+
+  private String padded(String name) {
+    return name + " ".repeat(nameWidth - name.length());
   }
 }

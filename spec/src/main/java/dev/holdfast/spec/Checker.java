@@ -1,10 +1,7 @@
 package dev.holdfast.spec;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,7 +26,7 @@ public final class Checker {
     this.pool = pool;
   }
 
-  /// Runs `checks`; the results are in the order of the checks.
+  /// Starts `checks` in their order, and returns the results in the same order.
   ///
   /// @throws InterruptedException if the caller is interrupted; all runs have then ended
   public static List<CheckResult> run(List<Check> checks, ProgressListener listener)
@@ -53,29 +50,17 @@ public final class Checker {
   private List<CheckResult> run(List<Check> checks, int lanes) throws InterruptedException {
     ExecutorService executor = Executors.newFixedThreadPool(lanes);
     try {
-      Map<Check, Future<CheckResult>> running = new HashMap<>();
-      for (Check check : longestFirst(checks)) {
-        running.put(check, executor.submit(() -> run(check)));
-      }
+      List<Future<CheckResult>> running =
+          checks.stream().map(check -> executor.submit(() -> run(check))).toList();
       List<CheckResult> results = new ArrayList<>();
-      for (Check check : checks) {
-        results.add(result(running.get(check)));
+      for (Future<CheckResult> future : running) {
+        results.add(result(future));
       }
       return List.copyOf(results);
     } finally {
       executor.shutdownNow();
       executor.close();
     }
-  }
-
-  /// Large checks first, then others that visit every state, so that no processor is idle at the
-  /// end.
-  private static List<Check> longestFirst(List<Check> checks) {
-    return checks.stream()
-        .sorted(
-            Comparator.comparing((Check check) -> check.set() == Check.Set.FAST)
-                .thenComparing(check -> !(check.expected() instanceof Expectation.Holds)))
-        .toList();
   }
 
   private static CheckResult result(Future<CheckResult> future) throws InterruptedException {
@@ -85,7 +70,7 @@ public final class Checker {
       if (e.getCause() instanceof RuntimeException problem) {
         throw problem;
       }
-      throw new CheckException("a check ended early", e.getCause());
+      throw new CheckException("A check stopped before it had a result.", e.getCause());
     }
   }
 
@@ -99,12 +84,8 @@ public final class Checker {
             states -> notify(() -> listener.progressed(check, states)));
     CheckResult result =
         new CheckResult(
-            check.module(),
-            check.configuration(),
-            check.expected(),
-            outcome.found(),
+            check,
             outcome.report().distinctStates(),
-            outcome.report().depth(),
             outcome.elapsed(),
             Judge.judge(check.expected(), outcome.found(), outcome.report()));
     notify(() -> listener.finished(result));

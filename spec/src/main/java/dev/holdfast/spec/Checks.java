@@ -3,18 +3,47 @@ package dev.holdfast.spec;
 import java.util.List;
 import java.util.Optional;
 
-/// The table of checks, `spec/models/checks.txt`.
+/// Selects checks from the table `spec/models/checks.txt`.
 public final class Checks {
 
   private Checks() {}
 
-  /// All checks but the long ones, in the order of the table.
-  public static List<Check> fast() {
-    return all().stream().filter(check -> check.set() != Check.Set.LONG).toList();
+  /// How many checks a run includes.
+  public enum Extent {
+    /// The checks of `spec/models/default.txt`, or the one that is named.
+    DEFAULT,
+    /// All checks but the long ones.
+    THOROUGH,
+    ALL
   }
 
+  /// All checks, in the order of the table.
   public static List<Check> all() {
-    return CheckList.read(Resources.checks());
+    return CheckList.read(Resources.table("checks.txt"));
+  }
+
+  public static List<Check> select(Extent extent) {
+    return switch (extent) {
+      case DEFAULT -> CheckList.select(all(), Resources.table("default.txt"));
+      case THOROUGH -> withoutLong(all());
+      case ALL -> all();
+    };
+  }
+
+  /// The checks for the name of a module or a configuration; empty if the name is unknown.
+  ///
+  /// Most modules have a configuration of the same name. By default such a name means the
+  /// configuration, and with a larger extent it means the module.
+  public static List<Check> select(Extent extent, String name) {
+    List<Check> matching = matching(name);
+    List<Check> named =
+        matching.stream().filter(check -> check.configuration().equals(name)).toList();
+    List<Check> shorter = withoutLong(matching);
+    return switch (extent) {
+      case DEFAULT -> named.isEmpty() ? shorter : named;
+      case THOROUGH -> shorter.isEmpty() ? named : shorter;
+      case ALL -> matching;
+    };
   }
 
   /// The checks of this module, or the one with this configuration; empty if there is none.
@@ -32,5 +61,9 @@ public final class Checks {
     return matching(moduleOrConfiguration).stream()
         .filter(check -> !(check.expected() instanceof Expectation.Holds))
         .findFirst();
+  }
+
+  private static List<Check> withoutLong(List<Check> checks) {
+    return checks.stream().filter(check -> check.set() != Check.Set.LONG).toList();
   }
 }

@@ -11,7 +11,7 @@ final class Diagnosis {
 
   private static final Pattern BROKEN =
       Pattern.compile("(?:Invariant|Action property) (\\w+) is violated");
-  private static final int LINES_TOLD = 8;
+  private static final int LINES_SHOWN = 8;
 
   private Diagnosis() {}
 
@@ -19,8 +19,8 @@ final class Diagnosis {
   static Finding of(TlcReport report, Configuration asked) {
     return switch (report.exitCode()) {
       case 0 -> held(report);
-      case 10 -> failed("an assumption of the module is false", report);
-      case 11 -> failed("a state has no next one", report);
+      case 10 -> failed("An assumption of the module is false", report);
+      case 11 -> failed("A state has no next state", report);
       case 12 ->
           broken(report, Message.INVARIANT_BROKEN, Breach.Kind.STATE)
               .or(() -> broken(report, Message.INVARIANT_BROKEN_INITIALLY, Breach.Kind.STATE))
@@ -30,9 +30,9 @@ final class Diagnosis {
               .or(() -> onlyProperty(report, Message.STEP_PROPERTY_BROKEN, Breach.Kind.STEP, asked))
               .or(() -> onlyProperty(report, Message.LIVENESS_BROKEN, Breach.Kind.LIVENESS, asked))
               .orElseGet(() -> unclear(report));
-      case 75, 76 -> failed("an expression cannot be evaluated", report);
-      case 150 -> new Finding.Failed("the module does not parse: " + complaints(report));
-      case 151 -> failed("the configuration does not fit the module", report);
+      case 75, 76 -> failed("An expression cannot be evaluated", report);
+      case 150 -> new Finding.Failed("The module does not parse: " + complaints(report));
+      case 151 -> failed("The configuration does not fit the module", report);
       default -> unclear(report);
     };
   }
@@ -63,7 +63,7 @@ final class Diagnosis {
         asked.properties().size() == 1
             ? new Finding.Broke(new Breach(kind, asked.properties().getFirst()))
             : new Finding.Failed(
-                "one of %s is broken, and TLC does not say which; ask for one at a time"
+                "One of %s is broken, but TLC does not report which. Check them one at a time."
                     .formatted(String.join(", ", asked.properties()))));
   }
 
@@ -90,8 +90,8 @@ final class Diagnosis {
                 !line.startsWith("Parsing file ") && !line.startsWith("Semantic processing "))
             .filter(line ->
                 !line.startsWith("Starting SANY") && !line.equals("Residual stack trace follows:"))
-            .limit(LINES_TOLD)
+            .limit(LINES_SHOWN)
             .toList();
-    return lines.isEmpty() ? "it said nothing" : String.join(" ", lines);
+    return lines.isEmpty() ? "It printed nothing else." : String.join(" ", lines);
   }
 }

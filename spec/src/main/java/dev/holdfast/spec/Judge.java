@@ -16,7 +16,8 @@ final class Judge {
       case Expectation.Holds(SortedSet<String> never) ->
           found instanceof Finding.Held
               ? actions(never, report)
-              : new Verdict.Unexpected("had to hold, but TLC %s".formatted(found));
+              : new Verdict.Unexpected(
+                  "All properties must hold, but the model %s.".formatted(found));
       case Expectation.Breaks(Breach breach) -> broken(breach, found);
       case Expectation.Reaches(String property) ->
           broken(new Breach(Breach.Kind.STATE, property), found);
@@ -29,9 +30,9 @@ final class Judge {
     }
     return new Verdict.Unexpected(
         found instanceof Finding.Held
-            ? "%s had to break, but TLC visited every state and it holds"
+            ? "TLC must find a counterexample to %s, but it holds in every state."
                 .formatted(breach.property())
-            : "had to be: %s; but TLC found: %s".formatted(breach, found));
+            : "The expected result is that the model %s, but it %s.".formatted(breach, found));
   }
 
   /// A model without steps keeps every property, so a check that holds must also have taken the
@@ -41,7 +42,7 @@ final class Judge {
     SortedSet<String> taken = new TreeSet<>();
     report.actions().forEach((action, times) -> (times == 0 ? idle : taken).add(action));
     if (taken.isEmpty()) {
-      return new Verdict.Unexpected("TLC did not say which actions were taken");
+      return new Verdict.Unexpected("TLC did not report which actions were taken.");
     }
     if (idle.equals(never)) {
       return new Verdict.AsExpected();
@@ -49,13 +50,16 @@ final class Judge {
     idle.removeAll(never);
     if (!idle.isEmpty()) {
       return new Verdict.Unexpected(
-          "never taken: %s; the model says nothing about that".formatted(String.join(", ", idle)));
+          "The model never takes these actions, so it does not check them: %s."
+              .formatted(String.join(", ", idle)));
     }
     SortedSet<String> surprising = new TreeSet<>(never);
     surprising.removeIf(action -> !taken.contains(action));
     return new Verdict.Unexpected(
         surprising.isEmpty()
-            ? "the table names actions that the module does not have: " + String.join(", ", never)
-            : "must never be taken, but was: " + String.join(", ", surprising));
+            ? "checks.txt names actions that the module does not have: %s."
+                .formatted(String.join(", ", never))
+            : "The model takes actions that checks.txt lists as never taken: %s."
+                .formatted(String.join(", ", surprising)));
   }
 }

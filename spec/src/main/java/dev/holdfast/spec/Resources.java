@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// Reads resources of the jar: TLA+ modules, models, and the table of checks.
+/// Reads resources of the jar: TLA+ modules, models, and the tables of checks.
 final class Resources {
 
   private Resources() {}
@@ -18,9 +18,10 @@ final class Resources {
     return text("models/" + name + ".cfg");
   }
 
-  static String checks() {
-    return text("models/checks.txt")
-        .orElseThrow(() -> new CheckException("models/checks.txt is missing from the jar"));
+  /// @param file `checks.txt` or `default.txt`
+  static String table(String file) {
+    return text("models/" + file)
+        .orElseThrow(() -> new CheckException("models/" + file + " is missing from the jar."));
   }
 
   private static Optional<String> text(String path) {
@@ -29,7 +30,7 @@ final class Resources {
           ? Optional.empty()
           : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new CheckException("cannot read " + path, e);
+      throw new CheckException("Cannot read " + path + " from the jar.", e);
     }
   }
 }

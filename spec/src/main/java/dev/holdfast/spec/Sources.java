@@ -3,6 +3,7 @@ package dev.holdfast.spec;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads the comments in modules and models.
 public final class Sources {
@@ -11,21 +12,29 @@ public final class Sources {
 
   private Sources() {}
 
-  /// The comment at the head of a model.
+  /// The first line of a configuration's comment: one sentence that says what it shows.
+  public static String summary(String configuration) {
+    return head(configuration).findFirst().orElse("");
+  }
+
+  /// The whole comment at the head of a configuration.
   public static String about(String configuration) {
+    return head(configuration).collect(Collectors.joining(" "));
+  }
+
+  private static Stream<String> head(String configuration) {
     return Resources.model(configuration)
         .orElse("")
         .lines()
         .takeWhile(line -> line.startsWith("\\* "))
-        .map(line -> line.substring(2).strip())
-        .collect(Collectors.joining(" "));
+        .map(line -> line.substring(2).strip());
   }
 
   /// The comment above a definition in `module` or a related module; empty if there is none.
   public static String comment(String module, String definition) {
     Pattern commented =
         Pattern.compile(
-            COMMENT_LINES + Pattern.quote(definition) + "(?:\\(.*\\))? ==", Pattern.MULTILINE);
+            COMMENT_LINES + Pattern.quote(definition) + "(?:\\(.*\\))? +==", Pattern.MULTILINE);
     return ModuleFamily.of(module).stream()
         .flatMap(family -> family.sources().values().stream())
         .map(commented::matcher)

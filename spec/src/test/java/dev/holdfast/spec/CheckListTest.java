@@ -35,14 +35,26 @@ class CheckListTest {
 
   @Test
   void reportsABadLineWithItsReason() {
-    assertProblem("fast Some", "line 1: a check is a set, a configuration and an expectation");
-    assertProblem("\nslow Some holds", "line 2: the set is fast, large or long, not slow");
+    assertProblem("fast Some", "line 1: a line needs a set, a configuration and an expectation");
+    assertProblem("\nslow Some holds", "line 2: the set must be fast, large or long, not slow");
     assertProblem("fast Some wins", "line 1: unknown expectation wins");
-    assertProblem("fast Some breaks-state", "line 1: after breaks-state comes one property");
+    assertProblem(
+        "fast Some breaks-state", "line 1: breaks-state must be followed by one property");
     assertProblem(
         "fast Some holds always",
-        "line 1: after holds comes nothing, or never and the actions never taken");
-    assertProblem("fast Some holds\nlong Some holds", "line 2: Some stands in the table twice");
+        "line 1: holds can only be followed by never and the names of actions");
+    assertProblem("fast Some holds\nlong Some holds", "line 2: Some is listed twice");
+  }
+
+  @Test
+  void selectsChecksInTheOrderOfTheirNamesAndRefusesAnUnknownName() {
+    List<Check> checks = CheckList.read("fast A holds\nfast B holds\nfast C holds");
+
+    assertThat(CheckList.select(checks, "# a comment\nC\n\nA\n"))
+        .extracting(Check::configuration)
+        .containsExactly("C", "A");
+    assertThatThrownBy(() -> CheckList.select(checks, "A\nD"))
+        .hasMessage("models/default.txt names D, which is not in models/checks.txt.");
   }
 
   private static void assertProblem(String table, String problem) {

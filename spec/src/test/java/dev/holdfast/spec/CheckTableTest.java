@@ -4,59 +4,51 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class CheckTableTest {
 
-  private static final Breach EMPTY = new Breach(Breach.Kind.STATE, "NeverEmpty");
+  private static final CheckResult HELD =
+      new CheckResult(
+          check("Planners"), 1_234_567, Duration.ofMillis(9_876), new Verdict.AsExpected());
 
   @Test
-  void printsResultsInColumnsWithTheirCount() {
-    assertThat(CheckTable.render(List.of(held(), broken(new Verdict.AsExpected()))))
+  void printsOneLineForEachResultWithWhatItShows() {
+    assertThat(CheckTable.render(List.of(HELD, fence(new Verdict.AsExpected()))))
         .isEqualTo(
             """
-            module    configuration   expected           found              distinct states  depth   time
-            Store     Store           holds              holds                    1 234 567     21  9.9 s
-            Incident  Incident_empty  breaks NeverEmpty  breaks NeverEmpty               12      -  0.5 s
+            configuration        result     states    time  what it shows
+            Planners             holds   1,234,567   9.9 s  No zone loses its planner without an alert.
+            AnyCaller_bug_fence  breaks         12   0.5 s  Without the fence, an older plan replaces a newer one.
 
-            all 2 checks as expected
+            All 2 configurations gave the expected result.
             """);
   }
 
   @Test
-  void explainsAnUnexpectedResult() {
-    assertThat(CheckTable.render(List.of(held(), broken(new Verdict.Unexpected("had to hold")))))
+  void givesTheReasonOfAnUnexpectedResultAndClaimsNothing() {
+    assertThat(CheckTable.render(List.of(HELD, fence(new Verdict.Unexpected("It holds.")))))
         .endsWith(
             """
+            AnyCaller_bug_fence  FAILED         12   0.5 s  It holds.
 
-            Incident_empty: had to hold
-            1 of 2 checks not as expected
+            1 of 2 configurations did not give the expected result: AnyCaller_bug_fence.
             """);
   }
 
-  private static CheckResult held() {
-    return new CheckResult(
-        "Store",
-        "Store",
-        new Expectation.Holds(new TreeSet<>()),
-        new Finding.Held(),
-        1_234_567,
-        OptionalInt.of(21),
-        Duration.ofMillis(9_876),
-        new Verdict.AsExpected());
+  @Test
+  void listsWhichRunIncludesEachConfiguration() {
+    assertThat(CheckTable.list(Checks.matching("Incident")))
+        .containsPattern("Incident_empty +breaks +default +In the protocol of 2025")
+        .containsPattern("Incident_spare_live +holds +--thorough +A clean-up")
+        .containsPattern("Incident_compare_long +holds +--all +Comparing");
   }
 
-  private static CheckResult broken(Verdict verdict) {
-    return new CheckResult(
-        "Incident",
-        "Incident_empty",
-        new Expectation.Breaks(EMPTY),
-        new Finding.Broke(EMPTY),
-        12,
-        OptionalInt.empty(),
-        Duration.ofMillis(512),
-        verdict);
+  private static CheckResult fence(Verdict verdict) {
+    return new CheckResult(check("AnyCaller_bug_fence"), 12, Duration.ofMillis(512), verdict);
+  }
+
+  private static Check check(String configuration) {
+    return Checks.select(Checks.Extent.DEFAULT, configuration).getFirst();
   }
 }

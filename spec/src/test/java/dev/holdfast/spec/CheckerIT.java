@@ -30,20 +30,20 @@ class CheckerIT {
   }
 
   @Test
-  void reportsStatesDepthAndTimeOfAModelThatHolds() throws Exception {
+  void reportsStatesAndTimeOfAModelThatHolds() throws Exception {
     CheckResult result = run("Counter", HOLDS);
     assertThat(result.verdict()).isEqualTo(new Verdict.AsExpected());
     assertThat(result.distinctStates()).isEqualTo(4);
-    assertThat(result.depth()).hasValue(4);
     assertThat(result.elapsed()).isPositive();
   }
 
   @Test
   void aBrokenInvariantIsAsExpectedOnlyUnderItsOwnName() throws Exception {
     assertThat(run("Counter_small", breaks(Breach.Kind.STATE, "Small")).isAsExpected()).isTrue();
-    assertThat(why(run("Counter_small", HOLDS))).isEqualTo("had to hold, but TLC breaks Small");
+    assertThat(why(run("Counter_small", HOLDS)))
+        .isEqualTo("All properties must hold, but the model breaks Small.");
     assertThat(why(run("Counter_small", breaks(Breach.Kind.STATE, "Bounded"))))
-        .isEqualTo("the configuration does not ask for Bounded, so nothing could break it");
+        .isEqualTo("The configuration does not check Bounded, so TLC cannot find it broken.");
   }
 
   @Test
@@ -52,7 +52,9 @@ class CheckerIT {
     assertThat(run("Counter_live", breaks(Breach.Kind.LIVENESS, "GetsBeyond")).isAsExpected())
         .isTrue();
     assertThat(why(run("Counter_live", breaks(Breach.Kind.STATE, "GetsBeyond"))))
-        .isEqualTo("had to be: breaks GetsBeyond; but TLC found: breaks GetsBeyond for ever");
+        .isEqualTo(
+            "The expected result is that the model breaks GetsBeyond, but it breaks GetsBeyond for"
+                + " ever.");
   }
 
   @Test
@@ -60,78 +62,78 @@ class CheckerIT {
     assertThat(run("Counter_refines", breaks(Breach.Kind.STEP, "RefinesEven")).isAsExpected())
         .isTrue();
     assertThat(why(run("Counter_refines", HOLDS)))
-        .isEqualTo("had to hold, but TLC breaks RefinesEven by a step");
+        .isEqualTo("All properties must hold, but the model breaks RefinesEven by a step.");
   }
 
   @Test
   void aModelThatHoldsWhereABreachWasExpectedFails() throws Exception {
     assertThat(why(run("Counter", breaks(Breach.Kind.STATE, "Bounded"))))
-        .isEqualTo("Bounded had to break, but TLC visited every state and it holds");
+        .isEqualTo("TLC must find a counterexample to Bounded, but it holds in every state.");
   }
 
   @Test
   void anActionThatIsNeverTakenFails() throws Exception {
     assertThat(why(run("Counter_idle", HOLDS)))
-        .isEqualTo("never taken: Never; the model says nothing about that");
+        .isEqualTo("The model never takes these actions, so it does not check them: Never.");
     assertThat(run("Counter_idle", holds("Never")).isAsExpected()).isTrue();
   }
 
   @Test
   void anActionThatIsTakenButListedAsNeverTakenFails() throws Exception {
     assertThat(why(run("Counter_idle", holds("Never", "Up"))))
-        .isEqualTo("must never be taken, but was: Up");
+        .isEqualTo("The model takes actions that checks.txt lists as never taken: Up.");
     assertThat(why(run("Counter", holds("Down"))))
-        .isEqualTo("the table names actions that the module does not have: Down");
+        .isEqualTo("checks.txt names actions that the module does not have: Down.");
   }
 
   @Test
   void aModuleThatDoesNotParseFails() throws Exception {
     assertThat(why(run("Unfinished", HOLDS)))
-        .startsWith("the module does not parse: ***Parse Error***")
+        .startsWith("The module does not parse: ***Parse Error***")
         .contains("at line 6, column 1");
   }
 
   @Test
   void aConfigurationThatDoesNotFitItsModuleFails() throws Exception {
     assertThat(why(run("Counter_misspelt", HOLDS)))
-        .isEqualTo(
-            "the configuration gives a value to Mx, a constant that Counter does not declare");
+        .isEqualTo("The configuration sets the constant Mx, which Counter does not declare.");
     assertThat(why(run("Counter_unset", HOLDS)))
         .isEqualTo(
-            "the configuration does not fit the module: The constant parameter Max is not"
+            "The configuration does not fit the module: The constant parameter Max is not"
                 + " assigned a value by the configuration file.");
     assertThat(why(run("Counter_nameless", HOLDS)))
         .isEqualTo(
-            "the configuration does not fit the module: The invariant Bonded specified in the"
+            "The configuration does not fit the module: The invariant Bonded specified in the"
                 + " configuration file is not defined in the specification.");
   }
 
   @Test
   void anInvalidExpressionOrAssumptionFails() throws Exception {
     assertThat(why(run("Counter_senseless", HOLDS)))
-        .startsWith("an expression cannot be evaluated: Attempted to select field");
+        .startsWith("An expression cannot be evaluated: Attempted to select field");
     assertThat(why(run("Counter_assumed", HOLDS)))
-        .startsWith("an assumption of the module is false: Assumption line");
+        .startsWith("An assumption of the module is false: Assumption line");
   }
 
   @Test
   void aDeadlockFailsIfTheConfigurationChecksForIt() throws Exception {
     assertThat(why(run("Counter_stuck", HOLDS)))
-        .isEqualTo("a state has no next one: Deadlock reached.");
+        .isEqualTo("A state has no next state: Deadlock reached.");
   }
 
   @Test
   void brokenLivenessThatCannotBeNamedFails() throws Exception {
     assertThat(why(run("Counter_two_live", breaks(Breach.Kind.LIVENESS, "GetsBeyond"))))
         .isEqualTo(
-            "one of GetsHigh, GetsBeyond is broken, and TLC does not say which; ask for one at a"
-                + " time");
+            "One of GetsHigh, GetsBeyond is broken, but TLC does not report which. Check them one"
+                + " at a time.");
   }
 
   @Test
   void aMissingModuleOrConfigurationFails() throws Exception {
-    assertThat(why(run("Nothing", HOLDS))).isEqualTo("there is no Nothing.tla");
-    assertThat(why(run("Counter_nothing", HOLDS))).isEqualTo("there is no Counter_nothing.cfg");
+    assertThat(why(run("Nothing", HOLDS))).isEqualTo("There is no file Nothing.tla.");
+    assertThat(why(run("Counter_nothing", HOLDS)))
+        .isEqualTo("There is no file Counter_nothing.cfg.");
   }
 
   @Test
@@ -148,11 +150,11 @@ class CheckerIT {
 
               @Override
               public void finished(CheckResult result) {
-                received.add("finished " + result.configuration());
+                received.add("finished " + result.check().configuration());
               }
             });
     assertThat(results)
-        .extracting(CheckResult::configuration)
+        .extracting(result -> result.check().configuration())
         .containsExactly("Counter", "Counter_idle");
     assertThat(received)
         .containsExactlyInAnyOrder(

@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.spec.Checks.Extent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,16 +25,27 @@ class ChecksTest {
   }
 
   @Test
-  void everyModelStartsWithAComment() throws IOException {
+  void everyModelStartsWithASentenceThatFitsOnOneLine() throws IOException {
     for (String model : models()) {
-      assertThat(Resources.model(model).orElseThrow()).as(model).startsWith("\\* ");
+      assertThat(Sources.summary(model)).as(model).matches("[A-Z].{15,78}\\.");
+    }
+  }
+
+  @Test
+  void everyPropertyOfACounterexampleHasACommentToPrint() {
+    for (Check check : Checks.all()) {
+      if (check.expected() instanceof Expectation.Breaks(Breach breach)) {
+        assertThat(Sources.comment(check.module(), breach.property()))
+            .as("the comment of %s in %s", breach.property(), check.module())
+            .isNotEmpty();
+      }
     }
   }
 
   @Test
   void everyRuleHasAModelThatBreaksWithoutIt() {
     String broken =
-        Checks.fast().stream()
+        Checks.select(Extent.THOROUGH).stream()
             .filter(check -> check.configuration().contains("_bug_"))
             .filter(check -> check.expected() instanceof Expectation.Breaks)
             .map(check -> Resources.model(check.configuration()).orElseThrow())
@@ -87,6 +99,44 @@ class ChecksTest {
     assertThat(Checks.counterexample("Incident").orElseThrow().configuration())
         .isEqualTo("Incident_wedge");
     assertThat(Checks.counterexample("Incident_compare")).isEmpty();
+  }
+
+  @Test
+  void theDefaultChecksShowTheIncidentAndItsRepair() {
+    assertThat(Checks.select(Extent.DEFAULT))
+        .noneMatch(check -> check.set() == Check.Set.LONG)
+        .extracting(Check::configuration)
+        .doesNotHaveDuplicates()
+        .contains(
+            "Incident_empty",
+            "Incident_wedge",
+            "PlanEnactCleanUp",
+            "PlanEnactCleanUp_bug_one_step");
+  }
+
+  @Test
+  void theNameOfAConfigurationSelectsOnlyThatOne() {
+    assertThat(Checks.all())
+        .filteredOn(check -> check.module().equals("PlanEnactCleanUp"))
+        .allSatisfy(check ->
+            assertThat(Checks.select(Extent.DEFAULT, check.configuration()))
+                .containsExactly(check));
+  }
+
+  @Test
+  void theNameOfAModuleSelectsItsLongChecksOnlyOnRequest() {
+    assertThat(names(Extent.DEFAULT, "Incident"))
+        .contains("Incident_empty", "Incident_compare")
+        .doesNotContain("Incident_compare_long");
+    assertThat(names(Extent.THOROUGH, "Velocity"))
+        .contains("Velocity", "Velocity_bug_undo_passes")
+        .doesNotContain("Velocity_long", "VelocityInduction");
+    assertThat(names(Extent.ALL, "Velocity")).contains("Velocity", "Velocity_long");
+    assertThat(names(Extent.THOROUGH, "Velocity_long")).containsExactly("Velocity_long");
+  }
+
+  private static List<String> names(Extent extent, String name) {
+    return Checks.select(extent, name).stream().map(Check::configuration).toList();
   }
 
   private static List<String> models() throws IOException {

@@ -3,8 +3,8 @@ package dev.holdfast.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,32 +12,44 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every large check has its expected result, and those that take long report their progress.
+/// The large checks that [DefaultSetIT] leaves out have their expected results, and report their
+/// progress.
 class LargeSetIT {
 
-  private static final Path REPORT = Path.of("target", "checks-large.txt");
-  private static final String LONGEST = "AnyCaller";
-  private static final Predicate<Check> LARGE = check -> check.set() == Check.Set.LARGE;
-  private static final Predicate<Check> OF_CONSENSUS = check -> check.module().equals("Consensus");
-
-  @TestFactory
-  @Tag("thorough")
-  Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
-      throws InterruptedException, IOException {
-    Set<String> reported = new HashSet<>();
-    Stream<DynamicTest> tests =
-        FastSetIT.run(LARGE.and(OF_CONSENSUS.negate()), addingTo(reported), REPORT);
-    assertThat(reported).as("checks that reported progress").contains(LONGEST);
-    return tests;
-  }
+  private static final Predicate<String> CONSENSUS = "Consensus"::equals;
+  private static final Predicate<String> STORE = Set.of("PlanEnactCleanUp", "AnyCaller")::contains;
 
   @TestFactory
   @Tag("long")
   @Tag("part-1")
   Stream<DynamicTest> everyLargeCheckOfTheConsensusIsAsExpected()
       throws InterruptedException, IOException {
-    return FastSetIT.run(
-        LARGE.and(OF_CONSENSUS), ProgressListener.NONE, Path.of("target", "checks-consensus.txt"));
+    return DefaultSetIT.run(large(CONSENSUS), ProgressListener.NONE, "checks-consensus.txt");
+  }
+
+  @TestFactory
+  @Tag("long")
+  @Tag("part-2")
+  Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
+      throws InterruptedException, IOException {
+    Set<String> reported = new HashSet<>();
+    Stream<DynamicTest> tests =
+        DefaultSetIT.run(large(STORE), addingTo(reported), "checks-store.txt");
+    assertThat(reported).as("checks that reported progress").contains("AnyCaller");
+    return tests;
+  }
+
+  @TestFactory
+  @Tag("long")
+  @Tag("part-5")
+  Stream<DynamicTest> everyOtherLargeCheckIsAsExpected() throws InterruptedException, IOException {
+    return DefaultSetIT.run(
+        large(CONSENSUS.or(STORE).negate()), ProgressListener.NONE, "checks-large.txt");
+  }
+
+  private static List<Check> large(Predicate<String> module) {
+    return DefaultSetIT.others(
+        check -> check.set() == Check.Set.LARGE && module.test(check.module()));
   }
 
   private static ProgressListener addingTo(Set<String> configurations) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The fast checks in larger bounds, as far as they take a minute or two.
 @Tag("long")
-@Tag("part-4")
+@Tag("part-3")
 class LargerModelsIT {
 
   @ParameterizedTest

@@ -32,7 +32,8 @@ public final class CounterexampleFinder {
     return switch (outcome.found()) {
       case Finding.Held() ->
           new CounterexampleText.Missing(
-              "no counterexample: %s holds".formatted(check.configuration()));
+              "%s has no counterexample, because all its properties hold."
+                  .formatted(check.configuration()));
       case Finding.Failed(String problem) -> new CounterexampleText.Missing(problem);
       case Finding.Broke(Breach breach) -> find(check, breach, TraceReader.read(outcome.report()));
     };
@@ -51,16 +52,18 @@ public final class CounterexampleFinder {
   private static String forEver(Trace.Ending ending) {
     return switch (ending) {
       case Trace.Ending.Stops() -> "";
-      case Trace.Ending.Stays() -> "From here on nothing more can happen. ";
+      case Trace.Ending.Stays() -> "The run stays in this state for ever. ";
       case Trace.Ending.Returns(int state) ->
-          "From here on, steps %d and after repeat for ever. ".formatted(state);
+          "The steps from %d on repeat for ever. ".formatted(state);
     };
   }
 
   private static String verdict(Check check, Breach breach) {
     String why = Sources.comment(check.module(), breach.property());
-    return check.expected() instanceof Expectation.Reaches
-        ? "Reached: " + why
-        : "Broken: %s. %s".formatted(breach.property(), why);
+    String verdict =
+        check.expected() instanceof Expectation.Reaches
+            ? "Reached: " + (why.isEmpty() ? Sources.summary(check.configuration()) : why)
+            : "Broken: %s. %s".formatted(breach.property(), why);
+    return verdict.strip();
   }
 }

@@ -21,7 +21,7 @@ public sealed interface CounterexampleText {
 
     /// The whole text, for a terminal.
     public String text() {
-      StringBuilder text = new StringBuilder(configuration + ". " + about + "\n\n");
+      StringBuilder text = new StringBuilder(configuration + ": " + about + "\n\n");
       int number = 1;
       for (Step step : steps) {
         text.append("%3d. %s%n".formatted(number++, named(step)));
@@ -30,10 +30,12 @@ public sealed interface CounterexampleText {
       return text.append('\n').append(ending).append('\n').toString();
     }
 
-    /// The action with the comment above its definition, if it has one.
+    /// The action with the first sentence of its comment, which says what happens in the step.
     private String named(Step step) {
       String comment = Sources.comment(module, step.action());
-      return comment.isEmpty() ? step.action() : step.action() + ". " + comment;
+      int end = comment.indexOf(". ");
+      String sentence = end < 0 ? comment : comment.substring(0, end + 1);
+      return (step.action() + ". " + sentence).strip();
     }
   }
 

@@ -20,7 +20,7 @@ public final class TraceCheck {
     List<Section> sections = TraceReader.read(file);
     if (sections.stream().allMatch(section -> section.events().isEmpty())) {
       throw new CheckException(
-          "%s holds no whole event, so there is nothing to explain; it ends %s"
+          "%s holds no whole event, so there is nothing to explain. It ends %s."
               .formatted(file, sections.getLast().ending()));
     }
     for (Section section : sections) {
@@ -52,9 +52,12 @@ public final class TraceCheck {
   private static int explained(TlcReport report) {
     String complaint = TraceRun.complaint(report);
     if (!complaint.isEmpty()) {
-      throw new CheckException("the trace cannot be put to TLC: " + complaint);
+      throw new CheckException("TLC cannot check the trace. " + complaint);
     }
-    return report.depth().orElseThrow(() -> new CheckException("TLC did not say how far it came"))
+    return report
+            .depth()
+            .orElseThrow(
+                () -> new CheckException("TLC did not report how many events it explained."))
         - 1;
   }
 }

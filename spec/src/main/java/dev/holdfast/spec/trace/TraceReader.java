@@ -67,14 +67,16 @@ final class TraceReader {
       } else if (line == 1) {
         throw noTrace("line 1 is no record");
       } else if (next == null) {
-        finish("line %d breaks off: the node was killed, or the file was cut".formatted(line));
+        finish(
+            "where line %d breaks off, because the node was killed or the file was cut"
+                .formatted(line));
       } else {
         throw new CheckException(
             "line %d of %s is no whole record, and more lines follow: the file is damaged"
                 .formatted(line, file));
       }
     }
-    finish("without a last record: the node runs on, was killed, or the file was cut");
+    finish("without a last record, because the node still runs or was killed, or the file was cut");
   }
 
   private static Optional<JsonObject> parse(String text) {
@@ -93,7 +95,8 @@ final class TraceReader {
     switch (record.text("record")) {
       case "start" -> begin(record);
       case "event" -> addEvent(record);
-      case "end" -> finish("%s (its last record says so)".formatted(record.text("reason")));
+      case "end" ->
+          finish("with a last record that gives the reason '%s'".formatted(record.text("reason")));
       default -> throw record.problem("'%s' is no record".formatted(record.text("record")));
     }
   }
@@ -105,7 +108,7 @@ final class TraceReader {
           "%s is a trace of format %d, and this software reads format %d; check it with the release that wrote it"
               .formatted(file, format, FORMAT));
     }
-    finish("the node began anew");
+    finish("where the node started again");
     start = Optional.of(record);
   }
 

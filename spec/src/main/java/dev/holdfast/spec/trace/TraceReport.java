@@ -48,7 +48,8 @@ public record TraceReport(List<SectionReport> sections) {
     StringBuilder text = new StringBuilder();
     for (SectionReport section : sections) {
       text.append(
-          "From log index %d: %d events about %d endpoints, %d of them distinct; ended %s%n"
+          ("The section from log index %d has %d events about %d endpoints, %d of them distinct."
+                  + " It ends %s.%n")
               .formatted(
                   section.index(),
                   section.events(),

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every step of the specification is one of the state machine, and the state machine has no
@@ -29,6 +30,7 @@ class GraphEqualityIT {
   private static final long LEAST_STORED = 10_000;
 
   @Test
+  @Tag("thorough")
   void specAndMachineTakeTheSameSteps() throws IOException {
     StorageSample storage = new StorageSample();
     Tally total = compare(configurations(), storage, REPORT);
@@ -67,9 +69,10 @@ class GraphEqualityIT {
     return total;
   }
 
+  /// `-Dholdfast.conformance` selects another configuration of `Commands`.
   @Test
   void comparesAllStatesThatTlcFinds() throws InterruptedException {
-    String configuration = "Commands_small";
+    String configuration = System.getProperty("holdfast.conformance", Mutation.SMALL);
     List<CheckResult> results = Checker.run(Checks.matching(configuration), ProgressListener.NONE);
     Comparison.Result compared = Comparison.of(configuration, JavaMachine::new);
     assertThat(results).hasSize(1).allMatch(CheckResult::isAsExpected);
@@ -78,10 +81,6 @@ class GraphEqualityIT {
   }
 
   private static List<String> configurations() {
-    String asked = System.getProperty("holdfast.conformance", "");
-    if (!asked.isEmpty()) {
-      return List.of(asked.split(","));
-    }
     List<String> models = new ArrayList<>(Mutation.SMALL_MODELS);
     models.add("Commands_limits");
     return models;

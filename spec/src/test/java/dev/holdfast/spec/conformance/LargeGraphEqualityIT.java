@@ -14,17 +14,23 @@ class LargeGraphEqualityIT {
 
   @Test
   @Tag("long")
-  @Tag("part-6")
+  @Tag("part-8")
   void specAndMachineAgreeInLargerBounds() throws IOException {
     compare(50_000, "Commands_guards", "Commands_claims", "Commands_history");
   }
 
-  /// As many commands again, and more.
   @Test
   @Tag("long")
   @Tag("part-4")
-  void specAndMachineAgreeInTheLargestBounds() throws IOException {
-    compare(85_000, "Commands_freeze", "Commands_overrides");
+  void specAndMachineAgreeOnFreezesOfTwoEndpoints() throws IOException {
+    compare(30_000, "Commands_freeze");
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("part-7")
+  void specAndMachineAgreeOnOverridesInThreeGenerations() throws IOException {
+    compare(30_000, "Commands_overrides");
   }
 
   private static void compare(long leastStates, String... models) throws IOException {

@@ -28,31 +28,33 @@ class CounterexampleIT {
   @Test
   void showsTheChangesOfEachStepAndTheBrokenProperty() throws Exception {
     assertThat(find("PlanEnactCleanUp_bug_one_step").text())
-        .startsWith("PlanEnactCleanUp_bug_one_step. Comparing and writing are two steps")
-        .contains("  1. OpenPlan. The number comes first, before the planner looks at the world")
+        .startsWith("PlanEnactCleanUp_bug_one_step: If comparing and writing are two steps")
+        .contains("  1. OpenPlan. A planner opens a plan and gets the next generation.\n")
         .contains("       lastGeneration 0 → 1\n")
         .endsWith(
-            "Broken: ForwardOnly. Promise 1. Nothing older than what was ever live at an endpoint"
-                + " is live there, not even after the endpoint or its zone was deleted.\n");
+            "Broken: ForwardOnly. Promise 1 is that an endpoint never goes back to an older"
+                + " generation, even after the endpoint or its zone was deleted.\n");
   }
 
   @Test
   void showsWhereAnEndlessCounterexampleRepeats() throws Exception {
     assertThat(find("Incident_wedge_recovery").ending())
-        .containsPattern("From here on, steps \\d+ and after repeat for ever. Broken: Recovers.");
+        .containsPattern("The steps from \\d+ on repeat for ever. Broken: Recovers.");
   }
 
   @Test
   void reportsAnIntendedStateAsReached() throws Exception {
     assertThat(find("PlanEnactCleanUp_reach_late").ending())
-        .isEqualTo("Reached: An enactor about to write an older plan over a newer one.");
+        .isEqualTo("Reached: An enactor is about to write an older plan over a newer one.");
   }
 
   @Test
   void aModelThatHoldsHasNoCounterexample() throws Exception {
     var check = Checks.matching("Incident_compare").getFirst();
     assertThat(CounterexampleFinder.find(check, POOL, states -> {}))
-        .isEqualTo(new CounterexampleText.Missing("no counterexample: Incident_compare holds"));
+        .isEqualTo(
+            new CounterexampleText.Missing(
+                "Incident_compare has no counterexample, because all its properties hold."));
   }
 
   private static CounterexampleText.Found find(String name) throws InterruptedException {

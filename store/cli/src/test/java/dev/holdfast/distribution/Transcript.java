@@ -14,8 +14,8 @@ record Transcript(String command, String output) {
   private static final Pattern ENTRY =
       Pattern.compile("(?m)^\\$ ((?:.*\\\\\n)*.*)\n((?:(?!\\$ ).*\n)*)");
 
-  /// What differs from run to run: generations, times of day, durations, and the model checker's
-  /// figures at the end of a row.
+  /// What differs from run to run: generations, times of day, durations, and the times in the model
+  /// checker's table.
   private static final Pattern VARYING =
       Pattern.compile(
           String.join(
@@ -23,7 +23,7 @@ record Transcript(String command, String output) {
               "(?<=[Pp]lan |generation |enact |\"generation\": \")\\d+",
               "\\d\\d:\\d\\d(?= UTC)",
               "(?<=after )[\\d.]+(?= s)",
-              "(?<=holds|NeverEmpty) [\\d. ]+(?= s\n)"));
+              "(?<= )\\d+\\.\\d(?= s  )"));
 
   private static final Pattern GAP = Pattern.compile("\\.\\.\\.|" + VARYING.pattern());
 

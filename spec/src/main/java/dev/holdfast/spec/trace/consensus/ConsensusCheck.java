@@ -31,7 +31,7 @@ public final class ConsensusCheck {
     Facts facts = Facts.of(files);
     List<NodeSteps> nodes = files.stream().map(file -> NodeSteps.of(file, facts)).toList();
     if (nodes.stream().allMatch(node -> node.steps().isEmpty())) {
-      throw new CheckException("the nodes recorded their starts and no step after them");
+      throw new CheckException("The nodes recorded their starts and no step after them.");
     }
     String data = ClusterModule.text(files, nodes, facts);
     TlcReport report = run(data, 0);
@@ -47,7 +47,7 @@ public final class ConsensusCheck {
     long names = files.stream().map(NodeFile::node).distinct().count();
     if (names < files.size()) {
       throw new CheckException(
-          "two files are of the same node; name one file of each node: "
+          "Two files belong to the same node. Name one file of each node: "
               + files.stream().map(file -> file.node() + " in " + file.path()).toList());
     }
   }
@@ -56,12 +56,14 @@ public final class ConsensusCheck {
     TlcReport report = TraceRun.of(MODULE, DATA, data, tellAt);
     String complaint = TraceRun.complaint(report);
     if (!complaint.isEmpty()) {
-      throw new CheckException("the records cannot be put to TLC: " + complaint);
+      throw new CheckException("TLC cannot check the records. " + complaint);
     }
     return report;
   }
 
   private static int depth(TlcReport report) {
-    return report.depth().orElseThrow(() -> new CheckException("TLC did not say how far it came"));
+    return report
+        .depth()
+        .orElseThrow(() -> new CheckException("TLC did not report how many steps it explained."));
   }
 }

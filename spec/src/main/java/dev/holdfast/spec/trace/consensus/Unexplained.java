@@ -28,7 +28,7 @@ public record Unexplained(String node, int line, String text) {
 
   private static final Map<String, String> REASONS =
       Map.of(
-          "vote", "the node could not vote so",
+          "vote", "the node was not allowed to vote like this",
           "leader", "the node could not become the leader",
           "start", "the disk does not hold what the node had synced",
           "wait for entries", "no leader had sent these entries",
@@ -57,7 +57,7 @@ public record Unexplained(String node, int line, String text) {
         .min(
             Comparator.comparing((Candidate it) -> WAITS.indexOf(it.head().next()))
                 .thenComparing(it -> it.record().instant("at")))
-        .orElseThrow(() -> new CheckException("TLC did not say which records are left"))
+        .orElseThrow(() -> new CheckException("TLC did not report which records are left."))
         .explained(heads);
   }
 

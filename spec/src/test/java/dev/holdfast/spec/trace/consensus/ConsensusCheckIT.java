@@ -195,6 +195,6 @@ class ConsensusCheckIT {
     List<Path> twice = List.of(starts.getFirst(), starts.getFirst());
     assertThatThrownBy(() -> ConsensusCheck.check(twice))
         .isInstanceOf(CheckException.class)
-        .hasMessageContaining("two files are of the same node");
+        .hasMessageContaining("Two files belong to the same node");
   }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.spec.CheckResult;
 import dev.holdfast.spec.CheckTable;
 import dev.holdfast.spec.Checker;
 import dev.holdfast.spec.Checks;
+import dev.holdfast.spec.Checks.Extent;
 import dev.holdfast.spec.story.CounterexampleFinder;
 import dev.holdfast.spec.story.CounterexampleText;
 import java.io.PrintWriter;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine.ArgGroup;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,12 +30,20 @@ import picocli.CommandLine.Spec;
     name = "check",
     description = {
       "Checks the protocol's TLA+ specification with the model checker TLC.",
-      "TLC must also find the bugs that were added on purpose. The exit code is 1 if any result"
-          + " differs from the expected one."
+      "Without arguments, it checks the main configurations, which takes less than a minute on two"
+          + " cores. It needs no cluster. For each configuration, it prints the result, the number"
+          + " of states that TLC visited, and what the configuration shows.",
+      "The result 'holds' means that no order of events breaks a property. Other configurations"
+          + " contain a flaw on purpose, and TLC must find the order of events that 'breaks' a"
+          + " property. The result 'reaches' shows that a model is large enough to get into a"
+          + " difficult situation. If a result is not the expected one, its line says FAILED and"
+          + " the exit code is 1."
     },
     footer = {
       "  holdfast check",
+      "  holdfast check --list",
       "  holdfast check PlanEnactCleanUp",
+      "  holdfast check --thorough Consensus",
       "  holdfast check --all",
       "  holdfast check --trace Incident",
       "  holdfast check --trace-file holdfast-data/node-1/trace.jsonl",
@@ -44,41 +53,54 @@ public final class RunChecks implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @ArgGroup private What what = new What();
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NAME",
+      description =
+          "Check only this configuration. If only a module has this name, check the module's"
+              + " configurations except the long ones. With --list, --thorough or --all, a name"
+              + " that belongs to both means the module.")
+  private Optional<String> name = Optional.empty();
 
-  static final class What {
+  @Option(
+      names = "--list",
+      description = "List the configurations and what they show, without checking them.")
+  private boolean list;
 
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "NAME",
-        description = "A module or a configuration. Default: those that every build checks.")
-    private Optional<String> name = Optional.empty();
+  @Option(
+      names = "--thorough",
+      description = "Check all configurations except the long ones. This takes several minutes.")
+  private boolean thorough;
 
-    @Option(
-        names = "--all",
-        description = "Also run the checks with larger bounds, which take long.")
-    private boolean all;
+  @Option(
+      names = "--all",
+      description =
+          "Check all configurations, including the long ones. These have larger bounds, and many"
+              + " of them take minutes each.")
+  private boolean all;
 
-    @Option(
-        names = "--trace",
-        paramLabel = "NAME",
-        description = "Print a counterexample of this module or configuration, step by step.")
-    private Optional<String> trace = Optional.empty();
+  @Option(
+      names = "--trace",
+      paramLabel = "NAME",
+      description =
+          "Print the counterexample of this configuration, step by step. For a module, print the"
+              + " counterexample of the first configuration that has one.")
+  private Optional<String> trace = Optional.empty();
 
-    @Option(
-        names = "--trace-file",
-        paramLabel = "FILE",
-        arity = "1..*",
-        description = {
-          "Check whether the specification allows what a node recorded in this file, and print the"
-              + " first event that it does not allow.",
-          "With a file of each node, check how the nodes agreed on their log."
-        })
-    private List<Path> traceFiles = List.of();
-  }
+  @Option(
+      names = "--trace-file",
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = {
+        "Check whether the specification allows what a node recorded in this file, and print the"
+            + " first event that it does not allow.",
+        "If you give one file for each node, check how the nodes agreed on their log."
+      })
+  private List<Path> traceFiles = List.of();
 
   @Override
   public Integer call() throws InterruptedException {
+    refuseCombinations();
     try {
       return answer().code();
     } catch (CheckException problem) {
@@ -86,63 +108,122 @@ public final class RunChecks implements Callable<Integer> {
     }
   }
 
-  private ExitCode answer() throws InterruptedException {
-    if (!what.traceFiles.isEmpty()) {
-      return TraceVerdict.print(what.traceFiles, spec.commandLine().getOut());
+  private void refuseCombinations() {
+    List<String> given =
+        Stream.of("--list", "--thorough", "--all", "--trace", "--trace-file")
+            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+            .toList();
+    if (given.size() > 1) {
+      throw CommandException.usage(
+          "%s cannot be combined. Give only one of them.".formatted(String.join(" and ", given)));
     }
-    return what.trace.isPresent() ? printCounterexample(what.trace.get()) : check();
+    if (name.isPresent() && (trace.isPresent() || !traceFiles.isEmpty())) {
+      throw CommandException.usage(
+          "%s cannot be combined with the name %s. Leave one of them out."
+              .formatted(given.getFirst(), name.get()));
+    }
   }
 
-  private ExitCode check() throws InterruptedException {
-    List<Check> checks = chosen();
-    Progress progress = new Progress(spec.commandLine().getErr());
-    List<CheckResult> results = Checker.run(checks, new CheckProgress(progress, checks.size()));
-    progress.clear();
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(CheckTable.render(results));
-    out.flush();
+  private ExitCode answer() throws InterruptedException {
+    if (!traceFiles.isEmpty()) {
+      return TraceVerdict.print(traceFiles, spec.commandLine().getOut());
+    }
+    if (trace.isPresent()) {
+      return printCounterexample(trace.get());
+    }
+    if (list) {
+      print(CheckTable.list(select(Extent.ALL)));
+      return ExitCode.DONE;
+    }
+    return check(select(all ? Extent.ALL : thorough ? Extent.THOROUGH : Extent.DEFAULT));
+  }
+
+  private List<Check> select(Extent extent) {
+    if (name.isEmpty()) {
+      return Checks.select(extent);
+    }
+    List<Check> checks = Checks.select(extent, name.get());
+    if (checks.isEmpty()) {
+      throw unknown(name.get());
+    }
+    return checks;
+  }
+
+  private ExitCode check(List<Check> checks) throws InterruptedException {
+    CheckTable table = new CheckTable(checks);
+    print(table.heading());
+    List<CheckResult> results =
+        Checker.run(
+            checks, new CheckProgress(progress(), checks, result -> print(table.row(result))));
+    print("\n" + CheckTable.conclusion(results) + leftOut(checks.size()));
     return results.stream().allMatch(CheckResult::isAsExpected) ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  private List<Check> chosen() {
-    if (what.name.isEmpty()) {
-      return what.all ? Checks.all() : Checks.fast();
+  /// Says how many configurations a run has left out, and which commands check them.
+  private String leftOut(int checked) {
+    int every = select(Extent.ALL).size();
+    int shorter = select(Extent.THOROUGH).size();
+    if (checked == every) {
+      return "";
     }
-    List<Check> named = Checks.matching(what.name.get());
-    if (named.isEmpty()) {
-      throw unknown(what.name.get());
+    String module = name.map(" "::concat).orElse("");
+    StringBuilder text =
+        new StringBuilder(
+            "This run left out %d of the %d configurations%s.\n"
+                .formatted(every - checked, every, name.map(" of the module "::concat).orElse("")));
+    if (checked < shorter && shorter < every) {
+      text.append(
+          "  'holdfast check --thorough%s' checks %d of them, all but the long ones.\n"
+              .formatted(module, shorter));
     }
-    return named;
+    return text.append("  'holdfast check --all%s' checks all %d.\n".formatted(module, every))
+        .append("  'holdfast check --list%s' says what each one shows.\n".formatted(module))
+        .toString();
   }
 
   private ExitCode printCounterexample(String name) throws InterruptedException {
+    if (Checks.matching(name).isEmpty()) {
+      throw unknown(name);
+    }
     Check check =
         Checks.counterexample(name)
             .orElseThrow(() ->
-                Checks.matching(name).isEmpty()
-                    ? unknown(name)
-                    : CommandException.refused(
-                        "%s has no counterexample: all it asks for holds.".formatted(name)));
-    Progress progress = new Progress(spec.commandLine().getErr());
-    CheckProgress search = new CheckProgress(progress, 1);
+                CommandException.refused(
+                    ("%s has no counterexample, because all its properties hold. Choose a"
+                            + " configuration that 'holdfast check --list' marks with 'breaks' or"
+                            + " 'reaches'.")
+                        .formatted(name)));
+    Progress progress = progress();
+    CheckProgress search = new CheckProgress(progress, List.of(check), _ -> {});
     search.started(check);
     CounterexampleText story =
         CounterexampleFinder.find(check, states -> search.progressed(check, states));
     progress.clear();
     return switch (story) {
       case CounterexampleText.Found found -> {
-        spec.commandLine().getOut().print(found.text());
-        spec.commandLine().getOut().flush();
+        print(found.text());
         yield ExitCode.DONE;
       }
       case CounterexampleText.Missing missing -> throw CommandException.refused(missing.why());
     };
   }
 
+  private Progress progress() {
+    return new Progress(spec.commandLine().getErr());
+  }
+
+  private void print(String text) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(text);
+    out.flush();
+  }
+
   private static CommandException unknown(String name) {
     String modules =
         Checks.all().stream().map(Check::module).distinct().collect(Collectors.joining(", "));
     return CommandException.usage(
-        "There is no module or configuration %s; the modules are %s.".formatted(name, modules));
+        ("There is no module or configuration %s. 'holdfast check --list' lists the"
+                + " configurations. The modules are %s.")
+            .formatted(name, modules));
   }
 }

@@ -1,0 +1,57 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/// `holdfast check` selects the configurations that it is asked for, and says what it left out.
+class CheckCommandTest {
+
+  @Test
+  void aNameOfBothAModuleAndAConfigurationChecksOnlyTheConfiguration() {
+    Cli run = Cli.run("check", "Leases");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out().replaceAll(" +[\\d.]+ s ", " "))
+        .isEqualTo(
+            """
+            configuration  result     states    time  what it shows
+            Leases         holds          42  The override for DHCP leases removes leases, and no other names.
+
+            This is the expected result.
+            This run left out 2 of the 3 configurations of the module Leases.
+              'holdfast check --all Leases' checks all 3.
+              'holdfast check --list Leases' says what each one shows.
+            """);
+  }
+
+  @Test
+  void allChecksAWholeModuleAndPrintsItsResultsInOrder() {
+    Cli run = Cli.run("check", "--all", "Planners");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out())
+        .containsPattern("\nPlanners +holds .*\nPlanners_bug_silent_reports_stay +breaks ")
+        .endsWith("All 2 configurations gave the expected result.\n");
+  }
+
+  @Test
+  void listsTheConfigurationsOfAllModulesOrOfOne() {
+    assertThat(Cli.run("check", "--list").out()).contains("\nIncident_empty ", "\nSigning_long ");
+    assertThat(Cli.run("check", "--list", "Signing").out())
+        .contains("\nSigning_long ")
+        .doesNotContain("Incident");
+  }
+
+  @Test
+  void refusesArgumentsThatExcludeEachOther() {
+    Cli options = Cli.run("check", "--all", "--list");
+    Cli names = Cli.run("check", "Leases", "--trace", "Incident");
+
+    assertThat(options.exitCode()).isEqualTo(2);
+    assertThat(options.err()).contains("--list and --all cannot be combined");
+    assertThat(names.exitCode()).isEqualTo(2);
+    assertThat(names.err()).contains("--trace cannot be combined with the name Leases");
+  }
+}
