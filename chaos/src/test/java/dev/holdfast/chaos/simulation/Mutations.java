@@ -101,7 +101,7 @@ final class Mutations {
                     "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                     "open.generation() < 0;"),
                 edit(
-                    PROTOCOL + "protocol/PlanCounts.java",
+                    PROTOCOL + "protocol/PlanRoom.java",
                     "if (open >= state.most(Limit.OPEN_PLANS)) {",
                     "if (open >= 2) {"))
             .from(4),

@@ -48,14 +48,14 @@ final class HistoryMutations {
             "a transaction that takes the other branch",
             "Transact",
             edit(
-                "protocol/TransactTransition.java",
+                "protocol/DirectWrites.java",
                 "held ? command.then() : command.otherwise()",
                 "held ? command.otherwise() : command.then()")),
         Mutation.of(
             "a transaction that asks whether anything is live, not what",
             "Transact",
             edit(
-                "protocol/TransactTransition.java",
+                "protocol/DirectWrites.java",
                 "found.live().generation() == generation).isPresent()",
                 "found.live().generation() > 0).isPresent()")),
         Mutation.ofHistory(

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /// A recorded permission to break named guards at named endpoints, a few times and until an
 /// instant.
 ///
-/// One of `never-empty` also covers the DHCP leases at and below its names: names with a DHCID
-/// record, which their DHCP server removes by design (RFC 4703, section 5.5). Only for these it may
-/// have no end.
+/// An override of `never-empty` also covers the DHCP leases at and below its names. These are the
+/// names with a DHCID record, which their DHCP server removes by design (RFC 4703, section 5.5). An
+/// override without an end covers only such leases.
 ///
 /// @param id the number by which a change names the override it uses
 /// @param rules names of the guards it lifts, sorted

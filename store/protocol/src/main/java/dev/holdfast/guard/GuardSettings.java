@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The guards switched on at a zone or an endpoint, with their limits. What is absent is not set
-/// here, and then the zone's setting counts for its endpoints; what is set nowhere is off.
+/// The guards that are switched on at a zone or an endpoint, with their limits. If an endpoint has
+/// no value for a guard, the value of its zone counts. A guard without a value at either place is
+/// off.
 ///
 /// `never-empty` and `cname-alone` are not among them: they are always on.
 ///
@@ -71,7 +72,7 @@ public record GuardSettings(
     return networks.stream().sorted().distinct().toList();
   }
 
-  /// These settings, and where they are silent those of the zone around.
+  /// These settings of an endpoint, completed by those of its zone.
   public GuardSettings within(GuardSettings zone) {
     if (equals(NONE)) {
       return zone;

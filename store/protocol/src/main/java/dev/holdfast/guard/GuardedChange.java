@@ -5,11 +5,11 @@ import dev.holdfast.record.RecordSets;
 
 /// One endpoint before and after a change, as guards see it.
 ///
-/// @param settings those in force at the endpoint, the nearer ones first
+/// @param settings the guards in force at the endpoint: its own, completed by those of its zone
 /// @param live what it holds now
 /// @param next what it would hold
 /// @param reached the addresses reached through it now
-/// @param reachable the addresses that would be
+/// @param reachable the addresses that would be reached through it after the change
 /// @param lostLately addresses it lost within the window of `velocity`, before this change
 public record GuardedChange(
     GuardSettings settings,
@@ -19,8 +19,8 @@ public record GuardedChange(
     ReachableAddresses reachable,
     int lostLately) {
 
-  /// Whether an endpoint with one address gets another. Such an endpoint is no pool, of which
-  /// guards could keep a part.
+  /// Whether the only address of an endpoint is replaced. A guard on removals would forbid that
+  /// altogether, because no part of a single address can be kept.
   public boolean replacesOnlyAddress() {
     return reached.size() == 1 && reachable.size() > 0;
   }

@@ -2,9 +2,10 @@ package dev.holdfast.guard;
 
 import java.util.Optional;
 
-/// One change touches at most this share of a zone's endpoints: of those that answer now, of which
-/// one may always be changed. New endpoints do not count, nor do those whose contents stay the
-/// same. It judges a change as a whole, so it stands at the zone's apex and refuses all of it.
+/// Limits the share of a zone's answering endpoints that one change may alter. A single endpoint
+/// may always change. New endpoints do not count, nor do those whose contents stay the same. The
+/// guard checks a change as a whole, so its refusal names the zone's apex and stops all of the
+/// change.
 public final class MaxEndpointsChanged {
 
   public static final String RULE = "max-endpoints-changed";

@@ -8,10 +8,11 @@ import java.util.Optional;
 
 /// An endpoint that answers keeps answering.
 ///
-/// Four things may not run out, each where there was some before: addresses reached (A, AAAA, or
-/// those at the end of a CNAME), name servers (NS: without them no name below answers), answers of
-/// any kind, and the DNAME, which answers for the names below and never for its own. TXT does not
-/// count as an answer, because tokens such as those of domain validation come and go by design.
+/// An endpoint must not lose the last of any of these four things: the addresses that it leads to
+/// (A, AAAA, or those at the end of a CNAME), its name servers (without them no name below it
+/// answers), its answers of any type, and its DNAME (which answers for the names below it). TXT
+/// does not count as an answer, because tokens such as those for domain validation are meant to be
+/// removed again.
 public final class NeverEmpty implements Guard {
 
   public static final String RULE = "never-empty";

@@ -2,10 +2,12 @@ package dev.holdfast.guard;
 
 import java.util.Optional;
 
-/// Within a sliding window of stamped time, at most this share of an endpoint's addresses goes: of
-/// those it has now and those it lost within the window. So many small removals count like one
-/// large one. It counts where the addresses are held, from when it is set; at an alias only the
-/// change itself counts.
+/// Limits the share of an endpoint's addresses that may be removed within a sliding window, so that
+/// many small removals count like one large one. The whole is the present addresses together with
+/// those removed within the window.
+///
+/// Removals are recorded at the endpoint that holds the addresses, from the time when the guard is
+/// set. At an alias, only the present change counts.
 public final class Velocity implements Guard {
 
   public static final String RULE = "velocity";

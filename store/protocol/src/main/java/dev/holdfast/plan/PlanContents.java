@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// What a plan says: the whole contents of each endpoint it names, and nothing about any other.
+/// The contents of a plan: all record sets of each endpoint that it names. A plan does not affect
+/// any other endpoint.
 ///
 /// @param endpoints by owner name in canonical order; empty [RecordSets] retire the endpoint
 /// @param recordSets how many record sets they hold together

@@ -37,8 +37,8 @@ final class AffectedAliases {
     this.aliases = after.aliases();
   }
 
-  /// The endpoints that lead to what `changes` may answer otherwise, directly or through others,
-  /// nearest first.
+  /// The aliases that lead, directly or through other aliases, to a name whose answer `changes` may
+  /// alter. The nearest aliases come first.
   SequencedSet<DomainName> to(Collection<EndpointUpdate> changes) {
     SequencedSet<DomainName> found = new LinkedHashSet<>();
     List<DomainName> last = nearest(changes);
@@ -83,9 +83,10 @@ final class AffectedAliases {
         .toList();
   }
 
-  /// The top of the part of the zone in which names may be answered otherwise though `change` does
-  /// not write them: because its own appears or goes, or because it hands on what lies below it
-  /// from now on, or no longer. None where it does neither, or where no alias leads near.
+  /// The top of the subtree in which `change` may alter the answers of names that it does not
+  /// write. That happens when its name appears or disappears, which affects wildcards, and when it
+  /// adds or removes a delegation or a DNAME. The result is empty in all other cases, and if no
+  /// alias leads into that branch of the zone.
   private Optional<DomainName> top(EndpointUpdate change) {
     boolean appears = change.before().contents().isEmpty();
     DomainName apex = change.zone().name();

@@ -42,7 +42,7 @@ final class AliasResolver {
     return ReachableAddresses.NOTHING;
   }
 
-  /// Whether a delegation or a DNAME at or above `name` hands it on to somebody else.
+  /// Whether a delegation or a DNAME at or above `name` sends resolvers elsewhere.
   private static boolean leaves(Zone zone, DomainName name) {
     for (int labels = name.labelCount(); labels > zone.name().labelCount(); labels--) {
       DomainName above = name.ancestor(labels);

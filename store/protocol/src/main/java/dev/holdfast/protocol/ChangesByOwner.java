@@ -17,7 +17,8 @@ final class ChangesByOwner {
 
   private final List<EndpointUpdate> changes = new ArrayList<>();
 
-  /// Places in `changes`; empty as long as those are in the order of their names.
+  /// The position of each owner in `changes`. It stays empty as long as the changes arrive in the
+  /// order of their names.
   private final Map<DomainName, Integer> index = new HashMap<>();
 
   static ChangesByOwner of(EndpointUpdate change) {

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// CleanUp, AbandonPlan. Checking and deleting are one step, over the live state of that step.
+/// CleanUp and AbandonPlan. A plan is checked and deleted in the same step, so the check cannot be
+/// out of date.
 ///
 /// Live contents and histories are stored by value, so deleting a plan changes no answer and no
 /// roll-back. Clean-up keeps the plans that enactors still have to read: the newest plan of an
@@ -75,7 +76,8 @@ final class CleanUpTransitions {
     };
   }
 
-  /// What is left of `plan`. A restarted planner uses it to see what it has planned.
+  /// The record that remains of a deleted plan. A restarted planner reads it to see what it has
+  /// planned.
   static Plan.Cleaned cleaned(State state, Plan plan, Change change) {
     return state.isBounded() && plan instanceof Plan.Sealed sealed
         ? new Plan.Cleaned(
@@ -126,8 +128,9 @@ final class CleanUpTransitions {
     return need;
   }
 
-  /// Whether enactors still have this plan to make live somewhere. They write many neighbours at
-  /// once, so a few names are nearly always enough to see it.
+  /// Whether enactors still have to make this plan live at some endpoint. Enactors write many
+  /// neighbouring names at once, so a sample of the names is checked first, and nearly always
+  /// decides.
   private static boolean isWanted(NameLookup names, Coverage coverage, Plan.Sealed plan) {
     return Stream.of(true, false)
         .anyMatch(isSample -> {
@@ -142,7 +145,7 @@ final class CleanUpTransitions {
         });
   }
 
-  /// The reason listed first in [Outcome.Spared].
+  /// Of two reasons to keep a plan, the one that [Outcome.Spared] lists first.
   private static Optional<Outcome.Spared> stronger(
       Optional<Outcome.Spared> one, Optional<Outcome.Spared> other) {
     if (one.isEmpty() || other.isEmpty()) {
@@ -178,7 +181,7 @@ final class CleanUpTransitions {
         : Optional.empty();
   }
 
-  /// Whether an enactor still has this plan to make live at `owner`.
+  /// Whether an enactor still has to make this plan live at `owner`.
   static boolean isWanted(Coverage coverage, Plan.Sealed plan, DomainName owner, long live) {
     return live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner);
   }

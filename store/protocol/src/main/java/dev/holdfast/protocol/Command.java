@@ -23,30 +23,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// All commands of the store, in the order of the actions of `spec/tla/Store.tla` and
-/// `spec/tla/Access.tla`.
+/// Everything that can change the store. The commands stand in the order of the actions of
+/// `spec/tla/Store.tla` and `spec/tla/Access.tla`. [CommandTable] names the method that carries
+/// each of them out, and [Outcome] has their results.
 ///
-/// Caller and reason are in the [Request] around the command. Lists keep the caller's order, so
-/// that outcomes can be matched with them.
+/// The caller and the reason are in the [Request] around the command. Lists keep the order that the
+/// caller gave them, so that the caller can match the outcome with its request.
 public sealed interface Command {
 
-  /// Whether it goes into the log before all that waits there, such as the plan that it undoes.
+  /// Whether the leader puts this command into the log ahead of the commands that are waiting. A
+  /// roll-back, for example, must not wait behind the chunks of a large plan.
   default boolean isUrgent() {
     return this instanceof Urgent;
   }
 
-  /// Whether it adds data. Other commands are accepted while disk, memory or quota are short.
+  /// Whether this command adds data to the store. Commands that add none are accepted even while a
+  /// node is short of disk space or memory, or the quota is used up.
   default boolean addsData() {
     return !(this instanceof AddsNothing);
   }
 
-  /// Changes settings or removes data.
+  /// Marks a command that only changes settings or removes data.
   interface AddsNothing {}
 
-  /// For an operator who stops or repairs harm.
+  /// Marks a command with which an operator stops or repairs damage.
   interface Urgent extends AddsNothing {}
 
-  /// Draws a generation before the planner reads its sources: a slow plan has an old number.
+  /// Opens an empty plan and draws its generation. A planner does this before it reads its sources,
+  /// so a plan that takes long has an old generation and cannot overwrite a newer one.
   @Stored(1)
   record OpenPlan(Optional<PlanOrigin> stated) implements Command {
 
@@ -61,17 +65,17 @@ public sealed interface Command {
     }
   }
 
-  /// Adds a chunk to an open plan. A chunk below the plan's next index was staged before and
-  /// changes nothing; one above it is refused.
+  /// Adds a chunk of endpoints to an open plan. A chunk that was staged before changes nothing, so
+  /// it is safe to send one again. A chunk that skips an index is refused.
   ///
   /// @param chunk index of the chunk, from 0
-  /// @param endpoints each named once in the whole plan
+  /// @param endpoints the endpoints of this chunk. A plan may name each endpoint only once
   @Stored(2)
   record StageRecordSets(long generation, int chunk, List<Desired> endpoints) implements Command {}
 
   /// Makes an open plan immutable, if its contents are those that the planner staged.
   ///
-  /// @param digest of what was staged, as returned for the last chunk
+  /// @param digest the digest of everything staged, as the store returned it for the last chunk
   /// @param endpoints how many endpoints the planner counted
   /// @param recordSets how many record sets it counted
   @Stored(3)
@@ -81,8 +85,8 @@ public sealed interface Command {
   /// Makes a sealed plan's contents live.
   ///
   /// @param overrides ids of the overrides this change uses
-  /// @param reviewed digest of what a person reviewed, see [ReviewDigest]; the change is refused if
-  ///   the plan or the live state has changed since
+  /// @param reviewed the [ReviewDigest] of what a person reviewed. The change is refused if the
+  ///   plan or the live state has changed since the review
   /// @param wantedOnly whether to leave out the endpoints at which something newer is live, and
   ///   those that a newer sealed plan names
   @Stored(4)
@@ -101,34 +105,36 @@ public sealed interface Command {
       this(generation, scope, mode, overrides, reviewed, false);
     }
 
-    /// Enacts what nobody reviewed.
+    /// Enacts the plan without the check against a review.
     public EnactPlan(long generation, Scope scope, Mode mode, List<Long> overrides) {
       this(generation, scope, mode, overrides, Optional.empty());
     }
   }
 
-  /// Makes contents from the endpoints' histories live again, as a new generation. Whole or not at
-  /// all; needs neither a plan nor an enactor.
+  /// Makes contents from the endpoints' histories live again, under a new generation. Either all
+  /// endpoints change or none does. A roll-back needs neither a plan nor an enactor.
   ///
-  /// @param freeze whether to freeze what it touches, so that the next plan does not undo it unseen
+  /// @param freeze whether to freeze the endpoints afterwards, so that the next plan cannot undo
+  ///   the roll-back unnoticed
   @Stored(5)
   record RollBack(
       Selection selection, Destination destination, List<Long> overrides, boolean freeze)
       implements Command, Urgent {}
 
-  /// Opens, seals and enacts in one step: replaces the given record sets and leaves the endpoints'
-  /// others as they are.
+  /// Writes record sets without a plan, under a new generation. Each one replaces the record set of
+  /// its type, and the other record sets of its endpoint stay as they are.
   @Stored(6)
   record PutRecordSets(List<Put> puts, List<Expectation> expectations, List<Long> overrides)
       implements Command {}
 
-  /// As [PutRecordSets], but takes record sets away.
+  /// Deletes record sets without a plan, under a new generation.
   @Stored(7)
   record DeleteRecordSets(
       List<Deletion> deletions, List<Expectation> expectations, List<Long> overrides)
       implements Command, AddsNothing {}
 
-  /// Compares, then carries out one of two branches, as one revision that is judged as a whole.
+  /// Carries out the branch `then` if all comparisons hold, and the branch `otherwise` if not. The
+  /// branch makes one revision, and the guards check its changes together.
   @Stored(value = 27, since = 2)
   record Transact(List<Comparison> comparisons, Branch then, Branch otherwise, List<Long> overrides)
       implements Command {
@@ -138,9 +144,10 @@ public sealed interface Command {
     }
   }
 
-  /// Deletes sealed plans that nothing needs any more, and open plans nobody finished.
+  /// Deletes sealed plans that are no longer needed, and open plans that were never finished.
   ///
-  /// @param keepNewest how many of the newest sealed plans to keep whatever their use, at least 1
+  /// @param keepNewest how many of the newest sealed plans are kept even if they are not needed; at
+  ///   least 1
   /// @param openOlderThan open plans are deleted when opened at least this long ago
   @Stored(8)
   record CleanUp(int keepNewest, Duration openOlderThan) implements Command, AddsNothing {
@@ -152,17 +159,19 @@ public sealed interface Command {
     }
   }
 
-  /// Gives up one plan, open or sealed: as clean-up would, but by name, and though it is wanted.
+  /// Deletes the contents of one open or sealed plan. Unlike [CleanUp], it also deletes a plan that
+  /// enactors have not made live yet.
   @Stored(value = 28, since = 3)
   record AbandonPlan(long generation) implements Command, AddsNothing {}
 
   /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
   ///
-  /// @param validFor how long, 1 second to [Limits#LONGEST_CLAIM]; claiming again renews it
+  /// @param validFor how long the claim lasts, from 1 second to [Limits#LONGEST_CLAIM]. A second
+  ///   claim of the same plan renews it
   @Stored(14)
   record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
     public ClaimEnactment {
-      TargetName.check(target);
+      Limits.checkTargetName(target);
       Limits.checkClaim(validFor);
     }
   }
@@ -172,7 +181,7 @@ public sealed interface Command {
   record ReportEnactment(String target, long generation, List<DomainName> endpoints)
       implements Command {
     public ReportEnactment {
-      TargetName.check(target);
+      Limits.checkTargetName(target);
     }
   }
 
@@ -180,16 +189,16 @@ public sealed interface Command {
   @Stored(16)
   record ForgetTarget(String target) implements Command, AddsNothing {
     public ForgetTarget {
-      TargetName.check(target);
+      Limits.checkTargetName(target);
     }
   }
 
   /// Reports the health of all backends that a planner checks, in place of its last report.
   ///
-  /// @param planner its name, which differs from those of other planners
+  /// @param planner the name of the planner, which no other planner may have
   /// @param unchanged whether the last report is still true; `backends` are ignored then
   /// @param isPart whether `backends` are added to the last report, instead of replacing it
-  /// @param removed checks that leave the last report
+  /// @param removed the checks to remove from the last report
   @Stored(value = 29, since = 3)
   record ReportBackends(
       String planner,
@@ -214,8 +223,9 @@ public sealed interface Command {
     }
   }
 
-  /// Reports a planner's zones, and the names that it leaves as they are although they differ from
-  /// what it wants. A part without entries only shows that the planner is at work.
+  /// Reports the zones of a planner, and its drift: the names that differ from its plan files and
+  /// that it leaves as they are. A part without entries only shows that the planner is still
+  /// running.
   ///
   /// @param isPart whether it changes the last report, instead of replacing it
   @Stored(value = 31, since = 6)
@@ -243,7 +253,8 @@ public sealed interface Command {
     }
   }
 
-  /// Stops changes to the store, a zone or endpoints until they are unfrozen. They need not exist.
+  /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
+  /// endpoint can be frozen before it exists.
   @Stored(17)
   record Freeze(Held held) implements Command, Urgent {}
 
@@ -252,7 +263,7 @@ public sealed interface Command {
 
   /// Replaces the guards set at a zone or at one of its endpoints.
   ///
-  /// @param endpoint absent to set those of the zone
+  /// @param endpoint the endpoint whose guards are set; absent for the guards of the whole zone
   @Stored(19)
   record SetGuards(DomainName zone, Optional<DomainName> endpoint, GuardSettings settings)
       implements Command, AddsNothing {
@@ -261,7 +272,8 @@ public sealed interface Command {
     }
   }
 
-  /// Sets how many earlier contents the endpoints of a zone keep from their next changes on.
+  /// Sets how many earlier contents each endpoint of a zone keeps. A history is cut to the new
+  /// length when its endpoint changes next.
   @Stored(20)
   record SetHistoryLimit(DomainName zone, int contents) implements Command, AddsNothing {
     public SetHistoryLimit {
@@ -271,7 +283,8 @@ public sealed interface Command {
 
   /// Permits named guards to be broken at named endpoints.
   ///
-  /// @param validFor [Limits#WITHOUT_END] to let DHCP leases end for good
+  /// @param validFor how long the override lasts. An override that only lets DHCP leases end may
+  ///   have the value [Limits#WITHOUT_END]
   /// @param forEnactors whether enactments use it without naming it
   @Stored(9)
   record GrantOverride(
@@ -303,16 +316,16 @@ public sealed interface Command {
   @Stored(11)
   record CreateZone(DomainName zone, Soa soa, Serial serial, RecordSets apex) implements Command {}
 
-  /// Makes a whole sealed plan live in one zone, which is created where it does not exist.
+  /// Makes a whole sealed plan live in one zone, and creates that zone if it does not exist.
   ///
-  /// @param serial the zone's serial in its file: a new zone starts with it, an existing one takes
-  ///   it if it is ahead
+  /// @param serial the serial in the zone's file. A new zone starts with it, and an existing zone
+  ///   takes it only if it is ahead of the zone's own
   @Stored(12)
   record ImportZone(DomainName zone, Soa soa, Serial serial, long generation, List<Long> overrides)
       implements Command {}
 
-  /// Deletes a zone and all it holds. A zone that holds more than its apex is protected like an
-  /// endpoint that answers: see [Rule#ZONE_NOT_EMPTY].
+  /// Deletes a zone with all its endpoints. If any of them still answers, the command needs an
+  /// override of [Rule#ZONE_NOT_EMPTY].
   @Stored(13)
   record DeleteZone(DomainName zone, List<Long> overrides) implements Command, AddsNothing {}
 
@@ -320,19 +333,20 @@ public sealed interface Command {
   @Stored(value = 30, since = 5)
   record ChangeKeys(KeyChange change) implements Command, AddsNothing {}
 
-  /// Requires a role for every action from here on. Refused unless the caller has the role that can
-  /// disable access again.
+  /// Switches access control on, so that every later command needs a role. It is refused unless the
+  /// caller has the role that is needed to switch access control off again.
   @Stored(value = 21, since = 2)
   record EnableAccess() implements Command, Urgent {}
 
-  /// Permits everything to everybody. Roles and tokens stay.
+  /// Switches access control off, so that every caller may do everything. Roles and tokens are
+  /// kept.
   @Stored(value = 22, since = 2)
   record DisableAccess() implements Command, Urgent {}
 
   @Stored(value = 23, since = 2)
   record GrantRole(Grant grant) implements Command, Urgent {}
 
-  /// Takes exactly this role over exactly this scope away.
+  /// Revokes one grant. Other roles of the principal stay, even if their scopes overlap this one.
   @Stored(value = 24, since = 2)
   record RevokeRole(Grant grant) implements Command, Urgent {}
 
@@ -361,7 +375,7 @@ public sealed interface Command {
     }
   }
 
-  /// The whole contents an endpoint is to have; none at all retires it.
+  /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
   record Desired(DomainName owner, RecordSets contents) {}
 
   /// @param problem why the zone's newest plan files are not in force; empty if they are
@@ -380,14 +394,16 @@ public sealed interface Command {
     }
   }
 
-  /// @param type the record set to delete; all of the owner's where absent
+  /// @param type the type of the record set to delete; if it is absent, all record sets of the
+  ///   owner are deleted
   record Deletion(DomainName owner, Optional<RecordType> type) {
     DomainName endpoint(State state) {
       return type.map(one -> state.endpointOf(owner, one)).orElse(owner);
     }
   }
 
-  /// What a transaction changes: deletions first, so that both at one owner replace all it holds.
+  /// The changes of one branch of a transaction. Deletions are applied before puts, so a deletion
+  /// of a whole owner and a put at that owner replace everything it holds.
   record Branch(List<Put> puts, List<Deletion> deletions) {
 
     /// The owners it names, with repetitions.
@@ -403,26 +419,26 @@ public sealed interface Command {
     }
   }
 
-  /// Something a transaction asks about the endpoint at `owner`.
+  /// A condition that a transaction checks at the endpoint `owner`.
   ///
-  /// @param type the record set that [Condition.Exists] and [Condition.Contents] are about; all of
-  ///   the owner's where absent
+  /// @param type the record set that [Condition.Exists] and [Condition.Contents] check; if it is
+  ///   absent, they check all record sets of the owner
   record Comparison(DomainName owner, Optional<RecordType> type, Condition condition) {}
 
-  /// What a comparison asks. Revision and generation are those of the endpoint, and never hold
-  /// where it holds nothing.
+  /// The condition of a comparison. Revisions and generations belong to the whole endpoint, and a
+  /// condition on them is false if the endpoint holds nothing.
   sealed interface Condition {
-    /// Whether there is something, or is not.
+    /// True if the presence of the record sets equals `whether`.
     record Exists(boolean whether) implements Condition {}
 
-    /// It became what it is at this revision.
+    /// True if the contents of the endpoint last changed at this revision.
     record AtRevision(long revision) implements Condition {}
 
-    /// Its live generation is this one.
+    /// True if this generation is live at the endpoint.
     record AtGeneration(long generation) implements Condition {}
 
-    /// It has this digest: that of a plan with these contents of this endpoint and nothing else,
-    /// see [dev.holdfast.plan.PlanDigest].
+    /// True if the record sets have this digest. It is the [dev.holdfast.plan.PlanDigest] of a plan
+    /// that has only this endpoint with these record sets.
     record Contents(Digest digest) implements Condition {}
   }
 
@@ -431,13 +447,13 @@ public sealed interface Command {
 
   /// A condition on an endpoint as it is when the command is applied.
   sealed interface Precondition {
-    /// It holds no record set.
+    /// True if the endpoint holds no record set.
     record Absent() implements Precondition {}
 
-    /// It holds some record set.
+    /// True if the endpoint holds at least one record set.
     record Present() implements Precondition {}
 
-    /// Its live generation is this one.
+    /// True if this generation is live at the endpoint.
     record AtGeneration(long generation) implements Precondition {}
   }
 
@@ -448,15 +464,15 @@ public sealed interface Command {
     record Named(List<DomainName> endpoints) implements Scope {}
   }
 
-  /// Whether endpoints stand or fall together.
+  /// Whether the refusal of one endpoint stops the others.
   enum Mode {
     /// All endpoints change in this step, or none.
     ATOMIC,
-    /// Each endpoint has its own verdict.
+    /// Each endpoint is accepted or refused by itself.
     INDEPENDENT
   }
 
-  /// What a freeze holds.
+  /// The part of the store to freeze or unfreeze.
   sealed interface Held {
     record WholeStore() implements Held {}
 
@@ -476,16 +492,17 @@ public sealed interface Command {
   sealed interface Selection {
     record Endpoints(List<DomainName> endpoints) implements Selection {}
 
-    /// Every endpoint at which this plan is live.
+    /// The endpoints that this plan changed, and that nothing has changed since. Before format 6,
+    /// all endpoints at which the plan is live.
     record LiveFrom(long generation) implements Selection {}
   }
 
   /// What to roll back to.
   sealed interface Destination {
-    /// What was live before.
+    /// The contents that each endpoint had before its present ones.
     record Previous() implements Destination {}
 
-    /// What was live as this generation.
+    /// The contents that each endpoint had under this generation.
     record Generation(long generation) implements Destination {}
   }
 }

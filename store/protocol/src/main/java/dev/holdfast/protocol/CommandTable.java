@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The state machine's table of contents: for each command, the method that carries it out, the
-/// roles it takes, what it is about, and its format version.
+/// The state machine's table of contents. For each command it has the method that carries it out,
+/// the roles that it needs, its subjects for the audit log, and its format version.
 final class CommandTable {
 
   private CommandTable() {}
 
-  /// Carries out a command that its caller may send.
+  /// Carries out a command whose caller has passed the check of [Permissions].
   static Transition carryOut(State state, Command command, Change change) {
     return switch (command) {
       case Command.OpenPlan open -> PlanTransitions.openPlan(state, open, change);
@@ -34,7 +34,7 @@ final class CommandTable {
       case Command.RollBack back -> RollBackTransition.rollBack(state, back, change);
       case Command.PutRecordSets put -> DirectWrites.putRecordSets(state, put, change);
       case Command.DeleteRecordSets delete -> DirectWrites.deleteRecordSets(state, delete, change);
-      case Command.Transact transact -> TransactTransition.transact(state, transact, change);
+      case Command.Transact transact -> DirectWrites.transact(state, transact, change);
       case Command.CleanUp cleanUp -> CleanUpTransitions.cleanUp(state, cleanUp, change);
       case Command.AbandonPlan abandon -> CleanUpTransitions.abandonPlan(state, abandon, change);
       case Command.ClaimEnactment claim -> TargetTransitions.claimEnactment(state, claim, change);
@@ -88,7 +88,7 @@ final class CommandTable {
     };
   }
 
-  /// What a command takes: `role`, over every one of `areas`.
+  /// The caller of a command must have `role` over every one of `areas`.
   record Need(Role role, Stream<Area> areas) {
 
     static Need of(Role role, Area area) {
@@ -104,8 +104,7 @@ final class CommandTable {
     }
   }
 
-  /// The least role that a command takes, and where. `docs/reference/roles.md` describes this
-  /// table.
+  /// The roles that a command needs, and where. `docs/access.md` describes this table.
   static List<Need> needs(State state, Command command) {
     return switch (command) {
       case Command.OpenPlan _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
@@ -166,8 +165,8 @@ final class CommandTable {
     return Need.at(READER, expectations, Command.Expectation::owner);
   }
 
-  /// Every name the plan is about. Of one that is not there any more there are none, and the
-  /// command is refused for that.
+  /// All names in a plan. A missing or cleaned plan has none; the command is then refused because
+  /// of the plan, and not because of a role.
   private static Collection<DomainName> planned(State state, long generation) {
     return switch (state.plans().find(generation).orElse(null)) {
       case Plan.Open open -> open.contents().endpoints().keySet();
@@ -177,8 +176,8 @@ final class CommandTable {
     };
   }
 
-  /// A planner may give up what it may plan. An open plan that names nothing yet may be about
-  /// anything.
+  /// A planner may abandon a plan if it may plan all names in it. A plan without names could belong
+  /// to any planner, so abandoning it takes an operator.
   private static Need abandoned(State state, long generation) {
     Collection<DomainName> owners = planned(state, generation);
     boolean isEmpty = owners.isEmpty() && state.plans().find(generation).isPresent();
@@ -302,7 +301,7 @@ final class CommandTable {
     return few(List.of(all), Object::toString);
   }
 
-  /// The first few of `all` in words, then how many more there are.
+  /// Lists the first few of `all` as text, followed by the number of the others.
   static <T> List<String> few(List<T> all, Function<T, String> words) {
     int spelledOut = Math.min(all.size(), AuditEntry.SPELLED_OUT);
     List<String> few = new ArrayList<>(spelledOut + 1);

@@ -20,13 +20,14 @@ import java.util.Optional;
 /// A zone that only an import may change, because it is frozen or signed elsewhere, stays as it is.
 final class Delegations {
 
-  /// Marks delegations that the creation of a zone brought.
+  /// The reason of the delegations that were added with a zone. Formats 4 and 5 store nothing else
+  /// by which the deletion of the zone could recognise them.
   private static final String REASON = "delegates a zone created within this one";
 
   private Delegations() {}
 
-  /// `made`, which created the zone at `apex`, with that zone delegated by the one around it, and
-  /// the zones within it by the new one.
+  /// Adds the missing delegations to `made`, which created the zone at `apex`: the outer zone
+  /// delegates the new zone, and the new zone delegates the zones within it.
   static Transition around(DomainName apex, Transition made, Change change) {
     State state = made.state();
     Zones zones = state.zones();
@@ -51,8 +52,9 @@ final class Delegations {
     return new Transition(state.with(delegating), made.outcome(), events);
   }
 
-  /// `made`, which deleted the zone at `apex`, without the delegation that its creation brought.
-  /// One that was written or changed since stays: the zone may go on at other servers.
+  /// Extends `made`, which deleted the zone at `apex`, by the removal of the delegation that was
+  /// added with that zone. A delegation that a caller wrote or changed stays, because other servers
+  /// may go on serving the zone.
   static Transition without(DomainName apex, Transition made, Change change) {
     Optional<NameState> delegation =
         made.state()

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// EnactPlan.
+/// EnactPlan: proposes the endpoints of a sealed plan to a [LiveWriter], under the generation of
+/// the plan.
 final class Enactment {
 
   private Enactment() {}
@@ -54,7 +55,7 @@ final class Enactment {
       case Command.Scope.Named(var endpoints) ->
           endpoints.stream().filter(isMeant).forEach(owner -> proposeFrom(plan, owner, writer));
     }
-    WriteResult written = writer.conclude();
+    LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }

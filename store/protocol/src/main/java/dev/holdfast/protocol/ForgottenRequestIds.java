@@ -11,8 +11,8 @@ import java.util.List;
 /// new request. Ids that contain their time are not stored: see [DatedId].
 ///
 /// @param inOrder the first 64 bits of the SHA-256 of each id, oldest first
-/// @param places derived from it
-/// @param next the place of the next one
+/// @param places the position of each hash in `inOrder`; derived from that list
+/// @param next the position that the next hash gets
 public record ForgottenRequestIds(
     RecentValues<Long> inOrder, SortedTable<Long, Long> places, long next) {
 

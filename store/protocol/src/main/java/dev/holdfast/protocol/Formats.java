@@ -10,7 +10,7 @@ package dev.holdfast.protocol;
 /// | 3 | only real changes make history, serials and events; each limit has a way on; plans can be abandoned; planners report backends; TSIG keys |
 /// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
 /// | 5 | zones that the nodes sign; encrypted TSIG keys |
-/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed |
+/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed; refusals are stored with their causes |
 public final class Formats {
 
   public static final int OLDEST = 1;
@@ -18,8 +18,9 @@ public final class Formats {
   /// The newest that this software knows.
   public static final int NEWEST = 6;
 
-  /// From here on a change that leaves an endpoint's record sets as they are is none, and what the
-  /// store holds is bounded so that every limit has a way on.
+  /// From this version on, writing the record sets that an endpoint already has makes no history,
+  /// serial or event. The contents of the store are limited, and a caller can get past each limit
+  /// by a next step.
   static final int BOUNDED = 3;
 
   /// From here on an outer zone has endpoints of its own at and below a zone cut, a new zone's
@@ -30,8 +31,9 @@ public final class Formats {
   /// From here on keys can be stored encrypted.
   public static final int SIGNING = 5;
 
-  /// From here on the store keeps what planners need to compare their files with it, and what they
-  /// report about the differences.
+  /// From this version on, the store keeps what planners need to compare their files with it, and
+  /// what they report about the differences. It also keeps the causes of refusals instead of their
+  /// texts.
   public static final int RECONCILING = 6;
 
   private Formats() {}

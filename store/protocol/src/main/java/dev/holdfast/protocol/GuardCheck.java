@@ -6,18 +6,30 @@ import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks changes against all guards: at the endpoints they write, and at the aliases whose answers
 /// change with them. Returns every refusal that no override lifts, not only the first.
@@ -28,8 +40,8 @@ final class GuardCheck {
   private final OverrideUse overrides;
   private final Instant now;
 
-  /// @param live what is answered now
-  /// @param after what would be
+  /// @param live the zones before the change
+  /// @param after the zones with the change
   GuardCheck(Zones live, Zones after, OverrideUse overrides, Instant now) {
     this.live = live;
     this.after = after;
@@ -64,7 +76,8 @@ final class GuardCheck {
     }
   }
 
-  /// An alias holds what it held. It is judged where that leads to other addresses than before.
+  /// The alias itself does not change, so it is checked only if it would lead to other addresses
+  /// than before.
   private void judgeAlias(NameState alias, List<Refusal.GuardBroken> refusals) {
     GuardedChange change = guarded(alias, alias.contents(), 0);
     if (!change.reached().equals(change.reachable())) {
@@ -83,8 +96,9 @@ final class GuardCheck {
         lostLately);
   }
 
-  /// An alias may be led out of the store, to addresses nobody here can count. But where it stays
-  /// as it is, and a new delegation or DNAME hides what it led to, it reaches nothing.
+  /// An alias may be changed to lead out of the store, where its addresses cannot be counted. But
+  /// if the alias stays as it is, and a new delegation or DNAME hides its target, it counts as
+  /// reaching nothing.
   private ReachableAddresses reachable(RecordSets contents, RecordSets next) {
     ReachableAddresses reach = AliasResolver.of(after, next);
     boolean isHidden =
@@ -120,8 +134,8 @@ final class GuardCheck {
         : endpoint.get().removals().within(limit.get().window(), now);
   }
 
-  /// `change`, once it is written, with what the endpoint loses by it counted; empty where
-  /// `velocity` is not set or there is nothing to count.
+  /// Returns a second update for the endpoint of `change`, which records the addresses that
+  /// `change` removes. There is none if `velocity` is not set, or if the record stays the same.
   static Optional<EndpointUpdate> counted(
       Zones live, Zones after, EndpointUpdate change, Instant now) {
     Optional<VelocityLimit> limit = change.before().settings().velocity();
@@ -135,5 +149,102 @@ final class GuardCheck {
     return counted == endpoint
         ? Optional.empty()
         : Optional.of(new EndpointUpdate(change.written(), counted));
+  }
+
+  /// Checks the guard `max-endpoints-changed`, which limits the share of a zone that one change may
+  /// alter. Endpoints that keep their contents under a new generation do not count, because plans
+  /// restate whole zones.
+  ///
+  /// @param written all endpoints that the change writes
+  static List<Refusal> ofWholeZones(
+      Zones live, Collection<EndpointUpdate> written, OverrideUse overrides) {
+    SortedMap<DomainName, Integer> changed = new TreeMap<>();
+    for (EndpointUpdate one : written) {
+      if (isLimited(one.zone()) && isTouched(one)) {
+        changed.merge(one.zone().name(), 1, Integer::sum);
+      }
+    }
+    List<Refusal> refusals = new ArrayList<>();
+    changed.forEach((apex, count) -> {
+      Zone zone = live.find(apex).orElseThrow();
+      MaxEndpointsChanged.judge(zone.settings().guards(), count, zone.answering())
+          .filter(_ -> !overrides.lift(MaxEndpointsChanged.RULE, apex))
+          .ifPresent(violation ->
+              refusals.add(
+                  new Refusal.GuardBroken(apex, violation, Refusal.SetBy.ZONE, Optional.empty())));
+    });
+    return refusals;
+  }
+
+  private static boolean isLimited(Zone zone) {
+    return zone.settings().guards().maxEndpointsChangedPercent().isPresent();
+  }
+
+  private static boolean isTouched(EndpointUpdate change) {
+    RecordSets before = change.before().contents();
+    return !before.isEmpty() && !before.equals(change.contents());
+  }
+
+  /// The part of `never-empty` that concerns other names: a new delegation (NS below the apex)
+  /// hides its own name and every name below it, and a new DNAME every name below it, whatever
+  /// those endpoints hold.
+  private static final class Occlusion {
+
+    /// How many hidden names a refusal lists: a small command may hide a million, and its reply is
+    /// stored.
+    static final int MOST_LISTED = 100;
+
+    private Occlusion() {}
+
+    /// Whether `change` makes a delegation or a DNAME. Where a zone within this one answers for the
+    /// name, it hides nothing.
+    static boolean begins(EndpointUpdate change) {
+      return !change.owner().isOuterSide()
+          && (delegates(change) || appears(RecordType.DNAME, change));
+    }
+
+    /// The names that answer now and that the delegation or DNAME of `change` would hide. The
+    /// delegation's own name servers are not included: their addresses are its glue.
+    ///
+    /// @param live before the change
+    /// @param after with the change
+    static Stream<DomainName> hidden(EndpointUpdate change, Zones live, Zones after) {
+      DomainName owner = change.owner();
+      Stream<DomainName> below =
+          after.find(change.zone().name()).orElseThrow().answeringBelow(owner);
+      Stream<DomainName> hidden =
+          delegates(change)
+              ? Stream.concat(Stream.of(owner), below).filter(isGlue(change.contents()).negate())
+              : below;
+      return hidden.filter(name -> answers(live.contents(name)));
+    }
+
+    /// @param by the owner of the delegation or DNAME
+    static Refusal.GuardBroken refusal(DomainName hidden, DomainName by) {
+      return new Refusal.GuardBroken(
+          hidden, new Guard.Violation.Hidden(by), Refusal.SetBy.DEFAULT, Optional.empty());
+    }
+
+    private static boolean delegates(EndpointUpdate change) {
+      return appears(RecordType.NS, change) && !change.owner().equals(change.zone().name());
+    }
+
+    private static boolean appears(RecordType type, EndpointUpdate change) {
+      return change.contents().has(type) && !change.before().contents().has(type);
+    }
+
+    /// A DS does not count, because the zone still answers it at a delegation.
+    private static boolean answers(RecordSets contents) {
+      return NeverEmpty.answers(contents.without(RecordType.DS)) > 0;
+    }
+
+    private static Predicate<DomainName> isGlue(RecordSets delegation) {
+      Set<DomainName> nameServers =
+          delegation.find(RecordType.NS).map(RecordSet::rdata).stream()
+              .flatMap(values -> values.stream().map(Rdata::toBytes))
+              .map(DomainName::fromWire)
+              .collect(Collectors.toSet());
+      return nameServers::contains;
+    }
   }
 }

@@ -4,21 +4,23 @@ import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Bounds on time and memory of requests. Like those of what the store holds, see [Limit], they are
-/// part of the protocol and change only with the format version.
+/// The limits on the durations and sizes in a command. Like the limits on the contents of the store
+/// in [Limit], they are part of the protocol, and change only with the format version.
 public final class Limits {
 
   /// The longest time a claim may last.
   public static final Duration LONGEST_CLAIM = Duration.ofDays(7);
 
-  /// How long nothing may be added to an open plan before it is given up where a limit is reached.
+  /// An open plan is idle if nothing was added to it for this long. Idle plans are abandoned when a
+  /// limit is reached.
   public static final Duration IDLE_PLAN = Duration.ofMinutes(10);
 
-  /// Requests whose replies are remembered, so that a repeated one is not carried out twice: those
-  /// of some eight seconds where a cluster does as much as it can, longer than a lost leader or a
-  /// lost answer takes to be noticed.
+  /// How many replies are remembered, so that a repeated request is not carried out twice. A
+  /// cluster under full load needs about eight seconds for this many requests, which is longer than
+  /// a caller needs to notice a lost leader or a lost response.
   public static final int REMEMBERED_REQUESTS = 100_000;
 
   /// How long a reply is remembered, in stamped time.
@@ -46,6 +48,8 @@ public final class Limits {
 
   /// The validity of an override that lets DHCP leases end for good.
   public static final Duration WITHOUT_END = Duration.ofSeconds(Long.MAX_VALUE);
+
+  private static final Pattern TARGET_NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
 
   private Limits() {}
 
@@ -111,5 +115,14 @@ public final class Limits {
       throw new IllegalArgumentException("the validity of %s must be positive".formatted(of));
     }
     checkDuration("the validity of " + of, duration);
+  }
+
+  static void checkTargetName(String name) {
+    if (!TARGET_NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "'%s' is no target's name; it has 1 to 63 of a-z, 0-9, '.', '_', '-', the first of them a"
+                  .formatted(name)
+              + " letter or a digit");
+    }
   }
 }

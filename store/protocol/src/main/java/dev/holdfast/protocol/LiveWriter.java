@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -20,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Writes live contents; nothing else does. Every command that changes an answer proposes its
-/// endpoints here one by one. Each is checked against the live state of this step and written to a
-/// draft, which becomes the next state only if the command accepts it.
+/// Makes contents live. A command that changes answers proposes its endpoints here one by one. Each
+/// endpoint is checked against the live state of this step and written to a draft, which becomes
+/// the next state only if the command accepts it.
 ///
 /// Check and write are one step, so no check can be stale. In an independent change each endpoint
 /// is checked when it is proposed, and only those that pass are written. In an atomic change all
@@ -34,7 +35,8 @@ final class LiveWriter {
   private final long generation;
   private final Change change;
 
-  /// The same for the endpoints that get new contents.
+  /// The change as it is stored at endpoints that get new contents: from format 6 on, it also has
+  /// the generation.
   private final Change changing;
 
   private final OverrideUse overrides;
@@ -44,7 +46,7 @@ final class LiveWriter {
   /// The changes that passed so far, by owner.
   private final ChangesByOwner written = new ChangesByOwner();
 
-  /// Endpoints that hold already what was proposed: only their generation moves.
+  /// The endpoints that already hold the proposed contents. Only their generation changes.
   private final ChangesByOwner unchanged = new ChangesByOwner();
 
   private final NameLookup names;
@@ -73,7 +75,8 @@ final class LiveWriter {
     this.provenances = new Provenances(state);
   }
 
-  /// Sets who writes, where that is not a change by hand.
+  /// Sets the kind of writer for the provenance. Without this call, the change counts as one by
+  /// hand.
   LiveWriter by(Provenances.Writer other) {
     writer = other;
     return this;
@@ -86,12 +89,12 @@ final class LiveWriter {
     return this;
   }
 
-  /// Writes `contents` at `owner`, or notes why not.
+  /// Writes `contents` at `owner`, or records the refusal.
   void propose(DomainName owner, RecordSets contents) {
     propose(names.at(owner), contents);
   }
 
-  /// Writes `proposed` where `found` stands in the state, or notes why not.
+  /// The same for a name that the caller has looked up already.
   void propose(NameState found, RecordSets proposed) {
     DomainName owner = found.owner();
     if (found.zone().isEmpty()) {
@@ -99,7 +102,7 @@ final class LiveWriter {
       return;
     }
     if (written.contains(owner) || unchanged.contains(owner)) {
-      // Proposed before: live by now, though not yet where it was found.
+      // This command has proposed the name before, so it is live in the draft already.
       alreadyLive++;
       return;
     }
@@ -127,7 +130,7 @@ final class LiveWriter {
         refuse(new Refusal.VoidsSignatures(owner, apex));
         return;
       }
-      Optional<Refusal> tooLarge = EndpointSize.refusal(state, found, contents);
+      Optional<Refusal> tooLarge = tooLarge(found, contents);
       if (tooLarge.isPresent()) {
         refuse(tooLarge.get());
         return;
@@ -156,7 +159,8 @@ final class LiveWriter {
     return found.owner().isOuterSide() ? ParentDs.kept(state.zones(), found, proposed) : proposed;
   }
 
-  /// Signatures fit only the zone that was signed. To give them up, those at the apex are deleted.
+  /// Signatures that were made elsewhere fit only the zone as it was signed, so any other change
+  /// voids them. A caller gives the signatures up by deleting those at the apex.
   private boolean voidsSignatures(NameState found, RecordSets contents) {
     Zone changed = found.zone().orElseThrow();
     boolean givesUp = found.owner().equals(changed.name()) && !contents.has(RecordType.RRSIG);
@@ -199,19 +203,19 @@ final class LiveWriter {
     refusals.add(refusal);
   }
 
-  WriteResult conclude() {
+  Result conclude() {
     if (mode == Command.Mode.ATOMIC) {
       draft = draft.with(written.all());
       GuardCheck judge = new GuardCheck(state.zones(), draft, overrides, state.clock());
       refusals.addAll(judge.refusals(written));
     }
-    List<Refusal> whole = ChangedEndpointsCheck.refusals(state.zones(), written.all(), overrides);
+    List<Refusal> whole = GuardCheck.ofWholeZones(state.zones(), written.all(), overrides);
     boolean refused = !whole.isEmpty() || (mode == Command.Mode.ATOMIC && !refusals.isEmpty());
     if (refused) {
       whole.addAll(refusals);
-      return WriteResult.nothing(state, whole);
+      return Result.nothing(state, whole);
     }
-    return new WriteResult(
+    return new Result(
         after(),
         EndpointEvents.of(written.all()),
         written.size() + unchanged.size(),
@@ -220,7 +224,8 @@ final class LiveWriter {
         false);
   }
 
-  /// The state with the draft in it: each changed zone at its next version, and overrides used.
+  /// The next state: it has the draft, the next serial of each changed zone, and one use less of
+  /// each override that was needed.
   private State after() {
     if (written.isEmpty()) {
       return unchanged.isEmpty() ? state : state.with(draft.with(unchanged.all()));
@@ -234,7 +239,7 @@ final class LiveWriter {
     return overrides.consumed(state.with(zones));
   }
 
-  /// The draft with what endpoints lose by this change counted where `velocity` is set.
+  /// The draft, with the removed addresses recorded at the endpoints that `velocity` guards.
   private Zones counted() {
     List<EndpointUpdate> counted = new ArrayList<>();
     for (EndpointUpdate one : written.all()) {
@@ -242,5 +247,40 @@ final class LiveWriter {
     }
     counted.forEach(written::put);
     return draft.with(counted);
+  }
+
+  /// Limits the contents of one name, so that a response of the API can hold them. Contents that
+  /// are above the limit already may still shrink.
+  private Optional<Refusal> tooLarge(NameState before, RecordSets contents) {
+    long mostSets = state.most(Limit.RECORD_SETS);
+    if (contents.size() > Math.max(mostSets, before.contents().size())) {
+      return Optional.of(new Refusal.TooManyRecordSets(before.owner(), mostSets, contents.size()));
+    }
+    long most = state.most(Limit.ENDPOINT_OCTETS);
+    long octets = PlanContents.octets(before.owner(), contents);
+    return octets <= most || octets <= PlanContents.octets(before.owner(), before.contents())
+        ? Optional.empty()
+        : Optional.of(new Refusal.EndpointTooLarge(before.owner(), most, octets));
+  }
+
+  /// What a writer has written and refused.
+  ///
+  /// @param state the next state; the same object as the previous state if nothing was written
+  /// @param events one for each endpoint whose record sets changed
+  /// @param enacted endpoints at which the generation is live now and was not before
+  /// @param alreadyLive endpoints at which the generation was live before
+  /// @param refusals why the other endpoints were not written
+  /// @param refused whether the change as a whole is refused, so that nothing was written
+  record Result(
+      State state,
+      EndpointEvents events,
+      int enacted,
+      int alreadyLive,
+      List<Refusal> refusals,
+      boolean refused) {
+
+    static Result nothing(State state, List<Refusal> refusals) {
+      return new Result(state, EndpointEvents.of(List.of()), 0, 0, refusals, true);
+    }
   }
 }

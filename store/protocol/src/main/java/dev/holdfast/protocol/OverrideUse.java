@@ -4,11 +4,16 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.Velocity;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Signatures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -19,8 +24,8 @@ import org.pcollections.TreePMap;
 /// most once, however many endpoints need it, and not at all if no guard refuses.
 final class OverrideUse {
 
-  /// The guards that let two changes pass, however much they remove: what was live before may be
-  /// live again, and an endpoint's only address may be replaced.
+  /// The guards that limit removals. They need no override for a roll-back, which only restores
+  /// what was live before, or for the replacement of the only address of an endpoint.
   private static final Set<String> OF_REMOVALS = Set.of(MaxRemoval.RULE, Velocity.RULE);
 
   private final List<GuardOverride> brought;
@@ -67,7 +72,8 @@ final class OverrideUse {
         : use;
   }
 
-  /// The same overrides, not yet used, for a check that may fail: see [#adopt].
+  /// Returns the same overrides with a separate record of uses, for a check that may fail. If the
+  /// check passes, [#adopt] takes its uses over.
   OverrideUse fork() {
     return new OverrideUse(brought, offered, hasZoneRules, free);
   }
@@ -82,7 +88,6 @@ final class OverrideUse {
   static Optional<Refusal> problem(State state, List<Long> ids) {
     for (long id : ids) {
       GuardOverride override = state.overrides().get(id);
-
       if (override == null) {
         return Optional.of(new Refusal.OverrideUnknown(id));
       }
@@ -96,8 +101,8 @@ final class OverrideUse {
     return Optional.empty();
   }
 
-  /// `contents` as guards judge them: without signatures and proofs of absence, which come and go
-  /// with signing.
+  /// `contents` as the guards see them. Signatures and proofs of absence are left out, because they
+  /// appear and disappear with each signing.
   RecordSets answersOf(RecordSets contents) {
     return hasZoneRules ? Signatures.without(contents) : contents;
   }
@@ -126,8 +131,8 @@ final class OverrideUse {
     return found.isPresent();
   }
 
-  /// `state` with one use taken from each override that was needed. A used-up one stays on the
-  /// record until it expires.
+  /// `state` with one use taken from each override that was needed. A used-up override is kept
+  /// until it expires.
   State consumed(State state) {
     if (used.isEmpty()) {
       return state;
@@ -138,5 +143,67 @@ final class OverrideUse {
       left = left.plus(id, offered.map(all -> all.used(override)).orElseGet(override::usedOnce));
     }
     return state.withOverrides(left);
+  }
+
+  /// The overrides for enactors that one enactment may use.
+  ///
+  /// They are indexed by name when a guard first refuses, so an enactment that breaks no guard pays
+  /// nothing for them. [Limit#NAMES_FOR_ENACTORS] bounds the size of the index.
+  private static final class OfferedOverrides {
+
+    private final State state;
+    private final long generation;
+    private final Comparator<GuardOverride> preferred;
+
+    /// This map has no order, so it must never be iterated over.
+    private final Map<DomainName, List<GuardOverride>> byName = new HashMap<>();
+
+    private boolean isIndexed;
+
+    /// @param generation of the plan that is enacted
+    OfferedOverrides(State state, long generation) {
+      this.state = state;
+      this.generation = generation;
+      this.preferred =
+          Comparator.comparing((GuardOverride one) -> !one.plans().contains(generation))
+              .thenComparingLong(GuardOverride::id);
+    }
+
+    /// The override that lifts `rule` at `endpoint`: the oldest of those that the plan has used
+    /// already, or else the oldest.
+    ///
+    /// @param isLease whether the overrides at the names above it count too
+    Optional<GuardOverride> lifting(String rule, DomainName endpoint, boolean isLease) {
+      List<GuardOverride> fitting = new ArrayList<>();
+      at(endpoint).stream().filter(one -> one.lifts(rule, endpoint)).forEach(fitting::add);
+      if (isLease) {
+        for (var above = Optional.of(endpoint); above.isPresent(); above = above.get().parent()) {
+          at(above.get()).stream()
+              .filter(one -> one.endsLease(rule, endpoint))
+              .forEach(fitting::add);
+        }
+      }
+      return fitting.stream().min(preferred);
+    }
+
+    private List<GuardOverride> at(DomainName name) {
+      if (!isIndexed) {
+        isIndexed = true;
+        for (GuardOverride override : state.overrides().values()) {
+          if (override.isOfferedTo(generation, state.clock())) {
+            for (DomainName owner : override.endpoints()) {
+              byName.computeIfAbsent(owner, _ -> new ArrayList<>(1)).add(override);
+            }
+          }
+        }
+      }
+      return byName.getOrDefault(name, List.of());
+    }
+
+    /// `override` after the enactment has needed it.
+    GuardOverride used(GuardOverride override) {
+      return override.usedBy(
+          generation, plan -> state.plans().find(plan).orElse(null) instanceof Plan.Sealed);
+    }
   }
 }

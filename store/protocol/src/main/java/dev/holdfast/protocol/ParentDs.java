@@ -96,7 +96,7 @@ public final class ParentDs {
                 Command.Mode.ATOMIC)
             .by(new Provenances.Writer.Nodes());
     writer.propose(cut, wanted);
-    WriteResult written = writer.conclude();
+    LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return made;
     }

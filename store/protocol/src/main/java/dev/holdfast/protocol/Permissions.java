@@ -24,7 +24,7 @@ public final class Permissions {
 
   private Permissions() {}
 
-  /// Why `caller` may not make this command of this state; empty where it may.
+  /// Returns a refusal if `caller` lacks a role that `command` needs in this state.
   public static Optional<Refusal> judge(State state, String caller, Command command) {
     if (!state.access().enabled()) {
       return Optional.empty();
@@ -65,19 +65,19 @@ public final class Permissions {
         .map(opener -> new Refusal.PlanOfAnother(caller, stage.generation(), opener));
   }
 
-  /// Whether `caller` may read what is about `area`.
+  /// Whether `caller` may read the data in `area`.
   public static boolean mayRead(State state, String caller, Area area) {
     return !state.access().enabled() || has(state, caller, READER, area);
   }
 
-  /// Why `caller` may not do what takes `role` over `area`; empty where it may.
+  /// Returns a refusal if `caller` lacks `role` over `area`.
   public static Optional<Refusal> judge(State state, String caller, Role role, Area area) {
     return !state.access().enabled() || has(state, caller, role, area)
         ? Optional.empty()
         : Optional.of(refusal(state, caller, role, area));
   }
 
-  /// Why `caller` may not do what takes `role` at every one of `owners`; empty where it may.
+  /// Returns a refusal if `caller` lacks `role` at any of `owners`.
   public static Optional<Refusal> judge(
       State state, String caller, Role role, SortedTable<DomainName, ?> owners) {
     if (!state.access().enabled()) {
@@ -121,8 +121,8 @@ public final class Permissions {
                 : refusal);
   }
 
-  /// The first of the areas over which `caller` does not have the role; where there are none, the
-  /// role counts whatever its scope.
+  /// The first needed area over which `caller` lacks the role. If the command needs no area, the
+  /// role is enough over any scope.
   private static Optional<Area> forbidden(State state, String caller, CommandTable.Need need) {
     if (has(state, caller, need.role(), Area.store())) {
       return Optional.empty();

@@ -2,7 +2,8 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.plan.Plan;
 
-/// A plan found in the stage a command needs, or the refusal that says where it is instead.
+/// The result of looking for a plan that must be open or sealed: the plan, or the refusal of the
+/// command.
 sealed interface PlanLookup<P extends Plan> {
 
   record Found<P extends Plan>(P plan) implements PlanLookup<P> {}
@@ -20,7 +21,6 @@ sealed interface PlanLookup<P extends Plan> {
   private static <P extends Plan> PlanLookup<P> find(
       State state, long generation, Class<P> stage, Refusal.Needed needed) {
     Plan plan = state.plans().find(generation).orElse(null);
-
     return switch (plan) {
       case null -> new Missing<>(unknown(state, generation, needed));
       case Plan found when stage.isInstance(found) -> new Found<>(stage.cast(found));

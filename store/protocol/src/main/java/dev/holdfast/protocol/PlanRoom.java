@@ -8,17 +8,21 @@ import dev.holdfast.zone.NameLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Frees space when a limit on plans is reached, in the step that needs it: abandons idle open
-/// plans and cleans sealed plans that nothing needs. Planning therefore does not depend on a
+/// Enforces the limits on the number and the size of plans, so that a faulty planner can neither
+/// block the others nor fill the memory of the nodes.
+///
+/// When a limit is reached, the step that needs the space first tries to free it: it abandons idle
+/// open plans, and cleans sealed plans that nothing needs. Planning therefore does not depend on a
 /// clean-up job.
 final class PlanRoom {
 
-  /// One pass over the sealed plans frees this part of a limit, so that the next is due only after
-  /// many more plans.
+  /// One pass over the sealed plans frees a tenth of the limit, so that the next pass is needed
+  /// only after many more plans.
   private static final int SHARE = 10;
 
   private final State before;
@@ -32,23 +36,23 @@ final class PlanRoom {
     this.plans = before.plans();
   }
 
-  /// The state with the room that was made; the very state that was given where none was.
+  /// The state without the plans that were cleaned; the same object as before if none was.
   State state() {
     return events.isEmpty() ? before : before.with(plans.forgettingOldCleaned());
   }
 
-  /// The plans that were cleaned, and what the step did beside.
+  /// The events of the cleaned plans, followed by the events of the command itself.
   List<Event> eventsAnd(Event... own) {
     return Stream.concat(events.stream(), Stream.of(own)).toList();
   }
 
-  /// Gives up idle plans that keep a limit on open plans reached.
+  /// Abandons idle plans if a limit on open plans is reached.
   void giveUpIdle() {
     idleInTheWay(before).forEach(this::clean);
   }
 
-  /// The open plans to which nothing is added, of the callers who have as many as they may; of all
-  /// callers where there are as many as there may be.
+  /// The idle open plans of each caller that has reached its limit. If the limit for all callers
+  /// together is reached, the idle open plans of all callers.
   static List<Plan.Open> idleInTheWay(State state) {
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
     long most = state.most(Limit.OPEN_PLANS);
@@ -72,7 +76,7 @@ final class PlanRoom {
 
   /// Makes room for one more sealed plan.
   ///
-  /// @return whether there is any
+  /// @return whether one more plan fits
   boolean forSealedPlan() {
     long most = before.most(Limit.SEALED_PLANS);
     int sealed = plans.totals().sealed();
@@ -84,14 +88,13 @@ final class PlanRoom {
     return sealed < most;
   }
 
-  /// Makes room for more octets in `staged`, which stays.
+  /// Makes room for more octets in `staged`. That plan itself is never cleaned.
   void forOctets(Plan.Open staged, long more) {
     if (!before.isBounded()) {
       return;
     }
     String caller = staged.opened().author();
-    boolean ofCaller =
-        StagingLimits.octets(before, caller) + more > before.most(Limit.STAGED_OCTETS_OF_CALLER);
+    boolean ofCaller = octets(before, caller) + more > before.most(Limit.STAGED_OCTETS_OF_CALLER);
     long most = before.most(Limit.STAGED_OCTETS);
     boolean ofAll = plans.totals().octets() + more > most;
     if (ofCaller || ofAll) {
@@ -124,5 +127,58 @@ final class PlanRoom {
     Plan.Cleaned rest = CleanUpTransitions.cleaned(before, plan, change);
     plans = plans.with(rest);
     events.add(new Event.PlanChanged(rest));
+  }
+
+  /// The refusal of one more open plan of `caller`, if a limit is reached.
+  static Optional<Refusal> tooManyOpen(State state, String caller) {
+    long open = state.plans().totals().open();
+    if (open >= state.most(Limit.OPEN_PLANS)) {
+      return Optional.of(new Refusal.TooManyOpenPlans(state.most(Limit.OPEN_PLANS), open));
+    }
+    long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
+    long ofCaller = state.isBounded() && open >= mostOfCaller ? openOf(state, caller) : 0;
+    return ofCaller < mostOfCaller
+        ? Optional.empty()
+        : Optional.of(new Refusal.TooManyOpenPlansOfCaller(caller, mostOfCaller, ofCaller));
+  }
+
+  private static long openOf(State state, String caller) {
+    return state.plans().open().stream()
+        .filter(plan -> plan.opened().author().equals(caller))
+        .count();
+  }
+
+  static Refusal tooManySealed(State state) {
+    return new Refusal.TooManySealedPlans(
+        state.most(Limit.SEALED_PLANS), state.plans().totals().sealed());
+  }
+
+  private static long octets(State state, String caller) {
+    return state.plans().open().stream()
+        .filter(open -> open.opened().author().equals(caller))
+        .mapToLong(Plan::octets)
+        .sum();
+  }
+
+  /// The refusal of `more` octets in `plan`, if a limit is reached. Staged octets count for the
+  /// caller that opened the plan.
+  static Optional<Refusal> tooLarge(State state, Plan.Open plan, long more) {
+    String caller = plan.opened().author();
+    long ofCaller = octets(state, caller);
+    if (ofCaller + more > state.most(Limit.STAGED_OCTETS_OF_CALLER)) {
+      return Optional.of(
+          new Refusal.TooManyOctetsOfCaller(
+              plan.generation(),
+              caller,
+              state.most(Limit.STAGED_OCTETS_OF_CALLER),
+              ofCaller + more));
+    }
+    long inAll = state.plans().totals().octets();
+    if (inAll + more > state.most(Limit.STAGED_OCTETS)) {
+      return Optional.of(
+          new Refusal.TooManyOctets(
+              plan.generation(), state.most(Limit.STAGED_OCTETS), inAll + more));
+    }
+    return Optional.empty();
   }
 }

@@ -10,7 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// OpenPlan, StageRecordSets, SealPlan.
+/// OpenPlan, StageRecordSets and SealPlan: the steps in which a planner writes a plan. None of them
+/// changes an answer; [Enactment] does that.
 final class PlanTransitions {
 
   private PlanTransitions() {}
@@ -18,9 +19,9 @@ final class PlanTransitions {
   static Transition openPlan(State state, Command.OpenPlan command, Change change) {
     PlanRoom room = new PlanRoom(state, change);
     room.giveUpIdle();
-    Optional<Refusal> tooMany = PlanCounts.tooManyOpen(room.state(), change.author());
+    Optional<Refusal> tooMany = PlanRoom.tooManyOpen(room.state(), change.author());
     if (tooMany.isEmpty() && !room.forSealedPlan()) {
-      tooMany = Optional.of(PlanCounts.tooManySealed(state));
+      tooMany = Optional.of(PlanRoom.tooManySealed(state));
     }
     if (tooMany.isPresent()) {
       return Transition.refused(state, tooMany.get());
@@ -69,7 +70,7 @@ final class PlanTransitions {
     long more = contents.octets() - plan.contents().octets();
     PlanRoom room = new PlanRoom(state, change);
     room.forOctets(plan, more);
-    Optional<Refusal> tooLarge = StagingLimits.tooLarge(room.state(), plan, more);
+    Optional<Refusal> tooLarge = PlanRoom.tooLarge(room.state(), plan, more);
     if (tooLarge.isPresent()) {
       return Transition.refused(state, tooLarge.get());
     }
@@ -111,7 +112,6 @@ final class PlanTransitions {
 
   private static Transition seal(
       State state, Plan.Open plan, Command.SealPlan command, Change change) {
-
     if (plan.contents().endpoints().isEmpty()) {
       return Transition.refused(state, new Refusal.PlanEmpty(plan.generation()));
     }

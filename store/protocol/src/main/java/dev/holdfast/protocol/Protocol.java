@@ -5,14 +5,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The state machine. [CommandTable] has the commands.
+/// The entry to the state machine. It answers repeated requests from the [RequestTable], checks
+/// [Permissions], lets [CommandTable] carry the command out, and then records the outcome in the
+/// audit log and in the request table.
 public final class Protocol {
 
   private Protocol() {}
 
   /// Applies one request.
   ///
-  /// @param stamp the leader's time of the log entry; time never runs back, whatever it says
+  /// @param stamp the leader's time in the log entry. If it is earlier than the store's clock, the
+  ///   clock stays where it is
   public static Step apply(State before, Request request, Instant stamp) {
     State state = before.with(before.counters().at(stamp));
     Optional<RequestTable.Entry> earlier =
@@ -35,7 +38,8 @@ public final class Protocol {
             .orElseGet(() -> CommandTable.carryOut(state, request.command(), change)));
   }
 
-  /// The reply given before, if this is the same request; a refusal if another one has its id.
+  /// Returns the earlier reply if this is the same request again, and a refusal if a different
+  /// request has used the id.
   private static Step repeat(State state, Request.Key key, RequestTable.Entry earlier) {
     if (earlier.body().equals(key.body())) {
       return new Step(state, earlier.reply().repeated(), List.of());
@@ -45,8 +49,8 @@ public final class Protocol {
         state, Reply.first(state.revision(), Outcome.Refused.because(refusal)), List.of());
   }
 
-  /// The refusal of a request that was answered long ago: to carry it out now would put it over
-  /// whatever came after.
+  /// Refuses a request whose reply is no longer remembered. Carrying it out a second time could
+  /// overwrite changes that were made after the first time.
   private static Optional<Refusal> spent(State state, String id) {
     return state.requests().spent().contains(id)
         ? Optional.of(

@@ -25,7 +25,8 @@ public record RequestTable(
   /// How many expired entries one step forgets at most: more than it adds, so the table drains.
   private static final int FORGOTTEN_PER_STEP = 4;
 
-  /// How many may be remembered, and others forgotten for them, while a request is on its way.
+  /// A margin for the replies that may be added, and so push older ones out, while a request
+  /// travels to the log.
   private static final int ON_THEIR_WAY = Limits.REMEMBERED_REQUESTS / 10;
 
   public static final RequestTable EMPTY =
@@ -34,7 +35,9 @@ public record RequestTable(
   /// @param body digest of the command that had this id
   public record Entry(String id, Digest body, Instant at, Reply reply) {}
 
-  /// The table that holds these entries, oldest first, the last of which is followed by `next`.
+  /// Builds a table from its stored entries.
+  ///
+  /// @param next the sequence that follows the last entry
   public static RequestTable of(
       Collection<Entry> oldestFirst, long next, ForgottenRequestIds spent) {
     RequestTable table =
@@ -61,8 +64,8 @@ public record RequestTable(
     return Optional.of(bySequence.isEmpty() ? now : oldest().at());
   }
 
-  /// Whether a request first sent at `then` is remembered if it was carried out, and will be for as
-  /// long as a repetition takes that comes in now.
+  /// Whether the table would have the reply to a request that was first sent at `then`, had it been
+  /// carried out, and would keep that reply until a repetition that arrives now is applied.
   public boolean remembersSince(Instant then, Instant now) {
     if (bySequence.size() == nextSequence) {
       return true;
@@ -73,9 +76,9 @@ public record RequestTable(
         && then.isAfter(now.minus(Limits.REQUEST_MEMORY));
   }
 
-  /// This table with one more reply, and less what it need not remember at `now`.
+  /// Adds a reply, and drops replies that are too old or too many at `now`.
   ///
-  /// @param keepsIds whether what is forgotten leaves its id
+  /// @param keepsIds whether the ids of dropped replies are added to `spent`
   RequestTable remember(Request.Key key, Reply reply, Instant now, boolean keepsIds) {
     return with(new Entry(key.id(), key.body(), now, reply)).forget(now, keepsIds);
   }

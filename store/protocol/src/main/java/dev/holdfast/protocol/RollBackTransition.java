@@ -107,7 +107,7 @@ final class RollBackTransition {
     for (DomainName owner : distinct) {
       propose(state, owner, command.destination(), writer);
     }
-    WriteResult written = writer.conclude();
+    LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }

@@ -29,7 +29,7 @@ public final class Rule {
   /// Plan or live state is not what was reviewed.
   public static final String NOT_AS_REVIEWED = "not-as-reviewed";
 
-  /// A freeze holds it.
+  /// The endpoint, its zone or the whole store is frozen.
   public static final String FROZEN = "frozen";
 
   public static final String ALREADY_FROZEN = "already-frozen";
@@ -105,8 +105,8 @@ public final class Rule {
   public static final String TOO_MANY_GRANTS = "too-many-grants";
   public static final String TOO_MANY_TOKENS = "too-many-tokens";
 
-  /// The rules that bound what the store holds for the time being: the same request may pass later,
-  /// once plans were sealed or cleaned up.
+  /// The rules that limit how much the store holds at a time. A request that they refuse may pass
+  /// later, for example after plans were sealed or cleaned up.
   public static final Set<String> OF_PLENTY =
       Set.of(
           TOO_MANY_OPEN_PLANS,

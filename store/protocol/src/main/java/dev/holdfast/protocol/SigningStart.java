@@ -48,7 +48,7 @@ final class SigningStart {
       return Transition.refused(state, refusal.get());
     }
     State signed = SigningTransitions.with(state, zone, Optional.of(signing), change);
-    WriteResult written =
+    LiveWriter.Result written =
         withoutOldSignatures(signed.with(Freezes.NONE), zone, sign.overrides(), change);
     return written.refused()
         ? Transition.of(state, new Outcome.Refused(written.refusals()))
@@ -147,7 +147,7 @@ final class SigningStart {
   }
 
   /// [LiveWriter] leaves out what signing adds, so writing the same contents again deletes it.
-  private static WriteResult withoutOldSignatures(
+  private static LiveWriter.Result withoutOldSignatures(
       State signed, Zone zone, List<Long> overrides, Change change) {
     List<DomainName> owners = new ArrayList<>();
     zone.endpoints()

@@ -16,7 +16,8 @@ import org.pcollections.TreePMap;
 
 /// The whole replicated state: an immutable value whose versions share structure.
 ///
-/// @param rules what the next step goes by; they follow from the log and are not stored
+/// @param rules the format version and the limits for the next step. They follow from the log, and
+///   are not stored
 /// @param counters the numbers that only grow
 /// @param zones what endpoints answer
 /// @param backends which backends planners report as down
@@ -189,7 +190,7 @@ public record State(
         planners);
   }
 
-  /// This state if everybody might do everything: for judging a change by itself.
+  /// This state with access control switched off, for trying a change regardless of its caller.
   public State withoutAccess() {
     return access.enabled() ? with(access.enabled(false)) : this;
   }

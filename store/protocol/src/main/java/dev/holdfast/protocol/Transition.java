@@ -4,7 +4,8 @@ import java.util.List;
 
 /// The effect of one command on the state, before revision and request table are updated.
 ///
-/// @param state the very state that was given, where nothing changed
+/// @param state the next state. If the command changed nothing, this must be the same object as the
+///   previous state, because [Protocol] decides by that whether the revision grows
 record Transition(State state, Outcome outcome, List<Event> events) {
 
   static Transition of(State state, Outcome outcome, Event... events) {

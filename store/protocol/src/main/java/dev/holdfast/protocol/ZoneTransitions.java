@@ -48,7 +48,7 @@ final class ZoneTransitions {
             OverrideUse.of(state, List.of()),
             Command.Mode.ATOMIC);
     writer.propose(name, command.apex());
-    WriteResult written = writer.conclude();
+    LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
@@ -118,7 +118,7 @@ final class ZoneTransitions {
     for (Map.Entry<DomainName, RecordSets> wanted : plan.contents().endpoints().entrySet()) {
       proposeWithin(prepared, name, wanted.getKey(), wanted.getValue(), writer);
     }
-    WriteResult written = writer.conclude();
+    LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
@@ -137,7 +137,8 @@ final class ZoneTransitions {
         written);
   }
 
-  /// A zone's file says what this zone has at a cut, whichever zone answers for the name.
+  /// Proposes a name for the imported zone. At a zone cut, the file describes the imported zone's
+  /// own side, even if an inner zone answers for the name.
   private static void proposeWithin(
       State state, DomainName zone, DomainName owner, RecordSets contents, LiveWriter writer) {
     Zones zones = state.zones();
@@ -155,14 +156,16 @@ final class ZoneTransitions {
     return zone.soa().equals(file.soa()) && !file.serial().isAfter(zone.serial());
   }
 
-  /// A new zone carries its file's serial on; an existing one takes it only if it is ahead.
+  /// A new zone starts with the serial of its file. An existing zone takes that serial only if it
+  /// is ahead of its own.
   private static Serial serialAfter(Optional<Serial> last, Serial inFile) {
     return last.map(inFile::orAfter).orElse(inFile);
   }
 
-  /// The serial of a new zone. Secondaries keep the records of a deleted zone of its name unless
-  /// the serial is after that one's. Where a deletion may be forgotten, or lost by a restore, it is
-  /// after the revision, which no serial that began with 1 has passed.
+  /// The first serial of a new zone. It must be after the serial of a deleted zone of the same
+  /// name, or secondaries would keep that zone's records. If such a deletion may have been
+  /// forgotten, or lost by a restore, the serial is put after the store's revision, which no serial
+  /// that began with 1 can have passed.
   private static Serial created(State state, DomainName name, Serial first) {
     return state
         .zones()
@@ -205,7 +208,8 @@ final class ZoneTransitions {
     return state.hasZoneRules() ? Delegations.without(name, deleted, change) : deleted;
   }
 
-  /// The state without the zone, whose names have a floor from now on.
+  /// The state without the zone. Its names keep a floor, so that no earlier plan can become live at
+  /// them.
   private static State without(State state, DomainName name) {
     long last = state.lastGeneration();
     State without = state.with(state.zones().without(name, last));
@@ -226,8 +230,8 @@ final class ZoneTransitions {
         .with(state.counters().withFloor(floor));
   }
 
-  /// How many endpoints answer. What every zone has at its top is no reason to keep one; addresses
-  /// there are.
+  /// The number of endpoints that answer. The apex counts only if it has addresses, because every
+  /// zone has name servers there.
   private static int answering(Zone zone) {
     RecordSets top = zone.contents(zone.name());
     boolean nameOnly = !top.isEmpty() && ReachableAddresses.direct(top).isEmpty();
@@ -270,8 +274,8 @@ final class ZoneTransitions {
     return Zone.create(name, soa, floor(state, name), state.zones().deleted().below(name));
   }
 
-  /// The floor of a zone made at `name` now: above all that was ever live at its names, in a zone
-  /// of this name before or in the zone that enclosed it until now.
+  /// The floor of a new zone at `name`. It covers every generation that was ever live at its names,
+  /// either in a deleted zone of the same name or in the outer zone.
   private static long floor(State state, DomainName name) {
     return state
         .zones()
@@ -300,7 +304,7 @@ final class ZoneTransitions {
   }
 
   private static Transition concluded(
-      State state, Outcome outcome, DomainName zone, WriteResult written) {
+      State state, Outcome outcome, DomainName zone, LiveWriter.Result written) {
     return new Transition(state, outcome, written.events().after(new Event.ZoneChanged(zone)));
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param floor the fence of names not in `endpoints`: no generation up to this one may become live
 ///   at them. A zone starts with a floor that covers all that was ever live at its names before, so
 ///   deleting and re-creating a zone cannot let an old plan back in
-/// @param floorsBelow higher ones, of names that a zone within this one had before
+/// @param floorsBelow higher floors for names that belonged to a deleted zone within this one
 /// @param endpoints by owner name in canonical order, retired ones included
 /// @param answering how many of them hold something now
 public record Zone(
@@ -78,8 +78,8 @@ public record Zone(
         .map(Map.Entry::getKey);
   }
 
-  /// Whether `name` is there, be it only between others: no wildcard answers for it then (RFC 4592,
-  /// section 2.2.2).
+  /// Whether `name` exists, even if only as the parent of other names. No wildcard answers for such
+  /// a name (RFC 4592, section 2.2.2).
   public boolean exists(DomainName name) {
     for (Map.Entry<DomainName, Endpoint> entry : endpoints.tailMap(name, true).entrySet()) {
       if (!entry.getKey().isWithin(name)) {
@@ -146,11 +146,11 @@ public record Zone(
     }
   }
 
-  /// This zone with changes written that were made of endpoints as they stand here.
+  /// Writes changes that were computed from the present endpoints of this zone.
   ///
   /// @param changes by owner, none twice
-  /// @throws IllegalStateException if one was made of an endpoint that stands otherwise by now: the
-  ///   fence it has passed is not the one in force
+  /// @throws IllegalStateException if an endpoint has changed since its update was computed,
+  ///   because the update was then checked against an outdated fence
   Zone with(List<EndpointUpdate> changes) {
     int more = 0;
     for (EndpointUpdate change : changes) {
