@@ -141,7 +141,7 @@ class MixedVersionTest {
           Refusal refusal = ((Outcome.Refused) outcome).refusals().getFirst();
           assertThat(refusal.rule()).isEqualTo("format-not-yet");
           assertThat(refusal.subject()).isEqualTo("GrantRole");
-          assertThat(refusal.toString()).contains("version 1 in use", because);
+          assertThat(refusal.message()).contains("version 1 in use", because);
         });
   }
 }
