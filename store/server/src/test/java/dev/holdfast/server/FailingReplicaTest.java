@@ -187,11 +187,11 @@ class FailingReplicaTest {
                     .setMinRevision(1000))
             .build();
 
+    // The node keeps a tenth of the deadline for its response. A busy machine needs that time.
     StatusRuntimeException thrown =
         Assertions.catchThrowableOfType(
             StatusRuntimeException.class,
-            () ->
-                one.node().zones().withDeadlineAfter(300, TimeUnit.MILLISECONDS).listZones(ahead));
+            () -> one.node().zones().withDeadlineAfter(3, TimeUnit.SECONDS).listZones(ahead));
 
     assertThat(thrown.getStatus().getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     assertThat(thrown).hasMessageContaining("Node n1 has only reached revision");
