@@ -134,10 +134,12 @@ final class Calls {
         return;
       }
       LoggingEventBuilder line = named(request);
-      header.ifPresent(received ->
-          line.addKeyValue("log_index", received.getLogIndex())
-              .addKeyValue("revision", received.getRevision())
-              .addKeyValue("node", received.getNodeId()));
+      if (header.isPresent()) {
+        line =
+            line.addKeyValue("log_index", header.get().getLogIndex())
+                .addKeyValue("revision", header.get().getRevision())
+                .addKeyValue("node", header.get().getNodeId());
+      }
       line.log("{} was served at {}", method.getBareMethodName(), node.address());
     }
 

@@ -201,7 +201,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
       plan.ifPresent(earlier -> checkSamePlan(earlier, command));
       plan = OptionalLong.of(command.generation());
       if (underWay.size() == UNDER_WAY) {
-        underWay.remove().get();
+        var _ = underWay.remove().get();
       }
       underWay.add(changes.begin(command, Outcome.RecordSetsStaged.class));
       response.request(1);
@@ -227,7 +227,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
         throw Field.of("").invalid("The stream held no chunk; send at least one");
       }
       while (underWay.size() > 1) {
-        underWay.remove().get();
+        var _ = underWay.remove().get();
       }
       Changes.Accepted<Outcome.RecordSetsStaged> last = underWay.remove().get();
       Outcome.RecordSetsStaged outcome = last.outcome();

@@ -121,8 +121,8 @@ final class ZoneImports {
         abandon(generation);
         leftOver = false;
       }
-      staged.get();
-      sealed.get();
+      var _ = staged.get();
+      var _ = sealed.get();
       var accepted = imported.get();
       leftOver = false;
       return accepted;
