@@ -48,6 +48,7 @@ final class ConnectionRenewal implements AutoCloseable {
   private final Map<RaftPeerId, Long> renewedNanos = new HashMap<>();
   private final Thread thread;
   private long ledNanos = System.nanoTime();
+  private long notLeaderNanos = System.nanoTime();
   private volatile boolean closed;
 
   /// @param followers returns the leader's view of its followers
@@ -80,17 +81,25 @@ final class ConnectionRenewal implements AutoCloseable {
 
   /// The silent members, with the time since they last answered or this node last had a leader.
   private Map<RaftPeerId, Long> silentMillis() {
+    if (!division.getInfo().isLeader()) {
+      notLeaderNanos = System.nanoTime();
+    }
     if (division.getInfo().isCandidate() || division.getInfo().getLeaderId() == null) {
       long millis = Duration.ofNanos(System.nanoTime() - ledNanos).toMillis();
       return others().stream().collect(Collectors.toMap(RaftPeer::getId, _ -> millis));
     }
     ledNanos = System.nanoTime();
     if (division.getInfo().isLeader()) {
-      return followers.get().stream()
-          .filter(it -> it.getLastRpcResponseTime().elapsedTimeMs() > SILENCE.toMillis())
-          .collect(
-              Collectors.toMap(
-                  FollowerInfo::getId, it -> it.getLastRpcResponseTime().elapsedTimeMs()));
+      // A new leader in Ratis dates each follower's last answer back by one election timeout.
+      long leadingMillis = Duration.ofNanos(System.nanoTime() - notLeaderNanos).toMillis();
+      Map<RaftPeerId, Long> silent = new HashMap<>();
+      for (FollowerInfo follower : followers.get()) {
+        long millis = Math.min(leadingMillis, follower.getLastRpcResponseTime().elapsedTimeMs());
+        if (millis > SILENCE.toMillis()) {
+          silent.put(follower.getId(), millis);
+        }
+      }
+      return silent;
     }
     return Map.of();
   }
