@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.outside.TsigKey;
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.v1.FreezeRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,9 +104,29 @@ class ZoneTransferIT {
   }
 
   @Test
+  void neverEndsAnOperatorsFreezeWhateverItsReason() {
+    LiveNodes.done("zone", "create", "held.test.", "--name-server", "ns1.example.");
+    LiveNodes.done("freeze", "--zone", "held.test.", "--reason", followerReason("held.test."));
+
+    Cli follower = LiveNodes.run(from("zone", "follow", "held.test."));
+
+    assertThat(follower.exitCode()).isEqualTo(1);
+    assertThat(follower.err()).contains("frozen");
+  }
+
+  private static String followerReason(String zone) {
+    return "follows 127.0.0.1:1; 'holdfast zone take-over %s' ends this".formatted(zone);
+  }
+
+  @Test
   void leavesAZoneAloneThatWasTakenOverBeforeTheFirstTransfer() throws Exception {
     LiveNodes.done(from("zone", "import", "third.test."));
-    LiveNodes.done("freeze", "--zone", "third.test.", "--reason", "follows an earlier address");
+    // Followers of earlier releases state no purpose.
+    try (HoldfastClient client = LiveNodes.cluster().client("ada")) {
+      FreezeRequest.Builder freeze = FreezeRequest.newBuilder().setZone("third.test.");
+      freeze.getHeaderBuilder().setReason(followerReason("third.test."));
+      client.freezes().freeze(freeze.build());
+    }
     String primary = "127.0.0.1:" + bind.address().getPort();
     CompletableFuture<Cli> follower =
         CompletableFuture.supplyAsync(

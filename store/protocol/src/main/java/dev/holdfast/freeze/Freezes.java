@@ -13,7 +13,7 @@ import org.pcollections.TreePMap;
 /// @param endpoints by owner name
 public record Freezes(
     Optional<Change> store,
-    TreePMap<DomainName, Change> zones,
+    TreePMap<DomainName, ZoneFreeze> zones,
     TreePMap<DomainName, Change> endpoints) {
 
   public static final Freezes NONE =
@@ -24,7 +24,8 @@ public record Freezes(
   }
 
   public Optional<Freeze> ofZone(DomainName apex) {
-    return Optional.ofNullable(zones.get(apex)).map(by -> new Freeze(Area.zone(apex), by));
+    return Optional.ofNullable(zones.get(apex))
+        .map(freeze -> new Freeze(Area.zone(apex), freeze.by()));
   }
 
   public Optional<Freeze> ofEndpoint(DomainName owner) {
@@ -47,8 +48,8 @@ public record Freezes(
     return new Freezes(by, zones, endpoints);
   }
 
-  public Freezes withZone(DomainName apex, Change by) {
-    return new Freezes(store, zones.plus(apex, by), endpoints);
+  public Freezes withZone(DomainName apex, ZoneFreeze freeze) {
+    return new Freezes(store, zones.plus(apex, freeze), endpoints);
   }
 
   public Freezes withoutZone(DomainName apex) {

@@ -6,6 +6,7 @@ import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
@@ -255,8 +256,14 @@ public sealed interface Command {
 
   /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
   /// endpoint can be frozen before it exists.
+  ///
+  /// @param purpose is kept only with the freeze of a zone
   @Stored(17)
-  record Freeze(Held held) implements Command, Urgent {}
+  record Freeze(Held held, Optional<ZoneFreeze.Purpose> purpose) implements Command, Urgent {
+    public Freeze(Held held) {
+      this(held, Optional.empty());
+    }
+  }
 
   @Stored(18)
   record Unfreeze(Held held) implements Command, Urgent {}

@@ -78,6 +78,7 @@ final class CommandTable {
       case Command.OpenPlan open when open.stated().isPresent() -> Formats.RECONCILING;
       case Command.ReportBackends report when report.isPart() || !report.removed().isEmpty() ->
           Formats.RECONCILING;
+      case Command.Freeze freeze when freeze.purpose().isPresent() -> Formats.RECONCILING;
       case Command.EnactPlan enact when enact.wantedOnly() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->

@@ -4,6 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,8 @@ final class FreezeTransitions {
     Freezes after =
         switch (command.held()) {
           case Command.Held.WholeStore() -> freezes.withStore(Optional.of(change));
-          case Command.Held.WholeZone(DomainName zone) -> freezes.withZone(zone, change);
+          case Command.Held.WholeZone(DomainName zone) ->
+              freezes.withZone(zone, new ZoneFreeze(change, command.purpose()));
           case Command.Held.Endpoints(var endpoints) -> {
             Freezes longer = freezes;
             for (DomainName owner : endpoints) {

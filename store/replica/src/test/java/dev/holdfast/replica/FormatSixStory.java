@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
@@ -35,6 +36,10 @@ final class FormatSixStory {
     reports();
     backends();
     overrideForEnactors();
+    submit.apply(
+        new Command.Freeze(
+            new Command.Held.WholeZone(DomainName.of("followed.example.")),
+            Optional.of(ZoneFreeze.Purpose.FOLLOWING)));
   }
 
   private void planAndEdit() {

@@ -191,9 +191,12 @@ class FormatTest {
 
   private void assertIsRecordedState(State state) throws IOException {
     // The listings of formats 3 to 5 have a line for an index that is derived and not stored.
+    // They also have the author, reason and time of a zone's freeze without the component `by`.
     List<String> recorded =
         Files.readAllLines(files.resolve("state.txt")).stream()
             .filter(line -> !line.startsWith("State.requests.spent.places"))
+            .map(line ->
+                line.replaceFirst("^(State\\.freezes\\.zones\\[.*?]\\.)(?!by\\.|purpose)", "$1by."))
             .toList();
     assertThat(Listing.of("State", state)).containsSubsequence(recorded);
     assertThat(StateHash.of(state)).hasToString(Files.readString(files.resolve("hash")).strip());

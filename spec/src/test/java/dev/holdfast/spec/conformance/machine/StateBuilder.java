@@ -7,6 +7,7 @@ import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
@@ -95,7 +96,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
       freezes =
           switch (subject) {
             case SpecState.STORE -> freezes.withStore(Optional.of(CHANGE));
-            case SpecState.ZONE -> freezes.withZone(Numbers.APEX, CHANGE);
+            case SpecState.ZONE ->
+                freezes.withZone(Numbers.APEX, new ZoneFreeze(CHANGE, Optional.empty()));
             default -> freezes.withEndpoint(Numbers.owner(subject), CHANGE);
           };
     }

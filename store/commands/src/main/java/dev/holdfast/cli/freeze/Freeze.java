@@ -5,6 +5,7 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.FreezePurpose;
 import dev.holdfast.v1.FreezeRequest;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -47,6 +48,7 @@ public final class Freeze extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) {
     FreezeRequest request =
         FreezeRequest.newBuilder()
+            .setPurpose(FreezePurpose.FREEZE_PURPOSE_OTHER)
             .setHeader(ChangeOptions.header(reason, requestId))
             .setStore(held.store())
             .setZone(held.zone())

@@ -10,6 +10,7 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.dns.zonefile.FileSignatures;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.FreezePurpose;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.RequestHeader;
@@ -22,12 +23,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A zone of the store that is a copy of another primary's. A freeze protects it from all other
-/// changes, and the reason of the freeze marks it as followed.
+/// changes, and the purpose of the freeze marks it as followed.
 ///
 /// An import needs the zone unfrozen for a moment.
 record FollowedZone(HoldfastClient client, DomainName name) {
 
-  private static final String MARK = "follows ";
   private static final String NEVER_EMPTY = "never-empty";
   private static final Duration OVERRIDE = Duration.ofMinutes(1);
 
@@ -36,7 +36,8 @@ record FollowedZone(HoldfastClient client, DomainName name) {
   }
 
   static boolean isFollowed(Zone zone) {
-    return zone.hasFreeze() && zone.getFreeze().getReason().startsWith(MARK);
+    return zone.hasFreeze()
+        && ImportFreeze.purposeOf(zone.getFreeze()) == FreezePurpose.FREEZE_PURPOSE_FOLLOWING;
   }
 
   /// Returns whether the zone was still frozen.
@@ -75,8 +76,7 @@ record FollowedZone(HoldfastClient client, DomainName name) {
                       problem,
                       frozen ? "The last valid copy stays live." : "Nothing was copied."));
         });
-    String reason = MARK + "%s; 'holdfast zone take-over %s' ends this".formatted(primary, name);
-    new ImportFreeze(client, name.toString(), reason).around(frozen, () -> replace(found));
+    ImportFreeze.ofFollower(client, name.toString(), primary).around(frozen, () -> replace(found));
   }
 
   /// What the primary deleted is deleted here too, with overrides of never-empty for these names

@@ -25,7 +25,7 @@ record ZoneUpdate(ZoneImport load, ImportOptions options, KnownZones known) {
       return new ZoneResult.Shown(found, compare(found, true));
     }
     return options.freeze()
-        ? new ImportFreeze(client(), found.zone().apex().toString(), ImportFreeze.BY_OPTION)
+        ? ImportFreeze.ofImport(client(), found.zone().apex().toString())
             .around(() -> importZone(found, what))
         : importZone(found, what);
   }

@@ -10,6 +10,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
@@ -174,7 +175,7 @@ final class StateBuilder {
 
   private Freezes with(StateRecord.Freeze stored) {
     if (stored.zone().isPresent()) {
-      return freezes.withZone(stored.zone().get(), stored.by());
+      return freezes.withZone(stored.zone().get(), new ZoneFreeze(stored.by(), stored.purpose()));
     }
     return stored.endpoint().isPresent()
         ? freezes.withEndpoint(stored.endpoint().get(), stored.by())

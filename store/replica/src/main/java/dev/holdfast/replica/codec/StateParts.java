@@ -45,17 +45,21 @@ final class StateParts {
         Item.FREEZE,
         ofStore(before),
         ofStore(after),
-        (_, by) -> new StateRecord.Freeze(Optional.empty(), Optional.empty(), by));
+        (_, by) ->
+            new StateRecord.Freeze(Optional.empty(), Optional.empty(), by, Optional.empty()));
     parts.map(
         Item.FREEZE,
         before.freezes().zones(),
         after.freezes().zones(),
-        (zone, by) -> new StateRecord.Freeze(Optional.of(zone), Optional.empty(), by));
+        (zone, freeze) ->
+            new StateRecord.Freeze(
+                Optional.of(zone), Optional.empty(), freeze.by(), freeze.purpose()));
     parts.map(
         Item.FREEZE,
         before.freezes().endpoints(),
         after.freezes().endpoints(),
-        (owner, by) -> new StateRecord.Freeze(Optional.empty(), Optional.of(owner), by));
+        (owner, by) ->
+            new StateRecord.Freeze(Optional.empty(), Optional.of(owner), by, Optional.empty()));
     parts.map(
         Item.TARGET,
         before.targets().byName(),

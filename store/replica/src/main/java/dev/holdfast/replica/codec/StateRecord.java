@@ -8,6 +8,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.outside.Claim;
@@ -228,7 +229,11 @@ sealed interface StateRecord {
 
   /// A freeze of a zone, an endpoint, or else the store.
   @Stored(9)
-  record Freeze(Optional<DomainName> zone, Optional<DomainName> endpoint, Change by)
+  record Freeze(
+      Optional<DomainName> zone,
+      Optional<DomainName> endpoint,
+      Change by,
+      Optional<ZoneFreeze.Purpose> purpose)
       implements StateRecord {}
 
   /// An outside target without what it holds.

@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.State;
@@ -97,12 +98,14 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
     FreezeMessages.holding(state.freezes(), apex, owner).forEach(response::addFreezes);
   }
 
-  private static Command.Freeze command(FreezeRequest request) {
+  private Command.Freeze command(FreezeRequest request) {
     if (request.getHeader().getReason().isBlank()) {
       throw Field.of("header.reason").invalid("is missing; refusals of frozen changes show it");
     }
+    // A freeze must work during an upgrade too, so an older format only leaves its purpose out.
     return new Command.Freeze(
-        held(request.getStore(), request.getZone(), request.getEndpointsList()));
+        held(request.getStore(), request.getZone(), request.getEndpointsList()),
+        FreezeMessages.purpose(request.getPurpose()).filter(_ -> changes.state().isReconciling()));
   }
 
   private static Command.Unfreeze command(UnfreezeRequest request) {
@@ -134,16 +137,7 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
 
     private FreezeListing() {}
 
-    /// @param by the author, time and reason of the freeze
-    record Listed(Place place, Change by) {
-      FreezeInForce message() {
-        return switch (place) {
-          case Place.OfStore() -> FreezeMessages.store(by);
-          case Place.OfZone(DomainName apex) -> FreezeMessages.zone(apex, by);
-          case Place.OfEndpoint(DomainName owner) -> FreezeMessages.endpoint(owner, by);
-        };
-      }
-    }
+    record Listed(Place place, FreezeInForce message) {}
 
     /// A position in the listing, as a page token stores it.
     sealed interface Place {
@@ -184,7 +178,8 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
       Stream<Listed> store =
           after.isPresent()
               ? Stream.empty()
-              : freezes.store().stream().map(by -> new Listed(new Place.OfStore(), by));
+              : freezes.store().stream()
+                  .map(by -> new Listed(new Place.OfStore(), FreezeMessages.store(by)));
       Stream<Listed> zones =
           switch (after.orElseGet(Place.OfStore::new)) {
             case Place.OfStore() -> zones(freezes.zones());
@@ -200,14 +195,20 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
       return Stream.concat(store, Stream.concat(zones, endpoints)).iterator();
     }
 
-    private static Stream<Listed> zones(SortedMap<DomainName, Change> zones) {
+    private static Stream<Listed> zones(SortedMap<DomainName, ZoneFreeze> zones) {
       return zones.entrySet().stream()
-          .map(entry -> new Listed(new Place.OfZone(entry.getKey()), entry.getValue()));
+          .map(entry ->
+              new Listed(
+                  new Place.OfZone(entry.getKey()),
+                  FreezeMessages.zone(entry.getKey(), entry.getValue())));
     }
 
     private static Stream<Listed> endpoints(SortedMap<DomainName, Change> endpoints) {
       return endpoints.entrySet().stream()
-          .map(entry -> new Listed(new Place.OfEndpoint(entry.getKey()), entry.getValue()));
+          .map(entry ->
+              new Listed(
+                  new Place.OfEndpoint(entry.getKey()),
+                  FreezeMessages.endpoint(entry.getKey(), entry.getValue())));
     }
   }
 }

@@ -2,8 +2,10 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.FreezeInForce;
+import dev.holdfast.v1.FreezePurpose;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,8 +18,28 @@ public final class FreezeMessages {
     return by(FreezeInForce.newBuilder().setStore(true), by);
   }
 
-  public static FreezeInForce zone(DomainName apex, Change by) {
-    return by(FreezeInForce.newBuilder().setZone(apex.toString()), by);
+  public static FreezeInForce zone(DomainName apex, ZoneFreeze freeze) {
+    FreezeInForce.Builder message = FreezeInForce.newBuilder().setZone(apex.toString());
+    freeze.purpose().map(FreezeMessages::message).ifPresent(message::setPurpose);
+    return by(message, freeze.by());
+  }
+
+  private static FreezePurpose message(ZoneFreeze.Purpose purpose) {
+    return switch (purpose) {
+      case OTHER -> FreezePurpose.FREEZE_PURPOSE_OTHER;
+      case FOLLOWING -> FreezePurpose.FREEZE_PURPOSE_FOLLOWING;
+      case IMPORT -> FreezePurpose.FREEZE_PURPOSE_IMPORT;
+    };
+  }
+
+  public static Optional<ZoneFreeze.Purpose> purpose(FreezePurpose message) {
+    return switch (message) {
+      case FREEZE_PURPOSE_UNSPECIFIED -> Optional.empty();
+      case FREEZE_PURPOSE_OTHER -> Optional.of(ZoneFreeze.Purpose.OTHER);
+      case FREEZE_PURPOSE_FOLLOWING -> Optional.of(ZoneFreeze.Purpose.FOLLOWING);
+      case FREEZE_PURPOSE_IMPORT -> Optional.of(ZoneFreeze.Purpose.IMPORT);
+      case UNRECOGNIZED -> throw Field.of("purpose").invalid("is not a value that this node knows");
+    };
   }
 
   public static FreezeInForce endpoint(DomainName owner, Change by) {
@@ -39,8 +61,8 @@ public final class FreezeMessages {
   public static Stream<FreezeInForce> holding(
       Freezes freezes, Optional<DomainName> apex, DomainName owner) {
     Optional<FreezeInForce> zone =
-        apex.flatMap(
-            name -> Optional.ofNullable(freezes.zones().get(name)).map(by -> zone(name, by)));
+        apex.flatMap(name ->
+            Optional.ofNullable(freezes.zones().get(name)).map(freeze -> zone(name, freeze)));
     Optional<FreezeInForce> own =
         Optional.ofNullable(freezes.endpoints().get(owner)).map(by -> endpoint(owner, by));
     return Stream.of(freezes.store().map(FreezeMessages::store), zone, own)

@@ -23,7 +23,7 @@ public final class ZoneMessages {
             .setHistoryLimit(zone.settings().historyLimit())
             .setSigned(zone.signing().isPresent());
     Optional.ofNullable(freezes.zones().get(zone.name()))
-        .ifPresent(by -> message.setFreeze(FreezeMessages.zone(zone.name(), by)));
+        .ifPresent(freeze -> message.setFreeze(FreezeMessages.zone(zone.name(), freeze)));
     return message.build();
   }
 
