@@ -21,10 +21,10 @@ export class ApiError extends Error {
   }
 }
 
-async function send(path, method, body) {
+async function send(path, method, body, signal) {
   let response;
   try {
-    response = await fetch('/console/' + path, { method, headers: HEADERS, body });
+    response = await fetch('/console/' + path, { method, headers: HEADERS, body, signal });
   } catch (unreachable) {
     throw new ApiError({ code: UNKNOWN, message: 'The node does not answer. Is it running?' });
   }
@@ -110,12 +110,7 @@ export function stream(method, request, receive, failed) {
 }
 
 async function read(method, request, receive, signal) {
-  const response = await fetch('/console/api/holdfast.v1.' + method, {
-    method: 'POST', headers: HEADERS, body: JSON.stringify(request), signal,
-  });
-  if (!response.ok) {
-    throw new ApiError(await response.json());
-  }
+  const response = await send('api/holdfast.v1.' + method, 'POST', JSON.stringify(request), signal);
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
