@@ -1,5 +1,6 @@
 package dev.holdfast.client;
 
+import dev.holdfast.v1.PutRecordSetsRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,16 @@ final class FakeCluster implements AutoCloseable {
   private final Map<String, Long> revisionByRequest = new ConcurrentHashMap<>();
   private final AtomicLong revision = new AtomicLong();
   private volatile int leader;
+
+  static {
+    // The client gives its search for the leader one second. On a busy machine, the first call of a
+    // JVM
+    // takes longer than that, and the first test would see one attempt too many.
+    try (FakeCluster first = ledBy(0);
+        HoldfastClient client = first.client()) {
+      client.recordSets().put(PutRecordSetsRequest.getDefaultInstance());
+    }
+  }
 
   static FakeCluster ledBy(int leader) {
     FakeCluster cluster = new FakeCluster();

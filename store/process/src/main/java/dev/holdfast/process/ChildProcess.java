@@ -92,12 +92,13 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /// Sends a signal, unless the process has ended. Java itself can send only SIGTERM and SIGKILL,
-  /// so this runs the program `kill`.
+  /// so this runs the shell's `kill`.
   ///
   /// @param name without the prefix `SIG`, such as `INT`
   public void signal(String name) throws IOException, InterruptedException {
     if (isAlive()) {
-      Program.Result result = Program.of("kill", "-" + name, Long.toString(pid())).run();
+      Program.Result result =
+          Program.of("sh", "-c", "kill -s $0 $1", name, Long.toString(pid())).run();
       if (result.exitCode() != 0 && handle().isAlive()) {
         throw new IOException(
             "cannot send SIG%s to process %d: %s".formatted(name, pid(), result.output()));

@@ -112,8 +112,8 @@ class ProgramTest {
   }
 
   private static boolean isPaused(ChildProcess process) throws Exception {
-    String pid = Long.toString(process.pid());
-    return Program.of("ps", "-o", "state=", "-p", pid).output().strip().startsWith("T");
+    return Files.readString(Path.of("/proc/%d/status".formatted(process.pid())))
+        .contains("(stopped)");
   }
 
   @Test
