@@ -56,7 +56,7 @@ tests:
           - exp_labels: {severity: ticket, instance: n1, outcome: failed}
             exp_annotations: {summary: n1 could not write a snapshot, runbook: runbook.md#HoldfastSnapshotFailed}
 
-  - name: a certificate ends in 10 days
+  - name: a certificate expires in 10 days
     interval: 1m
     input_series:
       - {series: 'holdfast_certificate_end_timestamp_seconds{instance="n1"}', values: '864000x5'}
@@ -66,7 +66,7 @@ tests:
         alertname: HoldfastCertificateEnds
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
-            exp_annotations: {summary: The certificate of n1 ends in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
+            exp_annotations: {summary: The certificate of n1 expires in 10d 0h 0m 0s, runbook: runbook.md#HoldfastCertificateEnds}
 
   - name: 2 % of the DNS answers take over 50 ms, or 0.5 %
     interval: 1m
@@ -109,7 +109,7 @@ tests:
         alertname: HoldfastBug
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
-            exp_annotations: {summary: n1 failed inside; its log has the cause, runbook: runbook.md#HoldfastBug}
+            exp_annotations: {summary: n1 failed on a request because of a bug. Its log has the cause, runbook: runbook.md#HoldfastBug}
 
   - name: planners stop reporting backends, or never did
     interval: 1m
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, instance: n1}
             exp_annotations:
-              summary: 'No planner reports backends any more: those that fail stay in the answers'
+              summary: 'No planner reports backends any more, so backends that fail stay in the answers'
               runbook: runbook.md#HoldfastNoHealthChecks
 
   - name: a parent has a wrong DS
@@ -137,7 +137,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: 'Resolvers reject 2 signed zones: the DS at the parent names none of their keys'
+              summary: 'Resolvers reject 2 signed zones: the DS records at the parent match none of their keys'
               runbook: runbook.md#HoldfastZoneBogus
 
   - name: keys wait for a day
@@ -206,7 +206,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cause: removal-limited}
             exp_annotations:
-              summary: 'Names have not been as planned for 20m 0s: removal-limited'
+              summary: 'Names have differed from what their planner wants for 20m 0s: removal-limited'
               runbook: runbook.md#HoldfastDrift
       - {eval_time: 20m, alertname: HoldfastDriftByOperator, exp_alerts: []}
       - {eval_time: 4m, alertname: HoldfastPlanFileError, exp_alerts: []}
@@ -261,12 +261,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, planner: p1}
             exp_annotations:
-              summary: 'Planner p1 reports trouble in all its zones'
+              summary: 'Planner p1 reports a problem that affects all its zones'
               runbook: runbook.md#HoldfastPlannerTrouble
       - eval_time: 15m
         alertname: HoldfastPlannerMissedChange
         exp_alerts:
           - exp_labels: {severity: ticket, planner: p1}
             exp_annotations:
-              summary: 'Planner p1 found a difference only by its full comparison'
+              summary: 'Planner p1 noticed a difference only in its slow comparison of all names'
               runbook: runbook.md#HoldfastPlannerMissedChange

@@ -68,7 +68,7 @@ groups:
         expr: holdfast_certificate_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: 'The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}'
+          summary: 'The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastCertificateEnds
 
       - alert: HoldfastSnapshotFailed
@@ -92,7 +92,7 @@ groups:
           min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error"}) > 900
         labels: {severity: page}
         annotations:
-          summary: 'Names have not been as planned for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
+          summary: 'Names have differed from what their planner wants for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastDrift
 
       - alert: HoldfastDriftByOperator
@@ -122,14 +122,14 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: 'Planner {{ $labels.planner }} reports trouble in all its zones'
+          summary: 'Planner {{ $labels.planner }} reports a problem that affects all its zones'
           runbook: runbook.md#HoldfastPlannerTrouble
 
       - alert: HoldfastPlannerMissedChange
         expr: max by (job, planner) (increase(holdfast_planner_missed_changes[1h])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: 'Planner {{ $labels.planner }} found a difference only by its full comparison'
+          summary: 'Planner {{ $labels.planner }} noticed a difference only in its slow comparison of all names'
           runbook: runbook.md#HoldfastPlannerMissedChange
 
       - alert: HoldfastFrozen
@@ -153,7 +153,7 @@ groups:
         for: 3m
         labels: {severity: page}
         annotations:
-          summary: 'No planner reports backends any more: those that fail stay in the answers'
+          summary: 'No planner reports backends any more, so backends that fail stay in the answers'
           runbook: runbook.md#HoldfastNoHealthChecks
 
       - alert: HoldfastDnsSlow
@@ -179,7 +179,7 @@ groups:
         expr: max(holdfast_signing_zones_rejected) > 0
         labels: {severity: page}
         annotations:
-          summary: 'Resolvers reject {{ $value }} signed zones: the DS at the parent names none of their keys'
+          summary: 'Resolvers reject {{ $value }} signed zones: the DS records at the parent match none of their keys'
           runbook: runbook.md#HoldfastZoneBogus
 
       - alert: HoldfastSignaturesEnd
@@ -204,5 +204,5 @@ groups:
           or increase(holdfast_grpc_failed_total[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $labels.instance }} failed inside; its log has the cause'
+          summary: '{{ $labels.instance }} failed on a request because of a bug. Its log has the cause'
           runbook: runbook.md#HoldfastBug
