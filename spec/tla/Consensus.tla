@@ -21,13 +21,13 @@
 EXTENDS Runs, FiniteSets, TLC, ConsensusRules
 
 CONSTANTS
-    Nodes,          \* all that are members at some time
-    FirstVoters,    \* the members of the new cluster with a vote,
-    FirstLearners,  \* and those without
-    Nobody,
-    Terms,          \* the bounds of a model: the last term,
-    Entries,        \* how many entries a log may have,
-    Parts           \* and what it has besides elections, entries and power cuts
+    Nodes,          \* all nodes that are members at some time
+    FirstVoters,    \* the voters of the new cluster
+    FirstLearners,  \* the learners of the new cluster
+    Nobody,         \* the vote of a node that has not voted
+    Terms,          \* the last term of a model
+    Entries,        \* how many entries a log may have
+    Parts           \* what a model has besides elections, entries and power cuts
 
 VARIABLES
     (* On the disk of each node                                            *)
