@@ -80,7 +80,7 @@ class OutageIT {
       assertThat(put.err())
           .contains("At %s: ".formatted(left), "knows no leader", "Connection refused")
           .contains("Changes and linearizable reads wait", "'holdfast status'")
-          .doesNotContain("This command, too");
+          .doesNotContain("This command works");
 
       String backup = folder.resolve("lost.backup").toString();
       assertThat(LiveNodes.run("backup", "save", backup, "--timeout", "5s").err())

@@ -220,7 +220,7 @@ class PlanCommandsIT {
     Path file = plan("api: {type: A, value: 192.0.2.1}\nbad: {type: A, weights: 3}");
     Cli run = LiveNodes.run("plan", "submit", folder.toString(), "--reason", "must not appear");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains(file + ":2: bad.weights: ", "No plan was made");
+    assertThat(run.err()).contains(file + ":2: bad.weights: ", "No plan was submitted");
     assertThat(LiveNodes.done("plan", "list").out()).doesNotContain("must not appear");
   }
 
@@ -257,7 +257,7 @@ class PlanCommandsIT {
     submit();
     String newest = submit();
     Cli run = LiveNodes.done("cleanup", "--keep", "1");
-    assertThat(run.out()).startsWith("Deleted ").contains(wanted + " (wanted)");
+    assertThat(run.out()).startsWith("Deleted ").contains(wanted + " (not enacted yet)");
     assertThat(LiveNodes.done("plan", "list", "--state", "sealed").out()).contains(newest);
   }
 

@@ -133,7 +133,8 @@ class RecordCommandsIT {
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err())
-        .contains("cname-alone", "put its addresses first", "records put %s 60 A".formatted(name));
+        .contains(
+            "cname-alone", "put addresses there first", "records put %s 60 A".formatted(name));
   }
 
   @Test
