@@ -93,10 +93,10 @@
             <!-- The descriptors with their comments, from which GrpcReferenceTest generates docs/reference/grpc.md.
                  This has an execution of its own, because writing descriptors turns off incremental generation. -->
             <id>descriptors</id>
-            <phase>generate-test-resources</phase>
             <goals>
               <goal>generate</goal>
             </goals>
+            <phase>generate-test-resources</phase>
             <configuration>
               <javaEnabled>false</javaEnabled>
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
