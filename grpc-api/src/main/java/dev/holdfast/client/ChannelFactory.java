@@ -71,7 +71,10 @@ final class ChannelFactory implements AutoCloseable {
   }
 
   ManagedChannel to(String address) {
-    return NettyChannelBuilder.forTarget(address, credentials())
+    // Without a scheme, gRPC would take a host named "dns" for one. A URI's path cannot hold
+    // brackets.
+    String target = address.startsWith("[") ? address : "dns:///" + address;
+    return NettyChannelBuilder.forTarget(target, credentials())
         .eventLoopGroup(threads)
         .channelType(
             Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class,

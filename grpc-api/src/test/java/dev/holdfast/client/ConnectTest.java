@@ -49,6 +49,16 @@ class ConnectTest {
     HoldfastClient.connect(List.of(given)).close();
   }
 
+  /// A channel looks its host up only at the first call, so this test sends nothing.
+  @Test
+  void acceptsAHostThatIsNamedLikeAScheme() {
+    try (ChannelFactory channels = new ChannelFactory(ClientOptions.DEFAULT, List.of())) {
+      for (String address : List.of("dns:7201", "unix:7201", "[::1]:7201")) {
+        assertThat(channels.to(address).shutdownNow().authority()).isEqualTo(address);
+      }
+    }
+  }
+
   @Test
   void aClientNeedsANode() {
     assertThatIllegalArgumentException()
