@@ -2,6 +2,7 @@ package dev.holdfast.cli.audit;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
@@ -53,14 +54,15 @@ public final class ShowOutcome extends ClusterCommand {
   }
 
   private static String refused(RefusedOutcome refused) {
-    return "Refused at %s, revision %d; nothing was changed:%n%s"
+    return "Refused at %s, revision %d; nothing was changed:%n%s%s"
         .formatted(
             Times.print(refused.getAt()),
             refused.getRevision(),
             refused.getRefusalsList().stream()
                 .map(Refusal::getMessage)
                 .map(message -> "  " + message)
-                .collect(Collectors.joining(System.lineSeparator())));
+                .collect(Collectors.joining(System.lineSeparator())),
+            ErrorReport.leftOut(refused.getTotalCount() - refused.getRefusalsCount()));
   }
 
   private static String unknown(UnknownRequest unknown, long revision) {

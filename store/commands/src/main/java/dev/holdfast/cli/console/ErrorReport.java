@@ -107,8 +107,15 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   private static String refusals(RefusedException refused) {
     String text =
         refused.refusals().stream().map(ErrorReport::line).collect(Collectors.joining("\n"));
-    int more = refused.totalCount() - refused.refusals().size();
-    return more > 0 ? "%s\nand %d more refusals".formatted(text, more) : text;
+    return text + leftOut(refused.totalCount() - refused.refusals().size());
+  }
+
+  /// The line that ends a list of refusals which the node has cut short; empty if it is complete.
+  public static String leftOut(int refusals) {
+    return refusals <= 0
+        ? ""
+        : "\nand %d more refusals. To see them, correct those above and try again; for a plan, 'holdfast plan diff' lists all of them."
+            .formatted(refusals);
   }
 
   /// One refusal. Its message has rule, limit, value and next step.

@@ -50,7 +50,8 @@ final class OutcomeService extends OutcomeServiceGrpc.OutcomeServiceImplBase {
           response
               .getRefusedBuilder()
               .setRevision(entry.reply().revision())
-              .setAt(Times.message(entry.at()));
+              .setAt(Times.message(entry.at()))
+              .setTotalCount(Math.toIntExact(requests.refusals(refused).count()));
       requests
           .refusals(refused)
           .limit(MAX_REFUSALS)
