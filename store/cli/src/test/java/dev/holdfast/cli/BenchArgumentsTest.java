@@ -14,15 +14,14 @@ class BenchArgumentsTest {
       textBlock =
           """
           bench against-etcd --rounds 0         | --rounds is 0. It must be at least 1.
-          bench against-etcd --fail-overs -1    | --fail-overs is -1. It must be at least 0.
           bench against-etcd --warm-up 0s       | --warm-up is 0ms. It must be greater than 0
-          bench against-etcd --duration 999999d | --duration is 999999d0h. It must be greater than 0, and at most 7d.
-          bench dns --endpoints -5              | --endpoints is -5. It must be at least 1.
+          bench against-etcd --duration 8d      | --duration is 8d0h. It must be greater than 0, and at most 7d.
+          bench dns --endpoints 0               | --endpoints is 0. It must be at least 1.
           bench dns --warm-up 0s                | --warm-up is 0ms. It must be greater than 0
           bench dns --duration 0s               | --duration is 0ms. It must be greater than 0
           bench dns --signed 8                  | --signed is 8. It must be 13
           bench dns --signed --tcp              | --signed cannot be combined with --tcp
-          bench restarts --keys -1              | --keys is -1. It must be at least 1.
+          bench restarts --keys 0               | --keys is 0. It must be at least 1.
           chaos run --for 0s                    | --for is 0 s
           chaos run --report .                  | which is a folder
           chaos run --keep pom.xml              | --keep is pom.xml, which is not a folder

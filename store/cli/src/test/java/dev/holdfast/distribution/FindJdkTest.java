@@ -42,7 +42,7 @@ class FindJdkTest {
     var linked = jdk("elsewhere/linked", "25.0.1");
     var bin = Files.createDirectories(machine.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("java"), linked.resolve("bin/java"));
-    var run = finder().with("PATH", bin + ":" + System.getenv("PATH")).run();
+    var run = finder().with("PATH", bin + ":" + pathWithoutJdk()).run();
     assertThat(run.out().strip()).isEqualTo(linked.toString());
   }
 
@@ -96,13 +96,20 @@ class FindJdkTest {
   private Script bare() throws IOException {
     var bin = Files.createDirectories(machine.resolve("bin"));
     program(bin.resolve("java"));
-    return finder().with("PATH", bin + ":" + System.getenv("PATH"));
+    return finder().with("PATH", bin + ":" + pathWithoutJdk());
   }
 
-  private Script finder() {
+  /// The PATH behind a `java` of no JDK, which hides the `java` of the machine that runs the test.
+  private String pathWithoutJdk() throws IOException {
+    program(home.resolve("no-jdk/java"));
+    return home.resolve("no-jdk") + ":" + System.getenv("PATH");
+  }
+
+  private Script finder() throws IOException {
     return Script.at(Script.tree().resolve(".mvn/find-jdk.sh"))
         .with("HOME", home.toString())
         .with("JAVA_HOME", "")
+        .with("PATH", pathWithoutJdk())
         .with("HOLDFAST_JDKS_UNDER", machine.toString());
   }
 
