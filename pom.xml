@@ -693,8 +693,8 @@
       </build>
     </profile>
     <profile>
-      <!-- Checks the main sources for the bugs that Error Prone reports as errors. Only CI uses this profile, because it
-           makes compiling much slower. The options in .mvn/jvm.config open the compiler to Error Prone. -->
+      <!-- Checks the format of all sources, and the main sources for the bugs that Error Prone reports as errors. Only CI
+           uses this profile, because it takes two minutes. The options in .mvn/jvm.config open the compiler to Error Prone. -->
       <id>lint</id>
       <build>
         <plugins>
@@ -721,40 +721,10 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter runs inside Maven's own JVM and needs a new one; ./mvnw always has it. -->
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
           <plugin>
-            <!-- spotless:apply repairs each module it is asked for. The check runs once, here, over every module's files,
-                 before the first module is built. -->
+            <!-- The check runs once, over every module's files, before the first module is built. -->
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>.mvn/*.java</include>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <googleJavaFormat>
-                  <version>2.0.0</version>
-                </googleJavaFormat>
-              </java>
-              <pom>
-                <sortPom>
-                  <expandEmptyElements>false</expandEmptyElements>
-                  <nrOfIndentSpace>2</nrOfIndentSpace>
-                </sortPom>
-              </pom>
-            </configuration>
             <executions>
               <execution>
                 <id>whole-tree</id>
@@ -778,6 +748,40 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The formatter runs inside Maven's own JVM and needs a new one; ./mvnw always has it. -->
+      <id>format</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- spotless:apply repairs each module it is asked for. The profile "lint" checks the format. -->
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <java>
+                <includes>
+                  <include>.mvn/*.java</include>
+                  <include>src/*/java/**/*.java</include>
+                </includes>
+                <googleJavaFormat>
+                  <version>2.0.0</version>
+                </googleJavaFormat>
+              </java>
+              <pom>
+                <sortPom>
+                  <expandEmptyElements>false</expandEmptyElements>
+                  <nrOfIndentSpace>2</nrOfIndentSpace>
+                </sortPom>
+              </pom>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -15,6 +15,7 @@
   <description>The commands that check and compare, and the distribution of all commands.</description>
 
   <properties>
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <integration.compiler>-XX:TieredStopAtLevel=1</integration.compiler>
   </properties>
 

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a sealed plan has exactly the endpoints of the planner, even if streams broke.
+@Tag("thorough")
 class SubmitTest {
 
   private final FakeCluster cluster = FakeCluster.ledBy(1);

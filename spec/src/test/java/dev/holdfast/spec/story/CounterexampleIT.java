@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.TlcPool;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Counterexamples that TLC really found, as text.
+@Tag("thorough")
 class CounterexampleIT {
 
   private static final TlcPool POOL = new TlcPool();

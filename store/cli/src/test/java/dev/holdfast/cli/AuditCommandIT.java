@@ -8,9 +8,11 @@ import dev.holdfast.v1.AuditEntry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The audit log by the command, against three nodes.
+@Tag("thorough")
 class AuditCommandIT {
 
   @BeforeAll

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /// Rules for every command: help, examples, and messages for misuse.
+@Tag("thorough")
 class CommandLineTest {
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");

@@ -10,9 +10,11 @@ import dev.holdfast.v1.ReportedZone;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Drift and planners by the command, against three nodes.
+@Tag("thorough")
 class DriftCommandIT {
   private static final String ZONE = "drift.test.";
   private static final String PLANNER = "drift-1";

@@ -8,10 +8,12 @@ import dev.holdfast.v1.ReportBackendsRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The health of backends by the command, against three nodes.
+@Tag("thorough")
 class HealthCommandIT {
 
   private static final String TIME = "[0-9-]+T[0-9:]+Z";

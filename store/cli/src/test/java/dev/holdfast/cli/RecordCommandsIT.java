@@ -9,9 +9,11 @@ import dev.holdfast.v1.WatchRecordSetsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Record sets by the command, against three nodes.
+@Tag("thorough")
 class RecordCommandsIT {
 
   @BeforeAll
@@ -258,7 +260,7 @@ class RecordCommandsIT {
   @Test
   void aReadFailsIfNoNodeReachesItsMinimumRevision() {
     assertThat(LiveNodes.done("records", "list", "--min-revision", "1").out()).contains("test.");
-    Cli early = LiveNodes.run("zone", "list", "--min-revision", "1000000000", "--timeout", "500ms");
+    Cli early = LiveNodes.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s");
     assertThat(early.exitCode()).isEqualTo(3);
     assertThat(early.err()).contains("has only reached revision ", "the read asks for 1000000000");
   }

@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import picocli.CommandLine.ParameterException;
 /// Goal: a wrong argument of any command is reported with its cause, and never as a failure of
 /// Holdfast itself. The tests walk all options and arguments, so they cover new ones too. Every
 /// server that a command is given is a closed port of this machine.
+@Tag("thorough")
 class WrongArgumentsTest {
 
   /// These commands start processes, or run until they are stopped.

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Zones and zone files by the command, against three nodes.
+@Tag("thorough")
 class ZoneCommandsIT {
 
   @TempDir Path folder;

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Recent values behave like a sorted map, with any gaps between their places.
+@Tag("thorough")
 class RecentValuesTest {
 
   private static final int CHANGES = 3_000;

@@ -14,11 +14,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node stops even when another connects to it at that moment. Without RaftPortThreads about one
 /// of ten such nodes never stopped.
+@Tag("thorough")
 class ClosingTest {
 
   private static final int CALLERS = 8;

@@ -11,11 +11,13 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A new cluster loses its first leader, n1, when only n2 has an entry. n3 can elect n2, but only
 /// if every member has confirmed that n3 has never had one.
+@Tag("thorough")
 class FirstLeaderTest {
 
   private static final ReplicaConfig.Timing NO_ELECTION =

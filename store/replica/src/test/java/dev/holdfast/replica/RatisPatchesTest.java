@@ -39,11 +39,13 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The patches of Ratis take effect in a real node. Each test fails if its patch is removed, or if
 /// a new release of Ratis bypasses it. `docs/consensus.md` lists the tests of the other patches.
+@Tag("thorough")
 class RatisPatchesTest {
 
   /// Neither an election nor a regular heartbeat happens during a test.

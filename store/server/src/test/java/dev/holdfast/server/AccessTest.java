@@ -31,10 +31,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: roles and tokens can be added, removed and listed, and an invalid request changes nothing.
+@Tag("thorough")
 class AccessTest {
 
   private static final AccessScope STORE = AccessScope.newBuilder().setStore(true).build();

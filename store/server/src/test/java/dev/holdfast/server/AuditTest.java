@@ -34,6 +34,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: promise 8. A stream of the audit log sends every command and every refusal once and in
 /// order, or fails.
+@Tag("thorough")
 class AuditTest {
 
   @RegisterExtension private final OneNode one = new OneNode();

@@ -15,10 +15,12 @@ import dev.holdfast.v1.GrantRoleRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: the console calls the API as its caller, and no other site can do so.
+@Tag("thorough")
 class ConsoleTest {
 
   private static final String CALL = "/api/holdfast.v1.ZoneService/ListZones";

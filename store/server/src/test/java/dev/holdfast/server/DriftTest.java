@@ -53,11 +53,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: every name that is not as its planner wants is listed once with its cause, and the status
 /// and the gauges count the same.
+@Tag("thorough")
 class DriftTest {
   private static final RequestHeader REASON =
       RequestHeader.newBuilder().setReason("maintenance").build();

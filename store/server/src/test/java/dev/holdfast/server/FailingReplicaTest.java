@@ -30,11 +30,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: after any internal failure the caller knows whether the change may have happened and
 /// whether to retry, and sees no internal details.
+@Tag("thorough")
 class FailingReplicaTest {
 
   @RegisterExtension private final OneNode one = new OneNode();

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: a node reports its health and readiness, and DNS answers without a leader for exactly the
 /// configured time.
+@Tag("thorough")
 class HealthTest {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(60);

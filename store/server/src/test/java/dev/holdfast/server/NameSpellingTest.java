@@ -14,12 +14,14 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: names that are equal by RFC 4343 are one name in every call, in any spelling.
+@Tag("thorough")
 class NameSpellingTest {
 
   @RegisterExtension private final OneNode one = new OneNode();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.xbill.DNS.DClass;
@@ -26,6 +27,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
 /// Goal: no import, however it is made, puts a zone in place that validating resolvers reject.
+@Tag("thorough")
 class SignedImportTest {
 
   private static final Name APEX = Name.fromConstantString("example.");

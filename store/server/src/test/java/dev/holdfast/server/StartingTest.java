@@ -13,11 +13,13 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: a node that cannot start leaves nothing behind. One that has just started does not answer
 /// DNS from an old state, unless no leader appears.
+@Tag("thorough")
 class StartingTest {
 
   private final NodeConfig config = TestConfigs.cluster(1, Path.of("unused")).getFirst();

@@ -24,11 +24,13 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SparedPlan;
 import dev.holdfast.v1.Target;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: the store records the claims and reports of outside targets, keeps their plans from
 /// clean-up, and refuses reports that would move a target back.
+@Tag("thorough")
 class TargetTest {
 
   private static final Duration HOUR = Duration.newBuilder().setSeconds(3600).build();

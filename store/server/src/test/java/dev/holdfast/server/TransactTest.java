@@ -17,10 +17,12 @@ import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a caller can compare live contents and apply one of two changes, in one step.
+@Tag("thorough")
 class TransactTest {
 
   @RegisterExtension private final OneNode one = new OneNode();

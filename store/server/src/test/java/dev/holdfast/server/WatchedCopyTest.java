@@ -24,11 +24,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a copy built from a watch equals the store, at every node, with several writers at once.
 /// Each revision is sent once, in order.
+@Tag("thorough")
 class WatchedCopyTest {
 
   private static final int WRITERS = 4;

@@ -13,9 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Folders that are too large to scan at each look. The rolling scan stands still with the clock.
+@Tag("thorough")
 class LargeFolderTest extends FolderFixture {
 
   private static final int FILES = WatchedFolder.SMALL_FOLDER + 50;

@@ -28,9 +28,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Real checks, reported to three real nodes.
+@Tag("thorough")
 class ReportedHealthTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);

@@ -30,10 +30,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Running planners with real files, real backends on loopback, and three real nodes.
+@Tag("thorough")
 class PlannerLoopTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

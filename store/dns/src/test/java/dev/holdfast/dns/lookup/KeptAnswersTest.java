@@ -24,12 +24,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: promise 2, checked on answers. After any accepted command, a name that was answered with
 /// an address still is, unless an override names it. Names are few and close together, so that
 /// wildcards, aliases, delegations and empty non-terminals combine in many ways.
+@Tag("thorough")
 class KeptAnswersTest {
 
   private static final DomainName APEX = DomainName.of("example.");

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.NSIDOption;
 
 /// Compiled answers equal those of a [Responder] octet for octet, also while the zones change.
+@Tag("thorough")
 class CachedResponderTest {
 
   private static final int MAX_OCTETS = 1 << 20;

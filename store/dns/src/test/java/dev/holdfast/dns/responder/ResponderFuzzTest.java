@@ -6,12 +6,14 @@ import dev.holdfast.dns.Seed;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Section;
 
 /// Any octets get a reply that is readable and fits, or none.
+@Tag("thorough")
 class ResponderFuzzTest {
 
   private final long seed = Seed.draw();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ import org.xbill.DNS.Section;
 ///
 /// The draws are seeded, so the counts are the same in every run. A fair draw stays within the
 /// bounds by at least nine standard deviations.
+@Tag("thorough")
 class WeightedAnswersTest {
 
   private static final int QUERIES = 20_000;

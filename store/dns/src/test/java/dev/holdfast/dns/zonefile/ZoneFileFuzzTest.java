@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dns.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A damaged zone file is read, or its bad lines are reported. A zone that was read is written as
 /// text that reads back as equal.
+@Tag("thorough")
 class ZoneFileFuzzTest {
 
   static final String GOOD =

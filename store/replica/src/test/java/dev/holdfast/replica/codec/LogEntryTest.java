@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Log entries are read as they were written. Damaged ones fail with a [CodecException] or decode
 /// to a valid entry.
+@Tag("thorough")
 class LogEntryTest {
 
   private static final Instant STAMP = Instant.parse("2026-01-02T03:04:05.678901234Z");
