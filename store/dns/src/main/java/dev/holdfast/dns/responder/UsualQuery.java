@@ -33,7 +33,7 @@ final class UsualQuery {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private static final long ONES = 0x0101_0101_0101_0101L;
-  private static final long HIGH_BITS = 0x80 * ONES;
+  private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
 
   /// The multiplier of Fibonacci hashing: 2^64 divided by the golden ratio.
   private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
