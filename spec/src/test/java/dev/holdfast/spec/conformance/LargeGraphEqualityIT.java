@@ -14,7 +14,7 @@ class LargeGraphEqualityIT {
 
   @Test
   @Tag("long")
-  @Tag("part-8")
+  @Tag("part-10")
   void specAndMachineAgreeInLargerBounds() throws IOException {
     compare(50_000, "Commands_guards", "Commands_claims", "Commands_history");
   }

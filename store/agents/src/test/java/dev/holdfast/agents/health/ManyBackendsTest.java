@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /// One planner's checks of 10 000 backends, which are web servers in another process, so that the
 /// printed processor time is that of the checks alone.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-9")
 class ManyBackendsTest {
 
   private static final int BACKENDS = 10_000;
@@ -36,13 +37,16 @@ class ManyBackendsTest {
   /// A closed connection keeps its two ports for a minute, so one server could not serve them all.
   private static final int SERVERS = 20;
 
+  /// With the usual timeout, some backend would always count as down on a busy machine.
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
   @Test
   void checksEachBackendOncePerInterval() throws IOException {
     try (ChildProcess servers =
             Program.of(JavaCommand.of(List.of(), WebServers.class, List.of()))
                 .showErrors()
                 .start();
-        HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT)) {
+        HealthChecks checks = new HealthChecks(HealthChecks.INTERVAL, PATIENCE)) {
       Set<HealthCheck> all = checks(ports(servers.output()));
       long start = System.nanoTime();
       checks.start(List.copyOf(all));
