@@ -105,13 +105,15 @@ class ZoneTransferIT {
 
   @Test
   void neverEndsAnOperatorsFreezeWhateverItsReason() {
-    LiveNodes.done("zone", "create", "held.test.", "--name-server", "ns1.example.");
-    LiveNodes.done("freeze", "--zone", "held.test.", "--reason", followerReason("held.test."));
+    LiveNodes.done("zone", "create", "unfollowed.test.", "--name-server", "ns1.example.");
+    LiveNodes.done(
+        "freeze", "--zone", "unfollowed.test.", "--reason", followerReason("unfollowed.test."));
 
-    Cli follower = LiveNodes.run(from("zone", "follow", "held.test."));
+    Cli follower = LiveNodes.run(from("zone", "follow", "unfollowed.test."));
 
     assertThat(follower.exitCode()).isEqualTo(1);
     assertThat(follower.err()).contains("frozen");
+    LiveNodes.done("unfreeze", "--zone", "unfollowed.test.", "--reason", "the test is over");
   }
 
   private static String followerReason(String zone) {
