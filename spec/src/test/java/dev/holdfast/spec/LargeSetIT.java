@@ -29,7 +29,7 @@ class LargeSetIT {
 
   @TestFactory
   @Tag("long")
-  @Tag("part-2")
+  @Tag("part-8")
   Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
       throws InterruptedException, IOException {
     Set<String> reported = new HashSet<>();

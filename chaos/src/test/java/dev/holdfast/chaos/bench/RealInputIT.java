@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /// A zone of 10 000 endpoints goes through import, an atomic change, export and a restart in a real
 /// cluster. A wrong result ends the run.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-7")
 class RealInputIT {
 
   @Test

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class RegionBenchIT {
 
   @Test
-  @Tag("thorough")
+  @Tag("long")
+  @Tag("part-7")
   void everyChangeReachesAllNodes() {
     Cli run =
         Cli.run(

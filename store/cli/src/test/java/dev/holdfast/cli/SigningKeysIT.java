@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Keys come from BIND and Knot and go there, and are stored only encrypted. Needs their tools.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-4")
 class SigningKeysIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

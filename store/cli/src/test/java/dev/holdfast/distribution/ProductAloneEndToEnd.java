@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A distribution without the jars of the commands that check and compare.
 @Tag("long")
-@Tag("part-8")
+@Tag("part-2")
 class ProductAloneEndToEnd {
 
   @TempDir Path folder;

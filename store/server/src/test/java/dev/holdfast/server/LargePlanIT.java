@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a plan of 200 MiB is refused at the limit, and abandoning it frees all its room.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-3")
 class LargePlanIT {
 
   private static final int MEBIBYTE = 1 << 20;

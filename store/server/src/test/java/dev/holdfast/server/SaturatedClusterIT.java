@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /// Goal: while bulk callers of a real cluster are refused for lack of room, every roll-back, freeze
 /// and override of an operator succeeds, at the leader and through a follower. The test counts
 /// calls and measures no times.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-9")
 class SaturatedClusterIT {
 
   private static final String ZONE = "busy.";

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The limits of the service: what exceeds one costs only its own endpoint, and few requests.
-@Tag("thorough")
+@Tag("long")
+@Tag("part-3")
 class Route53LimitsTest {
 
   private final SimulatedClock clock = new SimulatedClock();
