@@ -50,6 +50,7 @@ final class RulesInReach {
           Rule.KEYS_IN_USE,
           // Checked before a command enters the log.
           Rule.NO_SECRET,
+          Rule.FORMAT_NOT_YET,
           // Request ids are in spec/tla/LateRequests.tla.
           Rule.REQUEST_ID_REUSED,
           Rule.REQUEST_FORGOTTEN);
