@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.Formats;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;
@@ -36,6 +37,10 @@ class DamagedLogTest {
     Path running = kept.resolve("running");
     try (Cluster cluster = Cluster.start(running, Cluster.LARGE, List.of("n1"))) {
       config = cluster.config("n1");
+      // The leader raises the format with an entry of its own, which must not be the last one.
+      await()
+          .atMost(Cluster.TIMEOUT)
+          .until(() -> cluster.node("n1").formats().inUse() == Formats.NEWEST);
       cluster.submit(Story.createZone(Story.ZONE));
       for (int i = 0; i < WRITES; i++) {
         cluster.submit(Story.put(Story.endpoint(0), i));

@@ -21,9 +21,12 @@ final class Folders {
     }
   }
 
+  /// Copies the mark of the applied entry first. In the copy of a running node it would otherwise
+  /// name an entry that the copy of the log lacks.
   static void copy(Path from, Path to) throws IOException {
+    Comparator<Path> markFirst = Comparator.comparing(file -> !file.endsWith("applied"));
     try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file : files.filter(Files::isRegularFile).sorted(markFirst).toList()) {
         Path target = to.resolve(from.relativize(file));
         Files.createDirectories(target.getParent());
         Files.copy(file, target);
