@@ -1,6 +1,7 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.GuardSettings;
@@ -24,9 +25,10 @@ import java.util.function.Function;
 /// @param revision at which the live contents last changed; 0 if there never were any
 /// @param waiting the newest plan of any planner that can still go live here
 /// @param removable how many of the live addresses `max-removal`, `velocity` and `min-addresses`
-///   allow one change to remove at this moment
+///   allow one change to remove at this moment, beside the spares that it gives up
 /// @param ownedByNodes the types whose record sets the nodes make or drop here, whatever a plan has
 /// @param isApex whether a zone begins at this name
+/// @param pools within which a fail-over may move the endpoint
 public record EndpointStatus(
     DomainName owner,
     long generation,
@@ -36,18 +38,51 @@ public record EndpointStatus(
     Optional<Waiting> waiting,
     int removable,
     List<RecordType> ownedByNodes,
-    boolean isApex) {
+    boolean isApex,
+    Pools pools) {
+
+  /// The status of an endpoint without pools.
+  public EndpointStatus(
+      DomainName owner,
+      long generation,
+      long revision,
+      RecordSets live,
+      Provenance provenance,
+      Optional<Waiting> waiting,
+      int removable,
+      List<RecordType> ownedByNodes,
+      boolean isApex) {
+    this(
+        owner,
+        generation,
+        revision,
+        live,
+        provenance,
+        waiting,
+        removable,
+        ownedByNodes,
+        isApex,
+        Pools.NONE);
+  }
 
   /// A sealed plan that is not live at the endpoint yet.
   ///
   /// @param openedAt the revision at which it was opened
-  public record Waiting(long generation, long openedAt, PlanOrigin origin, RecordSets contents) {}
+  /// @param pools those that the endpoint has once the plan is live
+  public record Waiting(
+      long generation, long openedAt, PlanOrigin origin, RecordSets contents, Pools pools) {
+
+    public Waiting(long generation, long openedAt, PlanOrigin origin, RecordSets contents) {
+      this(generation, openedAt, origin, contents, Pools.NONE);
+    }
+  }
 
   /// Reads the status of endpoints from one state.
   public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
     Provenances provenances = new Provenances(state);
     return owner -> {
       NameState name = state.zones().at(owner);
+      Pools pools = name.pools();
       return new EndpointStatus(
           owner,
           name.generation(),
@@ -61,10 +96,12 @@ public record EndpointStatus(
                       plan.generation(),
                       plan.opened().revision(),
                       plan.origin(),
-                      plan.contents().endpoints().get(owner))),
+                      plan.contents().endpoints().get(owner),
+                      plan.poolsAfter(owner, pools))),
           name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
-          name.zone().filter(zone -> zone.name().equals(owner)).isPresent());
+          name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
+          pools);
     };
   }
 

@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
@@ -368,11 +369,33 @@ public sealed interface Refusal {
 
     @Override
     public Text text() {
+      return new Text(violation.rule(), subject(), violation.limit() + place(), violation.figure());
+    }
+
+    private String place() {
+      if (changed.isEmpty()) {
+        return "";
+      }
+      return rule().equals(MaxEndpointsChanged.RULE)
+          ? " in zone " + name
+          : " at " + name + ", which changes with it";
+    }
+  }
+
+  @Stored(91)
+  record NoSuchDrain(long drain) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.NO_SUCH_DRAIN, "drain " + drain, "a drain in force", "none of this id");
+    }
+  }
+
+  @Stored(92)
+  record TooManyDrains(long most, long found) implements Refusal {
+    @Override
+    public Text text() {
       return new Text(
-          violation.rule(),
-          subject(),
-          violation.limit() + (changed.isEmpty() ? "" : " at " + name + ", which changes with it"),
-          violation.figure());
+          Rule.TOO_MANY_DRAINS, "the store", "at most " + most + " drains", found + " with this");
     }
   }
 

@@ -98,11 +98,17 @@ public final class StateWriter {
               : Optional.empty();
       endpoints.add(
           new StateRecord.InZone(
-              in.zone(), lives, endpoint.removals().oldestFirst(), version, edit));
+              in.zone(),
+              lives,
+              endpoint.removals().oldestFirst(),
+              version,
+              edit,
+              Optional.of(endpoint.pools()).filter(it -> !it.isEmpty())));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()
-            .map(in -> new StateRecord.Wanted(in.generation(), place(in.contents(), contents)))
+            .map(in ->
+                new StateRecord.Wanted(in.generation(), place(in.contents(), contents), in.pools()))
             .toList();
     return new StateRecord.Owner(owner.name(), contents, endpoints, wanted);
   }

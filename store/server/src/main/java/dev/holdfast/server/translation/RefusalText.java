@@ -6,6 +6,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Guard.Violation;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.record.DomainName;
@@ -47,6 +48,10 @@ public final class RefusalText {
 
     Sentence then(String step) {
       return new Sentence(problem, showsRule, step);
+    }
+
+    Sentence until(String time) {
+      return new Sentence(problem + " until " + time, showsRule, nextStep);
     }
 
     Sentence withoutRule() {
@@ -194,6 +199,10 @@ public final class RefusalText {
                   "%s is no guard that an override can lift; those are %s",
                   it.guard(), list(it.liftable()))
               .then("Name only those");
+      case Refusal.NoSuchDrain it ->
+          text("drain %d is not in force", it.drain()).then("List the drains to see which are");
+      case Refusal.TooManyDrains it ->
+          text("%d drains would be in force", it.found()).over(Limit.DRAINS, it.most());
       case Refusal.OverrideUnknown it ->
           text("there is no override %d", it.override())
               .then("List the overrides to see which exist");
@@ -433,7 +442,7 @@ public final class RefusalText {
     };
   }
 
-  private static Sentence guard(Refusal.GuardBroken broken) {
+  private Sentence guard(Refusal.GuardBroken broken) {
     DomainName name = broken.name();
     String setting = broken.setBy() == Refusal.SetBy.ENDPOINT ? "its own setting" : "the zone";
     String changeIt = "Change the endpoint's record sets, or grant %s an override".formatted(name);
@@ -471,9 +480,20 @@ public final class RefusalText {
                   .then(changeIt);
           case Violation.TooManyChanged it ->
               text(
-                      "%d of %d endpoints of zone %s would change at once; the zone allows %d %%",
+                      "%d of %d endpoints of zone %s would change together; the zone allows %d %%",
                       it.endpoints(), it.answering(), name, it.percent())
-                  .then("Enact it in smaller slices, or grant %s an override".formatted(name));
+                  .then("Check that this is meant; if it is, grant %s an override".formatted(name));
+          case Violation.OverBudget it ->
+              text(
+                      "zone %s has had %d changes within %s, and %d more would exceed its budget of %d %% of %d endpoints",
+                      name,
+                      it.spent(),
+                      DurationText.text(it.window()),
+                      it.endpoints(),
+                      it.percent(),
+                      it.answering())
+                  .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
+                  .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.TtlOutOfRange it ->
               text(
                       "the TTL of %s at %s would be %d seconds; %s allows %d to %d seconds",
@@ -497,6 +517,7 @@ public final class RefusalText {
         };
     return broken
         .changed()
+        .filter(_ -> !broken.rule().equals(MaxEndpointsChanged.RULE))
         .map(changed ->
             text("%s changes with %s: %s", name, changed, sentence.problem())
                 .then(sentence.nextStep()))

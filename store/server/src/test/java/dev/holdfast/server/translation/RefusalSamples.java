@@ -188,6 +188,12 @@ final class RefusalSamples {
           new Refusal.Text(
               "frozen", "a.example.", "no freeze in force", "TYPE257 2026-01-01T10:00Z"),
           new Refusal.Withheld("frozen", "a.example."),
+          new Refusal.NoSuchDrain(41),
+          new Refusal.TooManyDrains(1_000, 1_001),
+          byZone(
+              ZONE,
+              new Violation.OverBudget(
+                  20, Duration.ofHours(1), 3, 19, 100, Instant.parse("2025-10-19T20:42:00Z"))),
           new Refusal.RoleMissing("planner-1", Role.PLANNER, Optional.empty(), List.of()),
           new Refusal.PlanChangedNothing(),
           new Refusal.TooManyChecks("planner-1", 250_000, 250_001),
