@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.Request;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;
@@ -15,6 +16,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
@@ -40,20 +45,59 @@ class FailureTest {
   }
 
   @Test
-  void anEntryThatCannotBeAppliedStopsTheNode() {
+  void anEntryThatCannotBeAppliedIsNeverSkippedAndLeavesTheStateReadable() {
     cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.stop("n1");
     Instant endOfTime = Instant.MAX.minusSeconds(60);
     RatisReplica replica = cluster.start("n1", () -> endOfTime);
     cluster.leader();
-    long before = replica.applied().index();
+    Request broken = Story.keyed("broken", Story.put(Story.endpoint(1), 1));
 
-    replica.submit(Story.keyed("broken", Story.put(Story.endpoint(1), 1)));
+    assertThat(replica.submit(broken)).failsWithin(Cluster.TIMEOUT);
 
-    awaitHalt("n1: the log entry at index");
-    assertThat(replica.applied().index()).isLessThanOrEqualTo(before + 1);
-    assertThat(replica.applied().state().requests().bySequence()).isEmpty();
+    FailedEntry failed =
+        await()
+            .atMost(Cluster.TIMEOUT)
+            .until(replica::failedEntry, Optional::isPresent)
+            .orElseThrow();
+    assertThat(failed.command()).isEqualTo("PutRecordSets");
+    assertThat(failed.caller()).isEqualTo(broken.caller());
+    assertThat(replica.standing().leader()).isEmpty();
+    assertThat(replica.submit(broken))
+        .failsWithin(Cluster.TIMEOUT)
+        .withThrowableOfType(ExecutionException.class)
+        .withMessageContaining(failed.toString());
+
+    cluster.stop("n1");
+    RatisReplica again = cluster.start("n1");
+
+    assertThat(again.failedEntry().map(FailedEntry::index)).contains(failed.index());
+    assertThat(again.durable().index()).isEqualTo(failed.index() - 1);
+    assertThat(again.durable().state().zones().all()).hasSize(1);
+    assertThat(again.durable().state().requests().bySequence()).isEmpty();
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
+  void theLeaderReportsAMemberThatIsOneEntryBehindAndMakesNoProgress() throws Exception {
+    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster.submit(Story.createZone(Story.ZONE));
+    cluster.settle();
+    String stuck = cluster.followers().getFirst();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (AutoCloseable _ = cluster.node(stuck).listen(_ -> released.join())) {
+      cluster.submit(Story.put(Story.endpoint(1), 1));
+
+      await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().equals(Set.of(stuck)));
+    } finally {
+      released.complete(null);
+    }
+    await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().isEmpty());
+  }
+
+  private Set<String> stalledMembers() {
+    return cluster.node(cluster.leader()).stalledMembers().keySet();
   }
 
   @Test

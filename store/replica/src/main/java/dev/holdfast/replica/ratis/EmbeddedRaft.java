@@ -88,6 +88,7 @@ public final class EmbeddedRaft implements AutoCloseable {
             serializer,
             this::synced,
             lostNothing,
+            machine::mayVote,
             observer));
     config
         .tls()

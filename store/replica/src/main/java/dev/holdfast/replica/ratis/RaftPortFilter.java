@@ -36,6 +36,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final RaftCallSerializer serializer;
   private final LongSupplier synced;
   private final BooleanSupplier lostNothing;
+  private final BooleanSupplier mayVote;
   private final ConsensusObserver observer;
 
   /// @param portThreads the threads that serve the port
@@ -44,6 +45,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param serializer serialises entries and requests for votes
   /// @param synced returns the last index of this node's log that is on the disk
   /// @param lostNothing whether this node's folder is known to be complete
+  /// @param mayVote whether this node answers requests for its vote
   /// @param observer records how Ratis has processed the entries
   RaftPortFilter(
       RaftPortThreads portThreads,
@@ -52,6 +54,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       RaftCallSerializer serializer,
       LongSupplier synced,
       BooleanSupplier lostNothing,
+      BooleanSupplier mayVote,
       ConsensusObserver observer) {
     this.portThreads = portThreads;
     this.own = List.copyOf(own);
@@ -63,6 +66,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     this.serializer = serializer;
     this.synced = synced;
     this.lostNothing = lostNothing;
+    this.mayVote = mayVote;
     this.observer = observer;
   }
 
@@ -93,6 +97,12 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private <Q, R> ServerCall.Listener<Q> raft(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
+    if (method.equals(VOTE) && !mayVote.getAsBoolean()) {
+      call.close(
+          Status.UNAVAILABLE.withDescription("this node is busy with a log entry that may fail"),
+          new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
     if (method.equals(APPEND)) {
       return failureDetector.follow(
           serializer.before(

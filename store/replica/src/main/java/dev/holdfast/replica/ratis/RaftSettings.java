@@ -121,6 +121,11 @@ public final class RaftSettings {
     // Repeated requests are known by the replicated request table, not by this cache.
     RaftServerConfigKeys.RetryCache.setExpiryTime(
         properties, TimeDuration.valueOf(15, TimeUnit.SECONDS));
+    // A leader sends this index to its followers as the commit index. With the applied index, no
+    // follower gets to apply an entry that ends the leader's process, so one of them keeps
+    // answering.
+    RaftServerConfigKeys.Read.ReadIndex.setType(
+        properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
   }
 
   private static void network(RaftProperties properties, ReplicaConfig config) {

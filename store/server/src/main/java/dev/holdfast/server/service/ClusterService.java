@@ -14,6 +14,7 @@ import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.server.Version;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.FreezeMessages;
@@ -87,10 +88,20 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
             .addAllSecretIds(secret.get().ids())
             .setLeaderContactAge(Times.message(standing.sinceLeader()))
             .setVersion(version)
+            .setCommit(Version.COMMIT)
             .setUptime(Times.message(Duration.ofNanos(System.nanoTime() - startedNanos)));
     checkup(replica.checkup(), status);
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
+    replica
+        .failedEntry()
+        .ifPresent(entry ->
+            status
+                .getFailedEntryBuilder()
+                .setIndex(entry.index())
+                .setCommand(entry.command())
+                .setCaller(entry.caller())
+                .setCause(entry.cause()));
     FormatStanding formats = replica.formats();
     status
         .setFormatVersion(formats.inUse())
