@@ -448,8 +448,16 @@ public sealed interface Command {
   /// @param type the type of the record set to delete; if it is absent, all record sets of the
   ///   owner are deleted
   record Deletion(DomainName owner, Optional<RecordType> type) {
+    /// Before format 4, the DS of a zone within another one was stored at the inner zone's apex.
+    /// From format 6 on, it is deleted there unless the outer zone has a DS, which goes first.
     DomainName endpoint(State state) {
-      return type.map(one -> state.endpointOf(owner, one)).orElse(owner);
+      DomainName usual = type.map(one -> state.endpointOf(owner, one)).orElse(owner);
+      boolean isOnlyAtApex =
+          state.isReconciling()
+              && !usual.equals(owner)
+              && !state.zones().contents(usual).has(RecordType.DS)
+              && state.zones().contents(owner).has(RecordType.DS);
+      return isOnlyAtApex ? owner : usual;
     }
   }
 

@@ -9,6 +9,7 @@ import static dev.holdfast.access.Role.READER;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
@@ -91,6 +92,8 @@ final class CommandTable {
           Formats.RECONCILING;
       case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
+          Formats.ZONE_RULES;
+      case Command.GrantOverride grant when grant.rules().contains(Guards.SIGNED_ZONE) ->
           Formats.ZONE_RULES;
       case Command.AddToken add when add.key().isPresent() -> Formats.SIGNING;
       case Command.AddToken add when add.tsig().isPresent() -> 3;

@@ -19,8 +19,10 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Makes contents live. A command that changes answers proposes its endpoints here one by one. Each
@@ -50,6 +52,9 @@ final class LiveWriter {
 
   /// The endpoints that already hold the proposed contents. Only their generation changes.
   private final ChangesByOwner unchanged = new ChangesByOwner();
+
+  /// The results of [Signatures#areOutdatedIn] by apex, so that a command searches a zone once.
+  private final Map<DomainName, Boolean> outdatedSignatures = new TreeMap<>();
 
   private final NameLookup names;
 
@@ -193,7 +198,15 @@ final class LiveWriter {
         && Signatures.areIn(changed)
         && !givesUp
         && !imported.equals(Optional.of(changed.name()))
+        && !hasOutdatedSignatures(changed)
         && !overrides.lift(Guards.SIGNED_ZONE, changed.name());
+  }
+
+  /// A zone that already answers without its signatures has nothing left to protect. Formats 4 and
+  /// 5 refuse its changes all the same.
+  private boolean hasOutdatedSignatures(Zone zone) {
+    return state.isReconciling()
+        && outdatedSignatures.computeIfAbsent(zone.name(), _ -> Signatures.areOutdatedIn(zone));
   }
 
   /// The fence: contents that are not newer than the live generation are refused. A plan that is
