@@ -95,6 +95,7 @@ final class CommandTable {
           Formats.ZONE_RULES;
       case Command.GrantOverride grant when grant.rules().contains(Guards.SIGNED_ZONE) ->
           Formats.ZONE_RULES;
+      case Command.ChangeKeys(var keys) -> keys.format();
       case Command.AddToken add when add.key().isPresent() -> Formats.SIGNING;
       case Command.AddToken add when add.tsig().isPresent() -> 3;
       default -> command.getClass().getAnnotation(Stored.class).since();

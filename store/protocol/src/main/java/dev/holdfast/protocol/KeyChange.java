@@ -17,6 +17,11 @@ import java.util.Optional;
 /// because the state machine has neither randomness nor the cluster's secret.
 public sealed interface KeyChange {
 
+  /// The first format version that has this change with its arguments, see [Formats].
+  default int format() {
+    return Formats.SIGNING;
+  }
+
   /// A change of the signing of one zone.
   interface OfZone {
     DomainName zone();

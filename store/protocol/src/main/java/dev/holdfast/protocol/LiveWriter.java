@@ -233,6 +233,11 @@ final class LiveWriter {
         found.forEach(refusal -> refuse(refusal.reportedAt(update.owner())));
         return;
       }
+      List<Refusal> bogus = KnownDs.refusals(state, draft, after, List.of(update), needed);
+      if (!bogus.isEmpty()) {
+        refusals.addAll(bogus);
+        return;
+      }
       overrides.adopt(needed);
       check.keepRemovals();
       draft = after;
@@ -268,6 +273,7 @@ final class LiveWriter {
       draft = draft.with(written.all());
       GuardCheck check = check(state.zones(), draft, overrides);
       refusals.addAll(check.refusals(written));
+      refusals.addAll(KnownDs.refusals(state, state.zones(), draft, written.all(), overrides));
       check.keepRemovals();
     }
     List<Refusal> whole =

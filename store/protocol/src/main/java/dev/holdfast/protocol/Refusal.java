@@ -682,6 +682,70 @@ public sealed interface Refusal {
     }
   }
 
+  /// No DS record of the parent would fit a key that signs the zone's keys. Both lists have tags.
+  @Stored(100)
+  record DsWithoutKey(DomainName zone, List<Integer> ds, List<Integer> keys) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.SIGNED_ZONE,
+          zone.toString(),
+          "a key for one of the DS records " + joined(ds),
+          keys.isEmpty() ? "no key" : "the keys " + joined(keys));
+    }
+  }
+
+  /// The parent has no DS record any more, but resolvers may still have one in their caches.
+  @Stored(101)
+  record DsStillCached(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.SIGNED_ZONE, zone.toString(), "no DS record in caches", "one that was published");
+    }
+  }
+
+  @Stored(102)
+  record EqualKeyTags(DomainName zone, int tag) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE, zone.toString(), "a different tag for each key", tag + " twice");
+    }
+  }
+
+  @Stored(103)
+  record UnsignsOtherSigner(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.KEYS_IN_USE, zone.toString(), "no other signer", "one");
+    }
+  }
+
+  @Stored(104)
+  record NoRollover(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE, zone.toString(), "a roll-over that can be cancelled", "none");
+    }
+  }
+
+  /// An operator has confirmed something other than what the zone asks of its parent.
+  ///
+  /// @param awaited the tag of the key whose DS the zone asks for; empty if it asks for none
+  @Stored(105)
+  record DsNotAwaited(DomainName zone, List<Integer> awaited) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE,
+          zone.toString(),
+          awaited.isEmpty() ? "the deletion of the DS" : "the DS of key " + joined(awaited),
+          "another confirmation");
+    }
+  }
+
   @Stored(54)
   record NoSecret(DomainName zone, String problem) implements Refusal {
     @Override

@@ -307,6 +307,41 @@ public final class RefusalText {
       case Refusal.KeyStepUnderWay it ->
           text("no key of %s can be rolled: %s", it.zone(), it.text().figure())
               .then("'holdfast zone signing' shows the next step");
+      case Refusal.DsWithoutKey it ->
+          text(
+                  "resolvers would reject zone %s: its parent's DS names key %s, and %s",
+                  it.zone(),
+                  list(it.ds()),
+                  it.keys().isEmpty()
+                      ? "the zone would not be signed"
+                      : "its keys would be signed by key " + list(it.keys()))
+              .then(
+                  "Correct or delete the DS record first, or grant an override that names %s"
+                      .formatted(it.zone()));
+      case Refusal.DsStillCached it ->
+          text("resolvers may still have the DS record of %s, and would reject the zone", it.zone())
+              .then(
+                  "Unsign it without --now, or grant an override that names %s"
+                      .formatted(it.zone()));
+      case Refusal.EqualKeyTags it ->
+          text(
+                  "two keys of %s would have the tag %d, and some resolvers try only one of them",
+                  it.zone(), it.tag())
+              .then("Use another key");
+      case Refusal.UnsignsOtherSigner it ->
+          text(
+                  "another signer shares %s, and unsigning would ask the parent to delete its DS"
+                      + " record too",
+                  it.zone())
+              .then(
+                  "Add --now to leave the zone to that signer, or first run 'holdfast zone sign"
+                      + " --alone'");
+      case Refusal.NoRollover it ->
+          text("%s has no such roll-over, or its old key is already withdrawn", it.zone())
+              .then("'holdfast zone signing' shows the keys");
+      case Refusal.DsNotAwaited it ->
+          text("%s asks its parent for %s, and nothing else", it.zone(), it.text().limit())
+              .then("'holdfast zone signing' shows the next step");
       case Refusal.NoSecret it ->
           text("the keys of %s need the cluster's secret, and %s", it.zone(), it.problem())
               .then(
