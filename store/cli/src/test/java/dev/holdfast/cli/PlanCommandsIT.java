@@ -55,6 +55,55 @@ class PlanCommandsIT {
   }
 
   @Test
+  void aRepositoryOfOctodnsIsComparedAndMovedOver() throws IOException {
+    String made = "made." + zone;
+    Files.writeString(folder.resolve(made + "yaml"), "www: {type: CNAME, value: web.example}");
+    Path configuration =
+        Files.writeString(
+            folder.resolve("config.yaml"),
+            """
+            providers:
+              files: {class: octodns.provider.yaml.YamlProvider, directory: ., default_ttl: 600}
+            zones: {'*': {lenient: true, sources: [files]}}
+            """);
+    String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", folder.toString()};
+
+    Cli before = LiveNodes.done(diff);
+    assertThat(before.lines()).contains("  + 600 CNAME web.example.");
+    assertThat(before.err()).contains("The store has no zone " + made);
+
+    Cli submit =
+        LiveNodes.done(
+            "plan",
+            "submit",
+            configuration.toString(),
+            "--octodns-root",
+            folder.toString(),
+            "--create-zones",
+            "ns1.test.",
+            "--enact");
+    assertThat(submit.err()).contains("Zone %s was created.".formatted(made));
+    assertThat(LiveNodes.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
+    assertThat(LiveNodes.done(diff).out())
+        .contains("would change 0 endpoints, and are live already at 1");
+  }
+
+  @Test
+  void aFileChangesNoNameOfAZoneWithinItsOwn() throws IOException {
+    LiveNodes.done("zone", "create", "sub." + zone, "--name-server", "ns1.test.");
+    LiveNodes.done("records", "put", "api.sub." + zone, "60", "A", "192.0.2.1");
+    plan("api.sub: {type: A, value: 192.0.2.2}");
+
+    Cli submit =
+        LiveNodes.done("plan", "submit", folder.toString(), "--enact", "--default-ttl", "7");
+
+    assertThat(submit.err()).contains("never answered");
+    assertThat(LiveNodes.done("records", "get", "api.sub." + zone).out()).contains("192.0.2.1");
+    assertThat(LiveNodes.done("records", "get", "api.sub.%s@%1$s".formatted(zone)).out())
+        .containsPattern("7\\s.*A\\s+192.0.2.2");
+  }
+
+  @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");

@@ -46,6 +46,7 @@ final class OctodnsOptions {
       isLeftOut |=
           switch (option.getKey()) {
             case "ignored" -> isTrue(option.getValue(), key);
+            case "lenient" -> false;
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
             case "included" -> {
               refuseOtherProviders(option.getValue(), key);

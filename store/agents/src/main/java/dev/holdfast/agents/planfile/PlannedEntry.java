@@ -34,7 +34,15 @@ record PlannedEntry(
         .toList();
   }
 
-  void addTo(ContentsBuilder contents, ContentsBuilder.Source source) {
+  void addTo(ContentsBuilder contents, PlanLayout.Input source) {
+    if (source.options().replaces()) {
+      sets.forEach(set -> contents.remove(owner, set.type()));
+      for (PlannedRecord record : records) {
+        if (record instanceof PlannedRecord.Kept(var type)) {
+          type.ifPresent(kept -> contents.remove(owner, kept));
+        }
+      }
+    }
     for (PlannedRecord record : records) {
       switch (record) {
         case PlannedRecord.Stated _ -> {

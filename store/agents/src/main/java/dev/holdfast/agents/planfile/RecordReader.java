@@ -17,9 +17,6 @@ import java.util.Optional;
 /// weights.
 final class RecordReader {
 
-  /// octoDNS's default, for record sets without a `ttl`.
-  static final int DEFAULT_TTL_SECONDS = 3600;
-
   private static final List<String> KEYS = List.of("type", "ttl", "value", "values");
 
   /// Keys for notes, which are accepted and ignored. octoDNS ignores every unknown key. Holdfast
@@ -31,25 +28,36 @@ final class RecordReader {
   private final DomainName owner;
   private final Fields fields;
   private final PlanRemarks.OnFile remarks;
+  private final YamlOptions options;
 
   private RecordReader(
-      DomainName zone, DomainName owner, Fields fields, PlanRemarks.OnFile remarks) {
+      DomainName zone,
+      DomainName owner,
+      Fields fields,
+      PlanRemarks.OnFile remarks,
+      YamlOptions options) {
     this.zone = zone;
     this.owner = owner;
     this.fields = fields;
     this.remarks = remarks;
+    this.options = options;
   }
 
   /// @throws YamlProblem if the record set is invalid or not supported
   static PlannedRecord read(
-      DomainName zone, DomainName owner, String key, YamlTree tree, PlanRemarks.OnFile remarks) {
+      DomainName zone,
+      DomainName owner,
+      String key,
+      YamlTree tree,
+      PlanRemarks.OnFile remarks,
+      YamlOptions options) {
     if (!(tree instanceof YamlTree.Mapping mapping)) {
       throw new YamlProblem(
           tree.line(),
           key,
           "it is %s; write {type: ..., ttl: ..., values: [...]}".formatted(tree.kind()));
     }
-    return new RecordReader(zone, owner, new Fields(key, mapping), remarks).read();
+    return new RecordReader(zone, owner, new Fields(key, mapping), remarks, options).read();
   }
 
   private PlannedRecord read() {
@@ -63,8 +71,8 @@ final class RecordReader {
         .without(NOTES)
         .without(List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY))
         .allowOnly(KEYS, "a record set");
-    int ttlSeconds = fields.number("ttl").orElse(DEFAULT_TTL_SECONDS);
-    ValueReader reader = new ValueReader(zone, type, remarks);
+    int ttlSeconds = fields.number("ttl").orElse(options.defaultTtlSeconds());
+    ValueReader reader = new ValueReader(zone, type, remarks, options);
     ValueList values = values(reader);
     try {
       RecordSet set = new RecordSet(type, ttlSeconds, values.rdata(), values.weights());

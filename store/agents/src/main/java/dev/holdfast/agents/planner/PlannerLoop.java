@@ -4,6 +4,7 @@ import dev.holdfast.agents.folder.WatchedFolder;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.retry.Backoff;
 import dev.holdfast.agents.retry.Interruption;
 import dev.holdfast.client.HoldfastClient;
@@ -48,6 +49,17 @@ public final class PlannerLoop implements AutoCloseable {
   private final Step reports;
   private boolean isStuck;
 
+  /// The same as the next constructor, for plan files that are read without any flags.
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      Path plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks) {
+    this(client, name, PlanSource.of(plans), interval, settle, checks);
+  }
+
   /// @param name under which it reports; no other planner has it
   /// @param interval between looks at the files
   /// @param settle how long a file that was written in place must stay unchanged
@@ -55,7 +67,7 @@ public final class PlannerLoop implements AutoCloseable {
   public PlannerLoop(
       HoldfastClient client,
       String name,
-      Path plans,
+      PlanSource plans,
       Duration interval,
       Duration settle,
       HealthChecks checks) {
@@ -72,7 +84,7 @@ public final class PlannerLoop implements AutoCloseable {
   PlannerLoop(
       PlannerStore store,
       String name,
-      Path plans,
+      PlanSource plans,
       Duration interval,
       Duration settle,
       PoolHealth health,
@@ -81,7 +93,7 @@ public final class PlannerLoop implements AutoCloseable {
     this.health = health;
     this.store = store;
     this.clock = clock;
-    String folderName = String.valueOf(plans.getFileName());
+    String folderName = String.valueOf(plans.path().getFileName());
     this.planner = new Planner(name, folderName, folder::look, health, store, clock);
     this.files =
         new Step(

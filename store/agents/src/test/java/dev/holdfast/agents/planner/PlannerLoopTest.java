@@ -9,6 +9,7 @@ import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.ListBackendsRequest;
@@ -139,7 +140,9 @@ class PlannerLoopTest {
     String name = "stuck@" + zone.name();
     PoolHealth health = new ReportedHealth(new HealthChecks(OFTEN, PATIENCE), client, name);
 
-    try (var loop = new PlannerLoop(store, name, folder, OFTEN, Duration.ZERO, health, now::get)) {
+    try (var loop =
+        new PlannerLoop(
+            store, name, PlanSource.of(folder), OFTEN, Duration.ZERO, health, now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();

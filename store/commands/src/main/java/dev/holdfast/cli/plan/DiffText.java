@@ -50,6 +50,16 @@ public final class DiffText {
     return String.join("\n", lines);
   }
 
+  static String ofFiles(DiffPlanResponseOrBuilder diff) {
+    List<String> lines = new ArrayList<>();
+    diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
+    lines.add(
+        "The files would change %s, and are live already at %d. Guards and freezes were not checked."
+            .formatted(
+                Texts.counted(diff.getWouldEnactCount(), "endpoint"), diff.getAlreadyLiveCount()));
+    return String.join("\n", lines);
+  }
+
   private static void add(EndpointDiff endpoint, List<String> lines) {
     lines.add("%s  %s".formatted(endpoint.getName(), outcome(endpoint)));
     TreeSet<String> live = records(endpoint.getLive().getRecordSetsList());
