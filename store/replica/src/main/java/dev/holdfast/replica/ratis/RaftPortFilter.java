@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -34,7 +33,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final Set<String> ownNames;
   private final LeaderFailureDetector failureDetector;
   private final RaftCallSerializer serializer;
-  private final LongSupplier synced;
+  private final LogSync logSync;
   private final BooleanSupplier lostNothing;
   private final BooleanSupplier mayVote;
   private final ConsensusObserver observer;
@@ -43,7 +42,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param own the services offered beside Raft
   /// @param failureDetector watches the calls over which leaders send entries
   /// @param serializer serialises entries and requests for votes
-  /// @param synced returns the last index of this node's log that is on the disk
+  /// @param logSync tracks which entries of this node's log are on the disk
   /// @param lostNothing whether this node's folder is known to be complete
   /// @param mayVote whether this node answers requests for its vote
   /// @param observer records how Ratis has processed the entries
@@ -52,7 +51,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       List<ServerServiceDefinition> own,
       LeaderFailureDetector failureDetector,
       RaftCallSerializer serializer,
-      LongSupplier synced,
+      LogSync logSync,
       BooleanSupplier lostNothing,
       BooleanSupplier mayVote,
       ConsensusObserver observer) {
@@ -64,7 +63,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
             .collect(Collectors.toUnmodifiableSet());
     this.failureDetector = failureDetector;
     this.serializer = serializer;
-    this.synced = synced;
+    this.logSync = logSync;
     this.lostNothing = lostNothing;
     this.mayVote = mayVote;
     this.observer = observer;
@@ -104,9 +103,10 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       return new ServerCall.Listener<>() {};
     }
     if (method.equals(APPEND)) {
+      ServerCall.Listener<Q> ratis =
+          next.startCall(new SyncedReplies<>(call, logSync::synced), headers);
       return failureDetector.follow(
-          serializer.before(
-              observer.follow(next.startCall(new SyncedReplies<>(call, synced), headers))));
+          serializer.before(observer.follow(new CommitLimit<>(ratis, logSync::unreplaced))));
     }
     return method.equals(VOTE)
         ? serializer.before(next.startCall(new FirstVotes<>(call, lostNothing), headers))

@@ -77,11 +77,10 @@ public final class RaftStateMachine extends BaseStateMachine {
   private final BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch;
   private final IncomingSnapshot coming = new IncomingSnapshot(this::fetchNewer);
   private volatile Map<String, String> members;
-  private final LogFolderSync folderSync;
   private final LongConsumer applied;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean closing;
-  private DataApi logHooks = this;
+  private DataApi logHooks;
   private ConsensusObserver observer;
 
   /// @param loaded the snapshot whose state `applier` starts from
@@ -107,7 +106,6 @@ public final class RaftStateMachine extends BaseStateMachine {
     this.loaded = loaded;
     this.fetch = fetch;
     this.members = addresses(known);
-    this.folderSync = new LogFolderSync(folder.raftCurrent());
   }
 
   // Starting and stopping.
@@ -303,23 +301,6 @@ public final class RaftStateMachine extends BaseStateMachine {
   private void voteFailed(IOException cause) {
     stopUnlessClosing(
         "its term and its vote could not be written; check the disk", Optional.of(cause));
-  }
-
-  /// Ratis calls this before it syncs the log and acknowledges the new entries.
-  @Override
-  public CompletableFuture<Void> flush(long index) {
-    try {
-      folderSync.beforeSync();
-      return CompletableFuture.completedFuture(null);
-    } catch (IOException e) {
-      throw stopped("the Raft folder could not be synchronised; check the disk", e);
-    }
-  }
-
-  @Override
-  public CompletableFuture<Void> truncate(long index) {
-    folderSync.beforeTruncate();
-    return CompletableFuture.completedFuture(null);
   }
 
   @Override
