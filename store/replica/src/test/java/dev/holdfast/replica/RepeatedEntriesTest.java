@@ -187,7 +187,8 @@ class RepeatedEntriesTest {
       await()
           .atMost(Cluster.TIMEOUT)
           .until(() ->
-              node.members().progress().stream().anyMatch(it -> it.id().equals("n3") && it.heard()));
+              node.members().progress().stream()
+                  .anyMatch(it -> it.id().equals("n3") && it.heard()));
       await()
           .during(Duration.ofSeconds(2))
           .atMost(Cluster.TIMEOUT)
