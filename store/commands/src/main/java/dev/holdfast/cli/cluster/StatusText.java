@@ -50,6 +50,7 @@ final class StatusText {
             + "\n"
             + contents(furthest)
             + freezes(furthest)
+            + drains(furthest)
             + "\n"
             + versions(answers)
             + drift(furthest);
@@ -177,6 +178,12 @@ final class StatusText {
     return frozen.isEmpty() ? "" : " Frozen: %s; see 'holdfast freezes'.".formatted(frozen);
   }
 
+  private static String drains(StatusResponse status) {
+    return counted(status.getDrainCount(), "drain")
+        .map(" In force: %s; see 'holdfast drains'."::formatted)
+        .orElse("");
+  }
+
   private static String drift(StatusResponse status) {
     List<String> lines = DriftText.inShort(status.getDrift());
     return lines.isEmpty()
@@ -193,7 +200,10 @@ final class StatusText {
     return "%s, %s, %s and %s open; format %s."
         .formatted(
             Texts.counted(furthest.getZoneCount(), "zone"),
-            Texts.counted(furthest.getEndpointCount(), "endpoint"),
+            Texts.counted(furthest.getEndpointCount() - furthest.getDeletedNameCount(), "endpoint")
+                + counted(furthest.getDeletedNameCount(), "deleted name")
+                    .map(", "::concat)
+                    .orElse(""),
             Texts.counted(furthest.getSealedPlanCount(), "sealed plan"),
             furthest.getOpenPlanCount(),
             format(furthest));

@@ -109,6 +109,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         .setFormatWaitsFor(formats.waitingFor());
     count(state, status);
     freezes(state.freezes(), status);
+    status.setDrainCount(state.drains().inForce(replica.clock().now()).size());
     dnsReplies
         .get()
         .forEach((rcode, count) -> status.addDnsRepliesBuilder().setRcode(rcode).setCount(count));
@@ -153,8 +154,10 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   private static void count(State state, StatusResponse.Builder status) {
     int endpoints = 0;
+    long deleted = 0;
     for (Zone zone : state.zones().all()) {
       endpoints += zone.endpoints().size();
+      deleted += zone.deleted();
     }
     int open = 0;
     int sealed = 0;
@@ -170,6 +173,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     status
         .setZoneCount(state.zones().byName().size())
         .setEndpointCount(endpoints)
+        .setDeletedNameCount(deleted)
         .setSealedPlanCount(sealed)
         .setOpenPlanCount(open);
   }
