@@ -31,6 +31,10 @@ public final class DeletedNames {
   /// Clean-up searches a zone by itself only if it has this many deleted names.
   static final int MANY = 1_000;
 
+  /// How long a deleted name is kept at least if the store has outside targets. They report only
+  /// plans, so the store cannot know when they have seen a direct deletion.
+  static final Duration FOR_TARGETS = Duration.ofDays(1);
+
   private static final Duration BETWEEN_SEARCHES = Duration.ofDays(1);
 
   private final State state;
@@ -57,7 +61,8 @@ public final class DeletedNames {
   /// after about as many deletions as it has names, so a deletion costs the same in a zone of any
   /// size.
   static Zone afterWrite(State state, Zone zone) {
-    return state.isReconciling() && zone.deleted() - zone.sweep().kept() >= kept(zone)
+    int left = zone.sweep().kept();
+    return state.isReconciling() && zone.deleted() - left >= Math.max(kept(zone), left / 2)
         ? new DeletedNames(state).routinely(zone)
         : zone;
   }
@@ -110,23 +115,30 @@ public final class DeletedNames {
     List<Map.Entry<DomainName, Endpoint>> deleted =
         zone.endpoints().entrySet().stream().filter(it -> it.getValue().isRetired()).toList();
     long[] ascending =
-        deleted.stream().mapToLong(it -> deletedBy(it.getValue())).sorted().toArray();
+        deleted.stream().mapToLong(it -> generationOfDeletion(it.getValue())).sorted().toArray();
     long keptFrom =
         newest == 0 || deleted.isEmpty()
             ? Long.MAX_VALUE
             : ascending[Math.max(0, ascending.length - newest)];
+    Instant seenByTargets =
+        state.clock().minus(state.targets().all().isEmpty() ? Duration.ZERO : FOR_TARGETS);
     List<DomainName> needless =
         deleted.stream()
             .filter(it ->
-                deletedBy(it.getValue()) < keptFrom
-                    || !it.getValue().live().change().at().isAfter(until))
+                isOlder(until, it.getValue())
+                    || generationOfDeletion(it.getValue()) < keptFrom
+                        && isOlder(seenByTargets, it.getValue()))
             .filter(it -> !isNeeded(zone, it.getKey(), it.getValue()))
             .map(Map.Entry::getKey)
             .toList();
     return needless.isEmpty() ? zone : searched(zone.forgetting(needless));
   }
 
-  private static long deletedBy(Endpoint endpoint) {
+  private static boolean isOlder(Instant time, Endpoint endpoint) {
+    return !endpoint.live().change().at().isAfter(time);
+  }
+
+  private static long generationOfDeletion(Endpoint endpoint) {
     long generation = endpoint.live().change().generation();
     return generation > 0 ? generation : endpoint.live().generation();
   }

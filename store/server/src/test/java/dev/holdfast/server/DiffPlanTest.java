@@ -187,14 +187,21 @@ class DiffPlanTest {
                 address("live.example.", "192.0.2.9"),
                 address("same.example.", "192.0.2.1"));
 
-    DiffPlanResponse response = diff(DiffPlanRequest.newBuilder());
+    assertThat(lines(diff(DiffPlanRequest.newBuilder())))
+        .containsExactly(
+            "changed.example. refused changes max-endpoints-changed",
+            "emptied.example. refused changes never-empty max-endpoints-changed",
+            "live.example. refused changes max-endpoints-changed",
+            "same.example. enacted");
+    DiffPlanResponse response =
+        diff(DiffPlanRequest.newBuilder().setMode(EnactMode.ENACT_MODE_ATOMIC));
 
     assertThat(response.getChangeRefusalsList())
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.getRule()).isEqualTo("max-endpoints-changed");
           assertThat(refusal.getSubject()).isEqualTo("example.");
-          assertThat(refusal.getFigure()).isEqualTo("2 of 5");
+          assertThat(refusal.getFigure()).isEqualTo("3 of 5");
         });
     assertThat(lines(response))
         .containsExactly(

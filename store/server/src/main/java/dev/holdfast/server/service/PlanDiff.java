@@ -59,9 +59,10 @@ record PlanDiff(
     List<Refusal> whole = new ArrayList<>();
     List<Refusal> single = new ArrayList<>();
     for (Refusal refusal : refusals) {
-      boolean ofOne =
-          !refusal.rule().equals(MaxEndpointsChanged.RULE)
-              && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
+      boolean isOfZone =
+          refusal.rule().equals(MaxEndpointsChanged.RULE)
+              && (command.mode() == Command.Mode.ATOMIC || !moment.state().isReconciling());
+      boolean ofOne = !isOfZone && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
       (ofOne ? single : whole).add(refusal);
     }
     return new PlanDiff(

@@ -310,14 +310,14 @@ public final class RefusalText {
       case Refusal.DsWithoutKey it ->
           text(
                   "resolvers would reject zone %s: its parent's DS names key %s, and %s",
-                  it.zone(),
+                  it.zone().plain(),
                   list(it.ds()),
                   it.keys().isEmpty()
                       ? "the zone would not be signed"
                       : "its keys would be signed by key " + list(it.keys()))
               .then(
                   "Correct or delete the DS record first, or grant an override that names %s"
-                      .formatted(it.zone()));
+                      .formatted(it.zone().plain()));
       case Refusal.DsStillCached it ->
           text("resolvers may still have the DS record of %s, and would reject the zone", it.zone())
               .then(
