@@ -42,6 +42,7 @@ final class FormatSixStory {
   }
 
   void run() {
+    submit.apply(new Command.Unfreeze(new Command.Held.WholeStore()));
     planAndEdit();
     reports();
     backends();

@@ -41,7 +41,7 @@ final class GuardOptions {
       converter = ChangeLimits.class,
       description =
           "One plan or command may change at most this share of the zone's endpoints. With a"
-              + " time, as in 20%%/1h, all changes within that time count together. Fail-overs and"
+              + " time such as 1h, all changes within that time count together. Fail-overs and"
               + " rollbacks are exempt. This guard cannot be combined with --endpoint.")
   private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
