@@ -154,7 +154,11 @@ final class OwnerReader {
   }
 
   private Pools pools(CodedInputStream in) throws IOException {
-    return knownPools.computeIfAbsent((Pools) POOL_LIST.read(new WireInput(in, changes)), it -> it);
+    Pools read = (Pools) POOL_LIST.read(new WireInput(in, changes));
+    if (knownPools.putIfAbsent(read, read) == null) {
+      building.heap().pools(read);
+    }
+    return knownPools.get(read);
   }
 
   private void wanted(CodedInputStream in, DomainName owner, List<RecordSets> contents)
