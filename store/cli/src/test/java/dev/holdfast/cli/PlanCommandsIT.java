@@ -104,6 +104,17 @@ class PlanCommandsIT {
   }
 
   @Test
+  void bothSidesOfACutNeedTheInnerZone() throws IOException {
+    plan("sub: {type: NS, value: ns.example.}");
+    Files.writeString(folder.resolve("sub." + zone + "yaml"), "'': {type: TXT, value: text}");
+
+    Cli submit = LiveNodes.run("plan", "submit", folder.toString());
+
+    assertThat(submit.exitCode()).isEqualTo(1);
+    assertThat(submit.err()).contains("sub." + zone, "--create-zones");
+  }
+
+  @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");

@@ -105,6 +105,7 @@ final class SubmitPlan extends ClusterCommand {
     if (!nameServers.isEmpty()) {
       createZones(client, console, contents, why);
     }
+    MissingZones.refuseAtCuts(contents, client);
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
     Plan plan = client.plans().submit(why, files);
     progress.clear();
