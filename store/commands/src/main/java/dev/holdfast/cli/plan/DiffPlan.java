@@ -129,7 +129,7 @@ final class DiffPlan extends ClusterCommand {
       whole.clearChangeRefusals();
       whole.mergeFrom(page).setNextPageToken(page.getNextPageToken());
     } while (!whole.getNextPageToken().isEmpty());
-    console.show(whole, () -> DiffText.of(generation, whole) + next(whole));
+    console.show(whole, () -> DiffText.of(generation, whole, atomic) + next(whole));
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;
@@ -137,8 +137,7 @@ final class DiffPlan extends ClusterCommand {
 
   /// The command that does what was shown, where there is something to do and it can be done.
   private String next(DiffPlanResponseOrBuilder diff) {
-    boolean refused = atomic && diff.getWouldRefuseCount() > 0;
-    if (diff.getWouldEnactCount() == 0 || diff.getChangeRefusalsCount() > 0 || refused) {
+    if (diff.getWouldEnactCount() == 0 || DiffText.isRefusedAsAWhole(diff, atomic)) {
       return "";
     }
     List<String> words = new ArrayList<>(List.of("holdfast plan enact " + generation));

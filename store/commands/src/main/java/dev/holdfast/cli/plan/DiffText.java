@@ -23,7 +23,11 @@ public final class DiffText {
     return String.join("\n", lines);
   }
 
-  static String of(long generation, DiffPlanResponseOrBuilder diff) {
+  static boolean isRefusedAsAWhole(DiffPlanResponseOrBuilder diff, boolean atomic) {
+    return diff.getChangeRefusalsCount() > 0 || atomic && diff.getWouldRefuseCount() > 0;
+  }
+
+  static String of(long generation, DiffPlanResponseOrBuilder diff, boolean atomic) {
     List<String> lines = new ArrayList<>();
     diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
     diff.getChangeRefusalsList().stream()
@@ -35,11 +39,12 @@ public final class DiffText {
           "The store lists only the first %d of these refusals. To see others, compare a part of the plan: holdfast plan diff %d NAME..."
               .formatted(Limits.NAMES_PER_CALL, generation));
     }
-    if (diff.getChangeRefusalsCount() > 0) {
+    if (isRefusedAsAWhole(diff, atomic)) {
       lines.add(
-          "With --atomic it would be refused, and nothing would change. For each endpoint"
-              + " separately:");
+          "Plan %d would be refused as a whole, and nothing would change.".formatted(generation));
+      return String.join("\n", lines);
     }
+
     lines.add(
         "Plan %d would go live at %s, is live already at %d, and would be refused at %d."
             .formatted(
