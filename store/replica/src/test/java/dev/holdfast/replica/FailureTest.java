@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -82,9 +83,14 @@ class FailureTest {
   @Test
   void theLeaderReportsAMemberThatIsOneEntryBehindAndMakesNoProgress() throws Exception {
     cluster = Cluster.start(folder, Cluster.LARGE);
+    String stuck = "n3";
+    Duration never = Duration.ofHours(1);
+    cluster.stop(stuck);
+    cluster.start(
+        stuck,
+        it -> it.with(new ReplicaConfig.Timing(never, never.multipliedBy(2), Cluster.TIMEOUT)));
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
-    String stuck = cluster.followers().getFirst();
     CompletableFuture<Void> released = new CompletableFuture<>();
     try (AutoCloseable _ = cluster.node(stuck).listen(_ -> released.join())) {
       cluster.submit(Story.put(Story.endpoint(1), 1));
@@ -94,6 +100,32 @@ class FailureTest {
       released.complete(null);
     }
     await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().isEmpty());
+  }
+
+  /// An entry that ends the leader's process must not reach the followers' state machines.
+  @Test
+  void followersApplyAnEntryOnlyAfterTheLeaderHas() throws Exception {
+    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster.submit(Story.createZone(Story.ZONE));
+    cluster.settle();
+    RatisReplica leader = cluster.node(cluster.leader());
+    RatisReplica follower = cluster.node(cluster.followers().getFirst());
+    long term = leader.standing().term();
+    long revision = leader.applied().state().revision();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (AutoCloseable _ = leader.listen(_ -> released.join())) {
+      leader.submit(Story.request(Story.put(Story.endpoint(1), 1)));
+
+      // Several heartbeats arrive in this time. A new leader would apply the entry by right.
+      await()
+          .during(Duration.ofSeconds(1))
+          .atMost(Cluster.TIMEOUT)
+          .until(() ->
+              follower.applied().state().revision() == revision
+                  || follower.standing().term() > term);
+    } finally {
+      released.complete(null);
+    }
   }
 
   private Set<String> stalledMembers() {

@@ -100,7 +100,11 @@ public final class EntryAttempts implements AutoCloseable {
   }
 
   /// Called when all requests of the entry have been computed.
-  void succeeded() {
+  void succeeded() throws IOException {
+    if (current.orElseThrow().crashes() >= CRASHES) {
+      // Otherwise a power cut that takes the applied mark back would look like the second crash.
+      file.write(current.orElseThrow().withCrashes(0));
+    }
     begunNanos = OptionalLong.empty();
     request = Optional.empty();
   }
