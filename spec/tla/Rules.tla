@@ -46,7 +46,9 @@ ASSUME Without \subseteq
     { "all servers first", "this version", "signatures first", "past TTLs count",
       "key first", "old signatures end", "TTLs capped", "parent asked",
       "every parent server", "old DS ends", "longest DS TTL", "parent stays",
-      "DS gone first", "steady time counts" }
+      "DS gone first", "steady time counts", "unknown TTL is long", "DS fits",
+      "cancel goes back", "confirmation ends", "later TTLs count",
+      "algorithm signs first", "algorithm signs last" }
 
 \* An endpoint takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -354,6 +356,27 @@ ParentStays == "parent stays" \notin Without
 
 \* A zone stays signed until the parent has no DS.
 DsGoneFirst == "DS gone first" \notin Without
+
+\* If nobody has seen or stated the TTL of the DS, it counts as long.
+UnknownTtlIsLong == "unknown TTL is long" \notin Without
+
+\* No command removes the last key that fits a DS which the store knows of.
+DsFits == "DS fits" \notin Without
+
+\* A cancelled roll-over whose key was switched on rolls that key away again.
+CancelGoesBack == "cancel goes back" \notin Without
+
+\* A confirmation ends when the zone asks its parent for something else.
+ConfirmationEnds == "confirmation ends" \notin Without
+
+\* The wait for a compromised key's signatures covers TTLs that were raised meanwhile.
+LaterTtlsCount == "later TTLs count" \notin Without
+
+\* A key of a new algorithm is published when all cached records have its signatures.
+AlgorithmSignsFirst == "algorithm signs first" \notin Without
+
+\* The old algorithm signs the records until no cache has its keys.
+AlgorithmSignsLast == "algorithm signs last" \notin Without
 
 \* A wait counts only time that a leader has seen pass on its monotonic clock.
 SteadyTimeCounts == "steady time counts" \notin Without

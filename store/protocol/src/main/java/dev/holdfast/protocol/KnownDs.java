@@ -7,6 +7,8 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.ParentView;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.Signatures;
@@ -41,40 +43,91 @@ final class KnownDs {
     if (!state.isReconciling()) {
       return List.of();
     }
-    SortedSet<DomainName> apexes = new TreeSet<>();
+    SortedSet<DomainName> names = new TreeSet<>();
     for (EndpointUpdate one : written) {
       if (one.owner().isOuterSide()) {
-        apexes.add(one.owner().plain());
+        names.add(one.owner());
       } else if (one.owner().equals(one.zone().name())) {
-        apexes.add(one.owner());
+        names.add(one.owner());
         if (one.contents().has(RecordType.RRSIG) && !Signatures.areIn(one.zone())) {
-          within(after, one.owner()).forEach(apexes::add);
+          within(after, one.owner()).forEach(names::add);
         }
       }
     }
-    return refusals(before, after, apexes.stream(), overrides);
+    return refusals(before, after, names.stream(), overrides);
   }
 
-  /// A zone that is bogus already may change as long as its DS records and keys stay the same.
-  static List<Refusal> refusals(
-      Zones before, Zones after, Stream<DomainName> apexes, OverrideUse overrides) {
+  /// Checks a zone that the nodes begin to sign, and the zones within it, whose DS records
+  /// resolvers use from then on.
+  static List<Refusal> ofSigning(State state, Zones after, DomainName apex, OverrideUse overrides) {
+    if (!state.isReconciling()) {
+      return List.of();
+    }
     List<Refusal> refusals = new ArrayList<>();
-    apexes.forEach(apex ->
-        belowSignedParent(after, apex)
-            .filter(found -> !belowSignedParent(before, apex).equals(Optional.of(found)))
-            .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, apex))
-            .ifPresent(refusals::add));
+    mismatch(apex, held(after, apex), keySigners(after.find(apex).orElseThrow()))
+        .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, apex))
+        .ifPresent(refusals::add);
+    refusals.addAll(refusals(state.zones(), after, within(after, apex), overrides));
     return refusals;
   }
 
+  /// Why resolvers would reject the zone at `apex` with the keys of `next`, judged by the DS
+  /// records that its parent in this store holds, or else by those that the leader has seen.
+  static Optional<Refusal> ofKeys(Zones zones, DomainName apex, Signing next) {
+    return mismatch(apex, known(zones, apex, next), keySigners(next)).map(Refusal.class::cast);
+  }
+
+  /// Why resolvers would reject the zone at `apex` if it lost its signatures at once.
+  static Optional<Refusal> ofUnsigning(Zones zones, DomainName apex, Signing signing) {
+    return mismatch(apex, known(zones, apex, signing), List.of())
+        .map(Refusal.class::cast)
+        .or(() ->
+            signing
+                .parent()
+                .filter(
+                    view -> view.ttlSeconds() > 0 || view.confirmed() || !view.atSome().isEmpty())
+                .map(_ -> new Refusal.DsStillCached(apex)))
+        .or(() ->
+            Optional.of(apex)
+                .filter(_ -> ParentDs.longestTtlSeconds(zones, apex) > 0)
+                .map(Refusal.DsStillCached::new));
+  }
+
+  private static List<Rdata> known(Zones zones, DomainName apex, Signing signing) {
+    List<Rdata> held = held(zones, apex);
+    return held.isEmpty() ? signing.parent().map(ParentView::atSome).orElse(List.of()) : held;
+  }
+
+  /// A zone that is bogus already may change as long as it gets no other keys and no new DS.
+  ///
+  /// @param names apexes, or their sides in the parent. A refusal has the name as it is given here
+  private static List<Refusal> refusals(
+      Zones before, Zones after, Stream<DomainName> names, OverrideUse overrides) {
+    List<Refusal> refusals = new ArrayList<>();
+    names.forEach(name ->
+        belowSignedParent(after, name.plain())
+            .filter(found ->
+                belowSignedParent(before, name.plain())
+                    .filter(was -> isNoWorse(found, was))
+                    .isEmpty())
+            .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, name.plain()))
+            .ifPresent(
+                found -> refusals.add(new Refusal.DsWithoutKey(name, found.ds(), found.keys()))));
+    return refusals;
+  }
+
+  private static boolean isNoWorse(Refusal.DsWithoutKey now, Refusal.DsWithoutKey before) {
+    return now.keys().equals(before.keys()) && before.ds().containsAll(now.ds());
+  }
+
   /// The apexes of the zones below `apex`.
-  static Stream<DomainName> within(Zones zones, DomainName apex) {
+  private static Stream<DomainName> within(Zones zones, DomainName apex) {
     return zones.apexes().tailSet(apex, false).stream().takeWhile(inner -> inner.isWithin(apex));
   }
 
   /// Resolvers do not use the DS records of an unsigned parent. Such a pair of zones is usual where
   /// a secondary signs both. A zone with an empty apex is just being created.
-  private static Optional<Refusal> belowSignedParent(Zones zones, DomainName apex) {
+  private static Optional<Refusal.DsWithoutKey> belowSignedParent(Zones zones, DomainName apex) {
     return ParentDs.parent(zones, apex)
         .filter(parent -> parent.signing().isPresent() || Signatures.areIn(parent))
         .flatMap(_ -> zones.find(apex))
@@ -89,7 +142,8 @@ final class KnownDs {
         .orElse(List.of());
   }
 
-  static Optional<Refusal> mismatch(DomainName apex, List<Rdata> ds, List<Dnskey> signers) {
+  private static Optional<Refusal.DsWithoutKey> mismatch(
+      DomainName apex, List<Rdata> ds, List<Dnskey> signers) {
     List<Integer> named = Dnskey.tagsIn(ds);
     return named.isEmpty() || signers.stream().anyMatch(key -> key.isTrusted(apex, ds))
         ? Optional.empty()
@@ -98,13 +152,14 @@ final class KnownDs {
   }
 
   /// The keys that sign the DNSKEY records of `zone`, here or elsewhere.
-  static List<Dnskey> keySigners(Zone zone) {
-    if (zone.signing().isPresent()) {
-      return zone.signing().get().signers(RecordType.DNSKEY, true).stream()
-          .map(SigningKey::dnskey)
-          .toList();
-    }
-    return published(zone).stream().filter(key -> signsKeys(zone, key)).toList();
+  private static List<Dnskey> keySigners(Zone zone) {
+    return zone.signing()
+        .map(KnownDs::keySigners)
+        .orElseGet(() -> published(zone).stream().filter(key -> signsKeys(zone, key)).toList());
+  }
+
+  private static List<Dnskey> keySigners(Signing signing) {
+    return signing.signers(RecordType.DNSKEY, true).stream().map(SigningKey::dnskey).toList();
   }
 
   /// The keys among the records of `zone`.

@@ -16,6 +16,9 @@ public record Dnskey(Rdata rdata) {
 
   public static final int KSK = 257;
 
+  /// The number of the algorithm RSA/SHA-256.
+  public static final int RSASHA256 = 8;
+
   private static final int PROTOCOL = 3;
   private static final int HEAD_OCTETS = 4;
   private static final int SHA_1 = 1;
@@ -42,6 +45,12 @@ public record Dnskey(Rdata rdata) {
   /// Whether it has the flag of a key that the parent knows.
   public boolean isKsk() {
     return (rdata.octetAt(1) & 1) != 0;
+  }
+
+  Dnskey asZsk() {
+    byte[] octets = rdata.toBytes();
+    octets[1] &= ~1;
+    return new Dnskey(Rdata.of(octets));
   }
 
   public int algorithm() {

@@ -70,6 +70,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("ZoneService/ExportZone", Role.READER, Where.ZONE, "name: 'example.'"),
         of("SigningService/SignZone", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
         of("SigningService/RollKey", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/CancelRollover", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/ConfirmDs", Role.OPERATOR, Where.ZONE, "zone: 'example.' gone: true"),
         of("SigningService/GetSigning", Role.READER, Where.ZONE, "zone: 'example.'"),
         of("SigningService/ExportKeys", Role.ADMIN, Where.ZONE, "zone: 'example.'"),
         of(
