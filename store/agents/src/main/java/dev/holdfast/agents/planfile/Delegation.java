@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -90,13 +91,18 @@ public final class Delegation {
 
   /// The record sets that the outer side of a cut gets from the entry that `files` have at `owner`.
   static Optional<RecordSets> outerSide(DomainName owner, PlannedContents files) {
-    return Optional.of(files.endpoints().get(owner));
+    RecordSets sets = files.endpoints().get(owner);
+    if (AliasRecord.among(files.pools().getOrDefault(owner, List.of())).isEmpty()) {
+      return Optional.of(sets);
+    }
+    // The outer side has no pools, so nothing would replace the stand-in of the ALIAS.
+    return Optional.of(sets.without(AliasRecord.TYPE)).filter(rest -> !rest.isEmpty());
   }
 
   /// The remarks on an entry of `zone` that lies within another zone.
   static List<String> remarks(DomainName owner, DomainName zone, PlannedContents files) {
     List<String> remarks = new ArrayList<>(0);
-    if (files.pools().containsKey(owner)) {
+    if (!files.pools().getOrDefault(owner, List.of()).stream().allMatch(AliasRecord::is)) {
       remarks.add(
           "%s is glue of a delegation, so its backends are not checked and its first pool is published"
               .formatted(owner));
@@ -106,7 +112,7 @@ public final class Delegation {
             .map(RecordSet::type)
             .filter(type -> !type.equals(RecordType.NS) && !type.equals(RecordType.DS))
             .filter(type -> !type.isAddress() || !isNameServer(owner, zone, files))
-            .map(TypeText::print)
+            .map(type -> type.equals(AliasRecord.TYPE) ? "ALIAS" : TypeText.print(type))
             .toList();
     if (!hidden.isEmpty()) {
       remarks.add(

@@ -38,8 +38,8 @@ record PlannedEntry(
     if (source.options().replaces()) {
       sets.forEach(set -> contents.remove(owner, set.type()));
       for (PlannedRecord record : records) {
-        if (record instanceof PlannedRecord.Kept(var type)) {
-          type.ifPresent(kept -> contents.remove(owner, kept));
+        if (record instanceof PlannedRecord.Kept(var types)) {
+          types.forEach(kept -> contents.remove(owner, kept));
         }
       }
     }
@@ -49,7 +49,7 @@ record PlannedEntry(
           // It is in `sets`.
         }
         case PlannedRecord.Pooled(var set) -> contents.addPooled(set);
-        case PlannedRecord.Kept(var type) -> type.ifPresent(kept -> contents.keep(owner, kept));
+        case PlannedRecord.Kept(var types) -> types.forEach(kept -> contents.keep(owner, kept));
       }
     }
     if (records.isEmpty() || !sets.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -62,17 +63,22 @@ final class RecordReader {
 
   private PlannedRecord read() {
     if (OctodnsOptions.leavesOut(fields, remarks)) {
-      return new PlannedRecord.Kept(typeIfKnown());
+      return new PlannedRecord.Kept(typesIfKnown());
     }
     Unsupported.refuse(fields);
     HoldfastOptions.refuseWithoutPools(fields);
-    RecordType type = type();
+    Optional<AliasReader.Kind> alias = AliasReader.Kind.of(fields);
+    RecordType type = alias.isPresent() ? RecordType.CNAME : type();
     fields
         .without(NOTES)
         .without(List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY))
         .allowOnly(KEYS, "a record set");
     int ttlSeconds = fields.number("ttl").orElse(options.defaultTtlSeconds());
     ValueReader reader = new ValueReader(zone, type, remarks, options);
+    if (alias.isPresent()) {
+      return new PlannedRecord.Pooled(
+          new AliasReader(owner, fields, reader).read(alias.get(), ttlSeconds));
+    }
     ValueList values = values(reader);
     try {
       RecordSet set = new RecordSet(type, ttlSeconds, values.rdata(), values.weights());
@@ -96,11 +102,14 @@ final class RecordReader {
     }
   }
 
-  private Optional<RecordType> typeIfKnown() {
+  private List<RecordType> typesIfKnown() {
+    if (AliasReader.Kind.of(fields).isPresent()) {
+      return AliasRecord.FAMILIES;
+    }
     try {
-      return Optional.of(TypeText.parse(fields.text(List.of("type"))));
+      return List.of(TypeText.parse(fields.text(List.of("type"))));
     } catch (InvalidRecordException _) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

@@ -10,6 +10,7 @@ import dev.holdfast.agents.retry.Interruption;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.contract.RepeatedWork;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,10 +61,7 @@ public final class PlannerLoop implements AutoCloseable {
     this(client, name, PlanSource.of(plans), interval, settle, checks);
   }
 
-  /// @param name under which it reports; no other planner has it
-  /// @param interval between looks at the files
-  /// @param settle how long a file that was written in place must stay unchanged
-  /// @param checks of the backends in the files; closed with the planner
+  /// The same as the next constructor, without resolvers.
   public PlannerLoop(
       HoldfastClient client,
       String name,
@@ -71,6 +69,22 @@ public final class PlannerLoop implements AutoCloseable {
       Duration interval,
       Duration settle,
       HealthChecks checks) {
+    this(client, name, plans, interval, settle, checks, List.of());
+  }
+
+  /// @param name under which it reports; no other planner has it
+  /// @param interval between looks at the files
+  /// @param settle how long a file that was written in place must stay unchanged
+  /// @param checks of the backends in the files; closed with the planner
+  /// @param resolvers for the targets of ALIAS records and CNAMEs that are outside the store
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      PlanSource plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks,
+      List<InetSocketAddress> resolvers) {
     this(
         new ClusterStore(client),
         name,
@@ -79,6 +93,7 @@ public final class PlannerLoop implements AutoCloseable {
         settle,
         new ReportedHealth(checks, client, name),
         ELAPSED_TIME);
+    checks.resolveWith(ClusterStore.resolver(client, resolvers));
   }
 
   PlannerLoop(

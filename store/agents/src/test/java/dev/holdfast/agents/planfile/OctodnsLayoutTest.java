@@ -227,9 +227,9 @@ class OctodnsLayoutTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{type: ALIAS, value: lb.example.}            | ALIAS is not supported; write the addresses",
+        "{type: ANAME, value: lb.example.}            | ANAME is not supported; write ALIAS",
         "{type: URLFWD, value: {path: /}}             | URLFWD, a web redirect by a DNS provider, is not supported",
-        "{type: Route53Provider/ALIAS, value: x}      | a record type of one DNS provider",
+        "{type: Ns1Provider/REDIRECT, value: x}            | a record type of one DNS provider",
         "{type: CNAME, value: lb.example.}            | so it cannot have a CNAME",
         "{type: A, value: 192.0.2.1, octodns: {included: [ns1]}} | at ns1 only; to answer it here, add 'holdfast'",
         "{type: A, value: 192.0.2.1, octodns: {ignored: maybe}} | neither true nor false",

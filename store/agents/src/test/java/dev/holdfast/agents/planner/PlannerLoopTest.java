@@ -12,10 +12,12 @@ import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannerResult;
+import dev.holdfast.v1.UndrainRequest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -104,6 +106,25 @@ class PlannerLoopTest {
     first.answerWith(503);
 
     awaitAddresses("127.0.0.2");
+  }
+
+  @Test
+  void followsADrainAndItsExpiryWithoutAnyOtherEvent() throws IOException {
+    writePool("");
+    start("one", PATIENCE);
+    awaitAddresses("127.0.0.1", "127.0.0.2");
+    DrainRequest.Builder request = DrainRequest.newBuilder();
+    request.getHeaderBuilder().setReason("a test");
+    request.addScopesBuilder().setZone(zone.name());
+
+    long id =
+        client.drains().drain(request.clone().addNetworks("127.0.0.2").build()).getDrain().getId();
+    awaitAddresses("127.0.0.1");
+
+    request.getValidForBuilder().setSeconds(2);
+    client.drains().drain(request.addNetworks("127.0.0.2").build());
+    client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
+    awaitAddresses("127.0.0.1", "127.0.0.2");
   }
 
   @Test

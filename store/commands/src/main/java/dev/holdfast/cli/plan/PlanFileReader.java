@@ -4,6 +4,7 @@ import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.PoolMessages;
 import dev.holdfast.agents.planner.KeptRecordSets;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
@@ -40,7 +41,7 @@ final class PlanFileReader implements Supplier<Iterable<PlannedEndpoint>> {
     try {
       PlannedContents contents = besideZones(PlanFolder.read(source)).completed(putBack);
       last = Optional.of(contents);
-      return KeptRecordSets.complete(client, contents).messages();
+      return PoolMessages.planned(KeptRecordSets.complete(client, contents));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
