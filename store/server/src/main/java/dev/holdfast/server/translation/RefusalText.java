@@ -289,14 +289,15 @@ public final class RefusalText {
                   "%s can publish %d keys of another signer, all of algorithm %d; it has"
                       + " key %d of algorithm %d",
                   it.zone(), it.most(), it.algorithm(), it.key(), it.keyAlgorithm())
-              .then("Roll the zone to algorithm 13 or 15 at that signer, and sign with the same");
+              .then(
+                  "Roll the zone to algorithm 8, 13 or 15 at that signer, and sign with the same");
 
       // Zones that the nodes sign.
       case Refusal.NotSigned it ->
           text("Holdfast does not sign %s", it.zone()).then("'holdfast zone sign' signs it");
       case Refusal.SignedAlready it ->
           text("%s is signed already, with other keys or another algorithm", it.zone())
-              .then(UNSIGN);
+              .then("Replace its keys with 'holdfast zone roll', which also takes --algorithm");
       case Refusal.StillSigned it ->
           text("%s is signed, and its parent may have a DS", it.zone()).then(UNSIGN);
       case Refusal.OtherValidity it ->
