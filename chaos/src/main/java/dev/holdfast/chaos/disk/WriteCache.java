@@ -94,6 +94,8 @@ public final class WriteCache implements AutoCloseable {
     Files.delete(output);
     Optional<byte[]> synced = AppliedIndexFile.synchronised(FileCall.of(mark.path(), lines));
     mark.write(synced.orElse(markBefore));
+    // The node never syncs this file, and a start would apply the log up to the entry in it.
+    Files.deleteIfExists(dataFolder.resolve("applying"));
     if (!LogFile.of(dataFolder).equals(log)) {
       return 0;
     }
