@@ -210,6 +210,10 @@ final class DrainCauses {
   /// Follows a planner's steps: it adds the new addresses, and then removes as many as the guards
   /// allow each time. A running drain counts as limited only once no further step is possible.
   private Optional<Finding> limitedBy(NameState name, List<Rdata> live, List<Rdata> after) {
+    if (live.size() == 1) {
+      // The guards always allow the replacement of an only address.
+      return Optional.empty();
+    }
     GuardSettings guards = name.settings();
     Endpoint endpoint = name.endpoint().orElseThrow();
     int toRemove = (int) live.stream().filter(address -> !after.contains(address)).count();
@@ -217,6 +221,7 @@ final class DrainCauses {
     int present = live.size();
     int lately =
         guards.velocity().map(limit -> endpoint.removals().within(limit.window(), now)).orElse(0);
+
     while (toRemove > 0) {
       Allowance allowed = allowance(guards, present, lately, toRemove);
       if (allowed.addresses() == 0 && toAdd == 0) {
