@@ -14,6 +14,7 @@ import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
 import java.util.List;
@@ -213,6 +214,26 @@ class DiffPlanTest {
     assertThat(Failures.of(Failure.Refused.class, () -> one.planner().enactAll(plan)).refusals())
         .extracting(Refusal::getRule)
         .contains("max-endpoints-changed");
+  }
+
+  @Test
+  void listsAnEndpointThatOnlyGetsWiderPools() {
+    PlannedPool pool =
+        PlannedPool.newBuilder()
+            .setType("A")
+            .setTtlSeconds(60)
+            .addValues("192.0.2.1")
+            .addValues("192.0.2.9")
+            .build();
+    plan =
+        one.planner()
+            .seal(
+                address("same.example.", "192.0.2.1").toBuilder().addPools(pool).build(),
+                address("changed.example.", "192.0.2.1"));
+
+    assertThat(diff(DiffPlanRequest.newBuilder().setChangesOnly(true)).getEndpointsList())
+        .singleElement()
+        .matches(it -> it.getChangesPools() && !it.getChangesContent());
   }
 
   @Test

@@ -110,13 +110,20 @@ record PlanDiff(
             .setName(owner.toString())
             .setPlanned(EndpointMessages.planned(owner, planned))
             .setOutcome(outcome(endpoint, refusals))
-            .setChangesContent(!live.equals(planned));
+            .setChangesContent(!live.equals(planned))
+            .setChangesPools(endpoint.filter(found -> widensPools(owner, found)).isPresent());
     endpoint.ifPresent(
         found -> diff.setLive(EndpointMessages.live(zone.get().name(), owner, found.live())));
     for (Refusal refusal : refusals) {
       diff.addRefusals(Refusals.message(refusal, command, state()));
     }
     return diff.build();
+  }
+
+  private boolean widensPools(DomainName owner, Endpoint endpoint) {
+    Plan.Sealed plan = (Plan.Sealed) state().plans().find(command.generation()).orElseThrow();
+    return endpoint.live().generation() < plan.generation()
+        && endpoint.pools().widens(plan.poolsAfter(owner, endpoint.pools()));
   }
 
   private List<Refusal> refusals(DomainName owner) {
