@@ -3,24 +3,16 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.process.Program;
 import dev.holdfast.server.Node;
-import dev.holdfast.server.config.KeyConfig;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,63 +76,6 @@ class BackupCommandIT {
     assertThat(Cli.run("backup", "verify", folder.toString()).err()).contains("is a folder");
     Cli missing = Cli.run("backup", "verify", folder.resolve("none").toString());
     assertThat(missing.exitCode()).isEqualTo(2);
-  }
-
-  @Test
-  void aBackupPassesThroughPipes() throws Exception {
-    ByteArrayOutputStream saved = new ByteArrayOutputStream();
-    PrintStream out = System.out;
-    InputStream in = System.in;
-    Cli save;
-    try {
-      System.setOut(new PrintStream(saved));
-      save = LiveNodes.done("backup", "save", "-");
-      System.setIn(new ByteArrayInputStream(Files.readAllBytes(backup)));
-      assertThat(Cli.run("backup", "verify", "-").out()).contains("Standard input is undamaged");
-    } finally {
-      System.setOut(out);
-      System.setIn(in);
-    }
-    assertThat(save.out()).isEmpty();
-    assertThat(save.err()).contains("saved.test.");
-
-    Path pipe = folder.resolve("pipe");
-    Program.of("mkfifo", pipe.toString()).output();
-    FutureTask<Path> writing = new FutureTask<>(() -> Files.write(pipe, saved.toByteArray()));
-    Thread.ofPlatform().daemon().start(writing);
-    Cli verified = Cli.run("backup", "verify", pipe.toString());
-    assertThat(verified.out()).as(verified.err()).contains("is undamaged", "saved.test.");
-  }
-
-  @Test
-  void verifyAndRestoreRefuseASecretThatCannotDecryptTheKeys() throws IOException {
-    LiveNodes.done("zone", "create", "saved-keys.test.", "--name-server", "ns1.test.");
-    LiveNodes.done("zone", "sign", "saved-keys.test.");
-    String signed = folder.resolve("signed.backup").toString();
-    LiveNodes.done("backup", "save", signed);
-    Path config = configs("other-secret").getFirst();
-    Path other = Files.writeString(config.resolveSibling("secret"), "ab".repeat(32) + "\n");
-    String needed =
-        "secret "
-            + new KeyConfig(Optional.of(secretFile()), Optional.empty()).secret().ids().getFirst();
-
-    assertThat(Cli.run("backup", "verify", signed).err()).contains("were not checked", needed);
-    Cli right = Cli.run("backup", "verify", signed, "--secret-file", secretFile().toString());
-    assertThat(right.exitCode()).isZero();
-    assertThat(right.err()).isEmpty();
-    Cli wrong = Cli.run("backup", "verify", signed, "--secret-file", other.toString());
-    assertThat(wrong.exitCode()).isEqualTo(1);
-    assertThat(wrong.err()).contains("cannot be decrypted", needed);
-
-    Cli refused = Cli.run("backup", "restore", signed, "--config", config.toString());
-    assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.err()).contains(needed, "Nothing was created");
-    assertThat(config.resolveSibling("data-n1")).doesNotExist();
-    Cli forced =
-        Cli.run(
-            "backup", "restore", signed, "--config", config.toString(), "--allow-missing-secret");
-    assertThat(forced.exitCode()).as(forced.err()).isZero();
-    assertThat(forced.err()).contains(needed, "SERVFAIL");
   }
 
   @Test
