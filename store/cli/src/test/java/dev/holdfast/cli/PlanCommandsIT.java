@@ -115,6 +115,18 @@ class PlanCommandsIT {
   }
 
   @Test
+  void anAliasGetsTheAddressesOfItsTargetOrAWarning() throws IOException {
+    plan(
+        "web: {type: A, value: 192.0.2.1}\n'': {type: ALIAS, ttl: 60, value: web.%s}\nout: {type: ALIAS, ttl: 60, value: cdn.invalid.}"
+            .formatted(zone));
+
+    Cli diff = LiveNodes.done("plan", "diff", folder.toString());
+
+    assertThat(diff.lines()).contains("  + 60 A 192.0.2.1");
+    assertThat(diff.err()).contains("cdn.invalid.");
+  }
+
+  @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");

@@ -8,6 +8,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.plan.PlanFileOptions;
+import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.Limits;
 import java.io.IOException;
@@ -107,6 +108,7 @@ public final class RunPlanner extends ClusterCommand {
   private String name;
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
@@ -119,7 +121,13 @@ public final class RunPlanner extends ClusterCommand {
             : new HealthChecks(checkInterval, checkTimeout, checkAuthority);
     try (PlannerLoop planner =
         new PlannerLoop(
-            client, plannerName(), fileOptions.source(folder), interval, settle, checks)) {
+            client,
+            plannerName(),
+            fileOptions.source(folder),
+            interval,
+            settle,
+            checks,
+            resolvers.addresses())) {
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;

@@ -1,5 +1,6 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
@@ -164,6 +165,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
     if (files.kept().containsKey(owner)) {
       types.addAll(files.kept().get(owner));
     }
+    types.remove(AliasRecord.TYPE);
     if (owner.equals(zone)) {
       types.remove(RecordType.NS);
     }

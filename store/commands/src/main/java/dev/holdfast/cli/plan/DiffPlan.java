@@ -3,7 +3,6 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planner.KeptRecordSets;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.connect.ReadingOptions;
@@ -73,6 +72,7 @@ final class DiffPlan extends ClusterCommand {
   private boolean atomic;
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
@@ -98,7 +98,8 @@ final class DiffPlan extends ClusterCommand {
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
     PlanSource source = fileOptions.source(place);
-    PlannedContents files = new PlanFileReader(client, source).besideZones(PlanFolder.read(source));
+    PlanFileReader reader = new PlanFileReader(client, source, resolvers.addresses(), console);
+    PlannedContents files = reader.besideZones(PlanFolder.read(source));
     files.remarks().forEach(remark -> console.note(remark.toString()));
     MissingZones.among(files.zones(), client)
         .forEach(zone ->
@@ -106,7 +107,7 @@ final class DiffPlan extends ClusterCommand {
                 "The store has no zone %s; 'plan submit --create-zones' creates it."
                     .formatted(zone)));
     DiffPlanResponse diff =
-        FileDiff.of(KeptRecordSets.complete(client, named(files)), all, reading.message(), client);
+        FileDiff.of(named(reader.completed(files)), all, reading.message(), client);
     console.show(diff, () -> DiffText.ofFiles(diff));
     return ExitCode.DONE;
   }

@@ -77,6 +77,9 @@ public final class DiffText {
         .filter(record -> !live.contains(record))
         .map("  + "::concat)
         .forEach(lines::add);
+    if (endpoint.getChangesPools() && endpoint.getRefusalsCount() > 0) {
+      lines.add("  ~ other pools");
+    }
     endpoint.getRefusalsList().stream()
         .map(ErrorReport::line)
         .map("  ! "::concat)
@@ -90,7 +93,11 @@ public final class DiffText {
       case OUTCOME_ENACTED ->
           endpoint.getChangesContent()
               ? "would change; live now: " + live
-              : "would only get the new generation; live now: " + live;
+              : (endpoint.getChangesPools()
+                      ? "would get other pools"
+                      : "would only get the new generation")
+                  + "; live now: "
+                  + live;
       case OUTCOME_ALREADY_LIVE -> "is live already";
       case OUTCOME_REFUSED -> "would be refused; live now: " + live;
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";

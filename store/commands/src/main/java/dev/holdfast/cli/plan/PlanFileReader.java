@@ -6,6 +6,7 @@ import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planfile.PoolMessages;
 import dev.holdfast.agents.planner.KeptRecordSets;
+import dev.holdfast.cli.console.Console;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.record.DomainName;
@@ -15,6 +16,8 @@ import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,13 +30,21 @@ final class PlanFileReader implements Supplier<Iterable<PlannedEndpoint>> {
 
   private final HoldfastClient client;
   private final PlanSource source;
+  private final List<InetSocketAddress> resolvers;
+  private final Console console;
   private Map<DomainName, RecordSets> putBack = Map.of();
   private Optional<PlannedContents> last = Optional.empty();
   private Optional<Set<DomainName>> zones = Optional.empty();
 
-  PlanFileReader(HoldfastClient client, PlanSource source) {
+  PlanFileReader(
+      HoldfastClient client,
+      PlanSource source,
+      List<InetSocketAddress> resolvers,
+      Console console) {
     this.client = client;
     this.source = source;
+    this.resolvers = resolvers;
+    this.console = console;
   }
 
   @Override
@@ -41,10 +52,15 @@ final class PlanFileReader implements Supplier<Iterable<PlannedEndpoint>> {
     try {
       PlannedContents contents = besideZones(PlanFolder.read(source)).completed(putBack);
       last = Optional.of(contents);
-      return PoolMessages.planned(KeptRecordSets.complete(client, contents));
+      return PoolMessages.planned(completed(contents));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /// Adds the live record sets that stay, and the addresses of each ALIAS.
+  PlannedContents completed(PlannedContents files) {
+    return KeptRecordSets.complete(client, files, resolvers, console::note);
   }
 
   /// Moves the names that lie within other zones of the store to their side of the cut. A caller

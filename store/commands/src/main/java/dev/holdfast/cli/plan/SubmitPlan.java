@@ -85,6 +85,7 @@ final class SubmitPlan extends ClusterCommand {
   private List<String> nameServers = new ArrayList<>();
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
   @Override
@@ -96,7 +97,7 @@ final class SubmitPlan extends ClusterCommand {
     progress.show("reading " + place);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
     PlanSource source = fileOptions.source(place);
-    PlanFileReader files = new PlanFileReader(client, source);
+    PlanFileReader files = new PlanFileReader(client, source, resolvers.addresses(), console);
     PlannedContents contents = files.besideZones(PlanFolder.read(source));
     progress.clear();
     contents.remarks().forEach(remark -> console.note(remark.toString()));

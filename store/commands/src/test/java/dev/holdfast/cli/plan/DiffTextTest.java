@@ -3,7 +3,9 @@ package dev.holdfast.cli.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.v1.DiffPlanResponse;
+import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Refusal;
+import dev.holdfast.v1.Verdict;
 import org.junit.jupiter.api.Test;
 
 /// The last line of `plan diff` predicts what `plan enact` does.
@@ -28,5 +30,17 @@ class DiffTextTest {
 
     assertThat(DiffText.of(7, diff, true)).isEqualTo(REFUSED);
     assertThat(DiffText.of(7, diff, false)).contains("would go live at 8 endpoints");
+  }
+
+  @Test
+  void showsAChangeThatOnlyConcernsThePools() {
+    EndpointDiff.Builder www = EndpointDiff.newBuilder().setName("www.").setChangesPools(true);
+
+    assertThat(DiffText.of(www.setOutcome(Verdict.Outcome.OUTCOME_ENACTED).build()))
+        .contains("would get other pools");
+    www.setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
+        .addRefusals(Refusal.newBuilder().setMessage("frozen"));
+    assertThat(DiffText.of(www.build()).lines())
+        .endsWith("  ~ other pools", "  ! Refused: frozen.");
   }
 }
