@@ -15,6 +15,7 @@ import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.Signing;
 import dev.holdfast.v1.SigningStage;
+import dev.holdfast.v1.ZoneKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -253,10 +254,11 @@ class SigningKeysIT {
     try (SecondaryServer knot = knot(zone, "propagation-delay: 1")) {
       CompletableFuture<Cli> follower = follow(zone, knot);
       assertThat(done("zone", "sign", zone, "--shared").out()).contains(zone + " IN CDS ");
+      List<String> before = dnskeys(signing(zone));
 
       tool("knotc -b -c knot/config zone-key-rollover %s zsk".formatted(zone));
 
-      await().atMost(TIMEOUT).until(() -> signing(zone).getKeysCount() == 5);
+      until(zone, it -> !before.containsAll(dnskeys(it)));
       takeOver(zone, knot, follower);
     }
   }
@@ -281,6 +283,10 @@ class SigningKeysIT {
     done("zone", "unsign", zone);
     done("zone", "confirm-ds", zone, "--gone");
     until(zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_UNSIGNED);
+  }
+
+  private static List<String> dnskeys(Signing signing) {
+    return signing.getKeysList().stream().map(ZoneKey::getDnskey).toList();
   }
 
   /// Knot as the primary and signer of `zone`.
