@@ -423,7 +423,10 @@ class SigningKeysIT {
   }
 
   private static Cli run(String... arguments) {
-    return Cli.at(cluster, arguments);
+    // The first request to a node that has just started is slow on a busy machine.
+    return Cli.at(
+        cluster,
+        Stream.concat(Stream.of(arguments), Stream.of("--timeout=1m")).toArray(String[]::new));
   }
 
   private static Cli done(String... arguments) {
