@@ -100,6 +100,11 @@ public record EndpointStatus(
         || name.pools().isEmpty() && !isJudgedWhole) {
       return false;
     }
+    // Without a stored count, as for a plan from before format 6, each check would count the plan.
+    if (isJudgedWhole
+        && state.plans().effect(plan.generation(), name.zone().orElseThrow().name()).isEmpty()) {
+      return false;
+    }
     Command enact =
         new Command.EnactPlan(
             plan.generation(),

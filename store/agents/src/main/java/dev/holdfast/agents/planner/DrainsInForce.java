@@ -2,7 +2,7 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.agents.health.PooledRecordSet;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -44,7 +44,8 @@ record DrainsInForce(List<Drain> all) {
 
   /// The names of the files that a drain concerns which has begun or ended since `before`. Only the
   /// store has the zone of a name, so names of a zone within a drained zone are among them.
-  List<DomainName> concernedSince(DrainsInForce before, PlannedContents files) {
+  List<DomainName> concernedSince(
+      DrainsInForce before, SortedTable<DomainName, List<PooledRecordSet>> pools) {
     List<Drain> changed =
         Stream.concat(
                 all.stream().filter(drain -> !before.all.contains(drain)),
@@ -52,13 +53,11 @@ record DrainsInForce(List<Drain> all) {
             .toList();
     List<DomainName> names = new ArrayList<>();
     if (!changed.isEmpty()) {
-      files
-          .pools()
-          .forEach((owner, sets) -> {
-            if (changed.stream().anyMatch(drain -> concerns(drain, owner, sets))) {
-              names.add(owner);
-            }
-          });
+      pools.forEach((owner, sets) -> {
+        if (changed.stream().anyMatch(drain -> concerns(drain, owner, sets))) {
+          names.add(owner);
+        }
+      });
     }
     return names;
   }

@@ -147,7 +147,8 @@ public final class Planner {
             new ConcurrentHashMap<>(),
             ConcurrentHashMap.newKeySet(),
             new ConcurrentHashMap<>(),
-            new HeldPlans());
+            new HeldPlans(),
+            new FormerPools());
     this.proposer = new Proposer(store, health, known, folderName, new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new Findings(clock, report);
@@ -180,7 +181,7 @@ public final class Planner {
       try {
         DrainsInForce before = drains;
         drains = new DrainsInForce(store.drains());
-        needy.get(Kind.HEALTH).add(drains.concernedSince(before, files.contents()));
+        needy.get(Kind.HEALTH).add(drains.concernedSince(before, known.former().checked()));
         drainTrouble = Optional.empty();
         areDrainsOutdated = false;
       } catch (NotAcceptedException refusal) {
@@ -216,6 +217,7 @@ public final class Planner {
     }
     statePools();
     compareChanged();
+    checkBackends();
     if (!clock.instant().isBefore(nextBackground)) {
       nextBackground = clock.instant().plus(BACKGROUND_PAUSE);
       compareUnsettled();
@@ -277,11 +279,16 @@ public final class Planner {
       remember(before.version().digest());
     }
     List<DomainName> suspects = differences(before, after);
+    known.former().takeIn(contents.pools());
     files = after;
-    health.check(contents.pools());
+    checkBackends();
     report.zones(read.zones());
     needy.get(Kind.FILES).add(suspects);
     isUnanswered |= !suspects.isEmpty();
+  }
+
+  private void checkBackends() {
+    health.check(known.former().checked());
   }
 
   /// Those of these names at which the store has a zone.

@@ -86,6 +86,9 @@ final class Proposer {
       EndpointStatus status = stored.get(owner);
       if (status != null) {
         known.held().see(status);
+        if (!known.former().at(owner).isEmpty() && reconciler.isPastFormerPools(status)) {
+          known.former().forget(owner, files.contents().pools());
+        }
       }
       verdicts.put(owner, status == null ? forbidden(owner, files) : reconciler.decide(status));
     }
@@ -164,7 +167,7 @@ final class Proposer {
     // Health, drains and store are read after the generation was drawn: what happens later has a
     // greater
     // one.
-    if (owners.stream().anyMatch(files.contents().pools()::containsKey)) {
+    if (owners.stream().anyMatch(known.former().checked()::containsKey)) {
       health.exchange(true);
       listener.readDrains();
     }

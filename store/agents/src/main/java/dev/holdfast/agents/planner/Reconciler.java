@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.health.HealthResults;
+import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.planfile.AliasTargets;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.agents.planner.Verdict.Kind;
@@ -15,6 +16,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,13 +44,15 @@ record Reconciler(
   /// @param undone by name, what was live before one of its plans undid a change of record sets
   ///   that the files leave alone
   /// @param held the plans that guards hold back
+  /// @param former the pools of earlier files that the store still has
   record Known(
       String planner,
       Set<Long> earlierDigests,
       Map<DomainName, Long> entered,
       Set<Long> irrevocable,
       Map<DomainName, RecordSets> undone,
-      HeldPlans held) {}
+      HeldPlans held,
+      FormerPools former) {}
 
   Verdict decide(EndpointStatus name) {
     if (!files.has(name.owner())) {
@@ -113,7 +117,7 @@ record Reconciler(
         || held.isEmpty() && name.waiting().filter(Waiting::isHeld).isEmpty()) {
       return verdict;
     }
-    Optional<RecordSets> failOver = wish.withinStoredPools(name);
+    Optional<RecordSets> failOver = withinStoredPools(name, wish);
     Optional<RecordSets> sealed =
         name.waiting().filter(Reconciler::isFailOver).map(Waiting::contents);
     if (failOver.isPresent() && !failOver.equals(sealed)) {
@@ -122,6 +126,18 @@ record Reconciler(
     return held.isPresent() && verdict.proposes(Kind.FILES)
         ? Verdict.of(new Action.Replace(held.get()))
         : verdict;
+  }
+
+  private Optional<RecordSets> withinStoredPools(EndpointStatus name, Wish wish) {
+    return wish.withinStoredPools(name, known.former().at(name.owner()));
+  }
+
+  /// Whether the backends of a name's earlier files no longer need checks.
+  boolean isPastFormerPools(EndpointStatus name) {
+    List<PooledRecordSet> present = files.contents().pools().getOrDefault(name.owner(), List.of());
+    return !files.has(name.owner())
+        || name.pools().isEmpty()
+        || name.pools().equals(PooledRecordSet.stored(present));
   }
 
   static boolean isFailOver(Waiting plan) {
@@ -238,7 +254,7 @@ record Reconciler(
         kind == Kind.HEALTH
             ? new Action.Propose(kind, contents, Pools.NONE, false)
             : new Action.Propose(
-                kind, contents, pools(wish), wish.withinStoredPools(name).isPresent()));
+                kind, contents, pools(wish), withinStoredPools(name, wish).isPresent()));
   }
 
   private Verdict nothingToPropose(EndpointStatus name) {

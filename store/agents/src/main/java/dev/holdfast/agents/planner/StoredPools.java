@@ -16,10 +16,11 @@ import java.util.Optional;
 /// Rebuilds the pooled record sets of a name from the pools in the store. While a guard holds back
 /// the change of its files, a name fails over within these, and nothing of the change goes live.
 ///
-/// The store has no checks and no policies, so those come from the files. A value that the files no
-/// longer check stays if it is live, and is not published otherwise.
+/// The store has no checks and no policies, so those come from the files. A value that has no check
+/// with a result stays if it is live, and is not published otherwise.
 ///
-/// @param ofFiles the pooled record sets that the files have at the name
+/// @param ofFiles the pooled record sets of the name: those of its earlier files, then the present
+///   ones
 record StoredPools(EndpointStatus name, List<PooledRecordSet> ofFiles, HealthResults health) {
 
   /// One for each live record set that has only values of the stored pools.
@@ -36,8 +37,8 @@ record StoredPools(EndpointStatus name, List<PooledRecordSet> ofFiles, HealthRes
   }
 
   private PooledRecordSet set(RecordSet live, List<Pools.Pool> stored) {
-    Optional<PooledRecordSet> file =
-        ofFiles.stream().filter(set -> set.lastResort().type().equals(live.type())).findAny();
+    List<PooledRecordSet> file =
+        ofFiles.stream().filter(set -> set.lastResort().type().equals(live.type())).toList();
     List<Pool> pools = new ArrayList<>();
     for (Pools.Pool pool : stored.subList(0, stored.size() - 1)) {
       pools.add(
@@ -45,12 +46,13 @@ record StoredPools(EndpointStatus name, List<PooledRecordSet> ofFiles, HealthRes
               String.valueOf(pools.size() + 1),
               pool.values().stream().map(value -> member(value, live, file)).toList()));
     }
-    FailurePolicy policy = file.map(PooledRecordSet::policy).orElse(FailurePolicy.STANDARD);
+    FailurePolicy policy =
+        file.stream().findFirst().map(PooledRecordSet::policy).orElse(FailurePolicy.STANDARD);
     RecordSet own = new RecordSet(live.type(), live.ttlSeconds(), stored.getLast().values());
     return new PooledRecordSet("", name.owner(), own, pools, policy);
   }
 
-  private Pool.Member member(Rdata value, RecordSet live, Optional<PooledRecordSet> file) {
+  private Pool.Member member(Rdata value, RecordSet live, List<PooledRecordSet> file) {
     Optional<Pool.Member> stated =
         file.stream()
             .flatMap(set -> set.pools().stream())

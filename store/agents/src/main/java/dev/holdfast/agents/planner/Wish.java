@@ -90,12 +90,15 @@ final class Wish {
 
   /// What the same health and drains ask for within the pools that the store has, with all else as
   /// it is live. Empty if the name has those values already, or its guards allow no step.
-  Optional<RecordSets> withinStoredPools(EndpointStatus name) {
+  ///
+  /// @param former the pooled record sets that the name had in earlier files
+  Optional<RecordSets> withinStoredPools(EndpointStatus name, List<PooledRecordSet> former) {
     if (name.pools().isEmpty()) {
       return Optional.empty();
     }
     RecordSets live = name.live();
-    List<PooledRecordSet> sets = new StoredPools(name, pooled, health).sets();
+    List<PooledRecordSet> known = Stream.concat(former.stream(), pooled.stream()).toList();
+    List<PooledRecordSet> sets = new StoredPools(name, known, health).sets();
     // No record set is deleted: the policy that asks for it may be part of the change that is held.
     List<RecordType> types = sets.stream().map(set -> set.lastResort().type()).toList();
     Wish stored = new Wish(live, types, sets, health, isDrained, live);

@@ -17,6 +17,7 @@ import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanSource;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -651,6 +653,7 @@ class PlannerTest {
   }
 
   @Nested
+  @Tag("thorough")
   class WithDrains {
 
     @Test
@@ -737,6 +740,7 @@ class PlannerTest {
 
   /// Ten names share two backends, and a plan may change three of them.
   @Nested
+  @Tag("thorough")
   class WithAGuardOfTheZone {
 
     @BeforeEach
@@ -814,6 +818,38 @@ class PlannerTest {
 
       assertThat(zone.addresses("n9")).containsExactly(ONE);
       assertThat(ttls()).containsOnly(60);
+    }
+
+    @Test
+    void checksTheLiveBackendsUntilAHeldFileThatReplacesThemIsLive() throws Exception {
+      planner.publish(names(60, 10).replace(TWO, FOUR));
+      assertThat(planner.checked()).contains(TWO, FOUR);
+
+      planner.down(TWO);
+      settle();
+      assertThat(zone.addresses("n9")).containsExactly(ONE);
+
+      guards(GuardSettings.newBuilder());
+      client
+          .plans()
+          .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
+          .filter(plan -> plan.getPlanner().equals("one@" + zone.name()))
+          .forEach(plan -> zone.enact(plan.getGeneration()));
+      settle();
+      assertThat(zone.addresses("n9")).containsExactly(ONE, FOUR);
+      assertThat(planner.checked()).doesNotContain(TWO);
+    }
+
+    @Test
+    void replacesAnOnlyAddressUnderGuardsOfRemovals() throws Exception {
+      planner.down(TWO);
+      planner.publish();
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(30));
+
+      planner.down(ONE, TWO);
+      planner.publish();
+
+      assertThat(zone.addresses("n9")).containsExactly(THREE);
     }
 
     @Test

@@ -109,6 +109,15 @@ final class SteppedPlanner implements AutoCloseable {
     health.changed.addAll(health.pools.keySet());
   }
 
+  /// The addresses that the planner has asked to check.
+  List<String> checked() {
+    return health.pools.values().stream()
+        .flatMap(List::stream)
+        .flatMap(set -> set.checks().stream())
+        .map(check -> check.address().getHostAddress())
+        .toList();
+  }
+
   void down(String... addresses) {
     health(Set.of(addresses), Set.of());
   }
