@@ -74,6 +74,7 @@ final class CommandLog implements CommandListener {
         tally.count(CoverageGoal.PLAN_CLEANED, cleaned.cleaned().size());
         tally.count(CoverageGoal.NAME_FORGOTTEN, Math.toIntExact(cleaned.forgotten()));
       }
+      case Outcome.Drained _ -> tally.count(CoverageGoal.BACKEND_DRAINED);
       case Outcome.RolledBack _ -> tally.count(CoverageGoal.ROLLED_BACK);
       case Outcome.ZoneDeleted _ -> tally.count(CoverageGoal.ZONE_DELETED);
       case Outcome _ -> {}
