@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Network;
 import dev.holdfast.guard.TtlRange;
@@ -124,6 +125,9 @@ final class Samples {
     }
     if (type == Serial.class) {
       return new Serial(random.nextInt() | 1);
+    }
+    if (type == Pools.Pool.class) {
+      return new Pools.Pool(RecordType.A, random.nextInt(3_600), addresses().rdata());
     }
     if (type == Network.class) {
       return Network.of("192.0.%d.0/24".formatted(random.nextInt(256)));
