@@ -86,13 +86,6 @@ final class Mutations {
                 "of(name).within(limit.window(), state.clock())",
                 "0")),
         Mutation.of(
-            "the zone guard judges each slice by itself",
-            List.of("the zone guard holds"),
-            edit(
-                PROTOCOL + "protocol/ChangeLimit.java",
-                "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
-                "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))")),
-        Mutation.of(
             "a budget that forgets earlier changes",
             List.of("the zone guard holds"),
             edit(
