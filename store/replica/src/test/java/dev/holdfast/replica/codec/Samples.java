@@ -79,6 +79,9 @@ final class Samples {
     if (type == int.class || type == Integer.class) {
       return random.nextInt(1, 1 << random.nextInt(1, 31));
     }
+    if (type == OptionalInt.class) {
+      return percent();
+    }
     if (type == boolean.class) {
       return random.nextBoolean();
     }
