@@ -24,8 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +42,8 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// Goal: a log entry that fails at every node never leaves a DNS query unanswered, and a corrected
-/// release repairs the cluster. The nodes run with a bug that the requests of one caller trigger.
+/// Goal: a log entry that fails at every node never leaves a DNS query unanswered, and both repairs
+/// of the runbook work. The nodes run with a bug that the requests of one caller trigger.
 @Tag("long")
 @Tag("part-2")
 @Timeout(600)
@@ -83,6 +86,45 @@ class FailingEntryIT {
       assertThat(last.logFile()).content().contains("a majority of the members has applied");
       last.start();
       awaitAnswer(last, NEW_NAME);
+    }
+  }
+
+  @Test
+  void anExhaustedHeapLeavesDnsRunningUntilABackupIsRestored() throws Exception {
+    // The pause outlasts an election timeout, as the collections of a large heap do.
+    String exhaustion =
+        """
+        java.util.concurrent.locks.LockSupport.parkNanos(3_000_000_000L);
+        List<long[]> kept = new ArrayList<>();
+        while (kept.add(new long[1 << 17])) {}
+        """;
+    Map<String, Integer> restarts = new ConcurrentHashMap<>();
+    try (Cluster cluster = start(exhaustion);
+        Repeated _ = queries(cluster);
+        Repeated _ = new Repeated(() -> supervise(cluster, restarts))) {
+      sendFailingRequest(cluster);
+      List<NodeProcess> stopped = awaitTwoStopped(cluster);
+
+      assertThat(restarts).isEqualTo(Map.of(stopped.get(0).id(), 2, stopped.get(1).id(), 2));
+      for (NodeProcess node : stopped) {
+        assertThat(holdfast(node, "status"))
+            .contains("(PutRecordSets by %s): the process ended twice".formatted(CALLER));
+        awaitAnswer(node, OLD_NAME);
+      }
+
+      NodeProcess furthest =
+          cluster.nodes().stream()
+              .max(Comparator.comparingLong(it -> status(it).orElseThrow().getAppliedIndex()))
+              .orElseThrow();
+      Path backup = folder.resolve("before-entry.backup");
+      holdfast(furthest, "backup", "save", "--local", backup.toString());
+      try (Cluster next = Cluster.start(ClusterOptions.small("restored").withNodes("a"));
+          HoldfastClient client = next.client(Cluster.OPERATOR)) {
+        next.restore(backup);
+        new Caller(client).put("later.failing.example.", "192.0.2.3");
+        awaitAnswer(next.nodes().getFirst(), "later.failing.example.");
+        awaitAnswer(next.nodes().getFirst(), OLD_NAME);
+      }
     }
   }
 
@@ -139,6 +181,15 @@ class FailingEntryIT {
             new Caller(client).putAs("the-failing-request", NEW_NAME, "192.0.2.2");
             return !stopped(cluster).isEmpty();
           });
+    }
+  }
+
+  private static void supervise(Cluster cluster, Map<String, Integer> restarts) {
+    for (NodeProcess node : cluster.nodes()) {
+      if (!node.isAlive()) {
+        restarts.merge(node.id(), 1, Integer::sum);
+        node.start();
+      }
     }
   }
 
