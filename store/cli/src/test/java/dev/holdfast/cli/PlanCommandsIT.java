@@ -281,9 +281,9 @@ class PlanCommandsIT {
 
   @Test
   void aPlanForTheApexKeepsNameServersAndPrintsRemarks() throws IOException {
-    Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {lenient: true}}");
+    Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {azuredns: {}}}");
     Cli run = LiveNodes.done("plan", "submit", folder.toString(), "--enact");
-    assertThat(run.err()).contains(file + ":1: ''.octodns.lenient: ", "has no effect here");
+    assertThat(run.err()).contains(file + ":1: ''.octodns.azuredns: ", "has no effect here");
     assertThat(LiveNodes.done("records", "get", zone).out()).contains("192.0.2.1", "ns1.test.");
   }
 
