@@ -53,6 +53,7 @@ final class FormatSixStory {
         new Command.Freeze(
             new Command.Held.WholeZone(DomainName.of("followed.example.")),
             Optional.of(ZoneFreeze.Purpose.FOLLOWING)));
+    submit.apply(new Command.Freeze(new Command.Held.WholeStore()));
   }
 
   private void planAndEdit() {
