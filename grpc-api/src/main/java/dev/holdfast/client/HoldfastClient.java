@@ -89,10 +89,6 @@ public final class HoldfastClient implements AutoCloseable {
     return new BackendClient(calls);
   }
 
-  public DrainClient drains() {
-    return new DrainClient(calls);
-  }
-
   public PlannerClient planners() {
     return new PlannerClient(calls);
   }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -215,8 +214,7 @@ public final class RegionLoad implements AutoCloseable {
     if (!checks.haveAllAnswered()) {
       problems.add("a node never answered");
     }
-    return new RegionReport(
-        options, times.micros(), memory, answers, mistaken.size(), problems, Optional.empty());
+    return new RegionReport(options, times.micros(), memory, answers, mistaken.size(), problems);
   }
 
   @Override

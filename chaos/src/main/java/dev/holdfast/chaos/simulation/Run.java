@@ -62,7 +62,7 @@ final class Run {
             rules,
             SimulatedNames.all(),
             tally,
-            List.of(new CommandLog(story, tally), sources.judge(), sources::carriedOut));
+            List.of(new CommandLog(story, tally), sources.judge()));
     SeededRandom size = chance.fork("cluster");
     this.cluster =
         new Cluster(

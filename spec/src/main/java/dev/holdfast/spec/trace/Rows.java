@@ -66,7 +66,7 @@ final class Rows {
     });
   }
 
-  static Row step(Event event, String action) {
+  private static Row step(Event event, String action) {
     return new Row(event.number(), action).withFlag("step", true).withFlag("beside", false);
   }
 
@@ -132,7 +132,7 @@ final class Rows {
     }
   }
 
-  static String left(Event event) {
+  private static String left(Event event) {
     return Tla.function(event.usesLeft(), Object::toString, Object::toString);
   }
 

@@ -6,25 +6,18 @@ import java.util.Optional;
 /// One owner name's live contents and the contents before them, newest first.
 ///
 /// An endpoint whose contents are empty has been retired. It stays in its zone, because its
-/// generation must outlive its records: a late plan is older than the retirement too. See
-/// [dev.holdfast.protocol.DeletedNames] for when it is forgotten.
+/// generation must outlive its records: a late plan is older than the retirement too.
 ///
 /// @param removals see [Removals]
-public record Endpoint(
-    Live live, List<Live> history, Removals removals, Provenance provenance, Pools pools) {
+public record Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
 
   public Endpoint {
     history = List.copyOf(history);
   }
 
-  /// An endpoint without pools.
-  public Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
-    this(live, history, removals, provenance, Pools.NONE);
-  }
-
   /// An endpoint that has had no contents before.
   public static Endpoint first(Live live) {
-    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN, Pools.NONE);
+    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN);
   }
 
   /// This endpoint with `next` live. Every write passes here, and the fence is checked here.
@@ -34,7 +27,7 @@ public record Endpoint(
   ///   the store, since a command that asks for this is refused before
   public Endpoint enact(Live next, int historyLimit) {
     requireNewer(next.generation());
-    return new Endpoint(next, past(historyLimit), removals, provenance, pools);
+    return new Endpoint(next, past(historyLimit), removals, provenance);
   }
 
   /// This endpoint with the same contents under a newer generation. Nothing changed, so history,
@@ -42,7 +35,7 @@ public record Endpoint(
   public Endpoint keep(long generation) {
     requireNewer(generation);
     return new Endpoint(
-        new Live(generation, live.contents(), live.change()), history, removals, provenance, pools);
+        new Live(generation, live.contents(), live.change()), history, removals, provenance);
   }
 
   private void requireNewer(long generation) {
@@ -65,19 +58,11 @@ public record Endpoint(
   }
 
   public Endpoint with(Removals counted) {
-    return counted.equals(removals)
-        ? this
-        : new Endpoint(live, history, counted, provenance, pools);
+    return counted.equals(removals) ? this : new Endpoint(live, history, counted, provenance);
   }
 
   public Endpoint with(Provenance changed) {
-    return changed == provenance ? this : new Endpoint(live, history, removals, changed, pools);
-  }
-
-  public Endpoint with(Pools changed) {
-    return changed.equals(pools)
-        ? this
-        : new Endpoint(live, history, removals, provenance, changed);
+    return changed == provenance ? this : new Endpoint(live, history, removals, changed);
   }
 
   public boolean isRetired() {

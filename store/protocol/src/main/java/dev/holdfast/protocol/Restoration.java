@@ -105,18 +105,16 @@ public final class Restoration {
                   new Live(generation(), live.contents(), live.change()),
                   endpoint.history(),
                   endpoint.removals(),
-                  endpoint.provenance(),
-                  endpoint.pools()));
+                  endpoint.provenance()));
         });
     return Zone.of(
-            zone.name(),
-            zone.soa(),
-            zone.serial().ahead(leap),
-            generation(),
-            FloorsBelow.NONE,
-            zone.settings(),
-            SortedTable.copyOf(endpoints))
-        .with(zone.spent());
+        zone.name(),
+        zone.soa(),
+        zone.serial().ahead(leap),
+        generation(),
+        FloorsBelow.NONE,
+        zone.settings(),
+        SortedTable.copyOf(endpoints));
   }
 
   private Plans plans() {

@@ -11,17 +11,12 @@ import java.util.Optional;
 /// @param earlierTtl how long caches may hold what was answered before this stage began
 /// @param seenAt since when all servers have had this stage; for [Kind#ENDING], also none of the
 ///   parent's a DS
-/// @param commonCds whether a shared zone has a CDS for the key-signing keys of both signers
 public record Stage(
-    Kind kind,
-    List<Dnskey> otherKeys,
-    Duration earlierTtl,
-    Optional<Instant> seenAt,
-    boolean commonCds) {
+    Kind kind, List<Dnskey> otherKeys, Duration earlierTtl, Optional<Instant> seenAt) {
 
   public static final int MOST_OTHER_KEYS = 8;
 
-  static final Stage SIGNED = of(Kind.SIGNED, List.of(), Duration.ZERO);
+  static final Stage SIGNED = new Stage(Kind.SIGNED, List.of(), Duration.ZERO, Optional.empty());
 
   public enum Kind {
     /// Caches may still hold answers without our signatures, so the parent must wait with the DS.
@@ -29,7 +24,7 @@ public record Stage(
     /// The CDS names the key for the parent, and keys are rolled.
     SIGNED,
     /// Another signer answers for the zone too (RFC 8901). It would not know new keys, so none are
-    /// rolled.
+    /// rolled, and it publishes the CDS.
     SHARED,
     /// The CDS asks the parent to delete the DS (RFC 8078).
     ENDING
@@ -40,15 +35,10 @@ public record Stage(
   }
 
   public static Stage of(Kind kind, List<Dnskey> otherKeys, Duration earlierTtl) {
-    return new Stage(kind, otherKeys, earlierTtl, Optional.empty(), false);
+    return new Stage(kind, otherKeys, earlierTtl, Optional.empty());
   }
 
-  /// This stage with a wait that began at `seen`, or has not begun.
-  public Stage with(Optional<Instant> seen) {
-    return new Stage(kind, otherKeys, earlierTtl, seen, commonCds);
-  }
-
-  Stage withCommonCds(boolean published) {
-    return new Stage(kind, otherKeys, earlierTtl, seenAt, published);
+  Stage with(Optional<Instant> seen) {
+    return new Stage(kind, otherKeys, earlierTtl, seen);
   }
 }

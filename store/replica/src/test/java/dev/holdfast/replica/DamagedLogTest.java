@@ -97,7 +97,7 @@ class DamagedLogTest {
 
   @Test
   void aTornLastEntryIsCutOffAndACopyIsKept() throws IOException {
-    deleteMarks();
+    deleteAppliedMark();
     int end = end();
     overwrite(end - 10, new byte[10]);
 
@@ -107,7 +107,7 @@ class DamagedLogTest {
 
   @Test
   void aTruncatedLastEntryIsCutOff() throws IOException {
-    deleteMarks();
+    deleteAppliedMark();
     truncate(end() - 3);
 
     assertThat(answerAfterStart()).isEqualTo(WRITES - 2);
@@ -121,16 +121,8 @@ class DamagedLogTest {
   }
 
   @Test
-  void aFlippedBitInTheLastEntryIsRefused() throws IOException {
-    deleteMarks();
-    flip(end() - 10);
-
-    assertRefused("is broken, and all parts of it were written");
-  }
-
-  @Test
   void aFlippedBitInTheMiddleIsRefused() throws IOException {
-    deleteMarks();
+    deleteAppliedMark();
     flip(end() / 2);
 
     assertRefused("is broken, and whole ones follow it");
@@ -138,7 +130,7 @@ class DamagedLogTest {
 
   @Test
   void aFlippedBitInAnyEarlierEntryIsRefused() throws IOException {
-    deleteMarks();
+    deleteAppliedMark();
     int end = end();
     byte[] whole = Files.readAllBytes(log);
     int last = lastEntryAt(whole, end);
@@ -182,10 +174,9 @@ class DamagedLogTest {
         .hasMessageContaining("see 'A node that lost its data' in docs/operating.md");
   }
 
-  /// Without the marks, only the content of the log shows whether an entry was acknowledged.
-  private void deleteMarks() throws IOException {
+  /// As a power cut may do: the mark is not synced to disk.
+  private void deleteAppliedMark() throws IOException {
     Files.delete(folder.resolve("n1/applied"));
-    Files.delete(log.resolveSibling("synced"));
   }
 
   /// Where the entries end and the zeros begin.

@@ -18,7 +18,6 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.State;
-import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -179,7 +178,7 @@ class DriftTest {
   }
 
   @Test
-  void theGuardOfAZoneIsTheCauseOnlyInThatZone() {
+  void aGuardOfTheWholeZoneRefusesTheSliceAndIsNotQuotedInOtherZones() {
     new Planner(one.node(), "test.").importZone();
     GuardServiceGrpc.newBlockingStub(one.node().channel())
         .setGuards(
@@ -195,25 +194,15 @@ class DriftTest {
 
     assertThat(list("").getEntriesList())
         .extracting(DriftEntry::getRule)
-        .containsExactly("max-endpoints-changed", "max-endpoints-changed", "");
-    assertThat(list("example.").getEntries(0).getDetail()).contains("zone example.");
-  }
-
-  @Test
-  void aPlanOverTheBudgetIsListedWithTheTimeAtWhichItGoesOn() {
-    TestRequests.setGuards(
-        one.node(),
-        GuardSettings.newBuilder()
-            .setMaxEndpointsChangedPercent(10)
-            .setMaxEndpointsChangedWindow(Times.message(Duration.ofHours(1))));
-    one.planner().enactAll(one.planner().seal(address("a.example.", "192.0.2.7")));
-    planned(address("b.example.", "192.0.2.2"));
-
-    assertThat(list("").getEntriesList())
+        .hasSize(3)
+        .containsOnly("max-endpoints-changed");
+    assertThat(list("example.").getEntries(0).getDetail()).contains("example.");
+    assertThat(list("test.").getEntriesList())
         .singleElement()
         .extracting(DriftEntry::getDetail)
         .asString()
-        .containsPattern("budget .* until .*\\d\\d:\\d\\d UTC");
+        .contains("another zone")
+        .doesNotContain("example.");
   }
 
   @Test

@@ -21,7 +21,8 @@ final class EnactorProgram implements Process.Program {
         EnactorOptions.DEFAULT
             .withAtomic(habits.isAtomic())
             .withSliceSize(habits.sliceSize())
-            .withKeepPlans(habits.keepPlans());
+            .withKeepPlans(habits.keepPlans())
+            .withSplit(habits.splits());
     EnactorPass pass =
         new EnactorPass(
             new SimulatedPlans(new Client(me), OPEN_OLDER_THAN), options, step -> pace(me, step));

@@ -7,8 +7,7 @@ import dev.holdfast.protocol.State;
 import dev.holdfast.protocol.Step;
 import dev.holdfast.zone.Zone;
 
-/// Frozen names and zones do not change. The store may forget a deleted name, which changes no
-/// answer.
+/// Frozen names and zones do not change.
 final class FreezesHold implements Promise {
 
   @Override
@@ -31,8 +30,8 @@ final class FreezesHold implements Promise {
                     .zones()
                     .find(zone.name())
                     .flatMap(now -> now.endpoint(owner))
-                    .map(now -> now.live().equals(endpoint.live()))
-                    .orElse(endpoint.isRetired());
+                    .filter(now -> now.live().equals(endpoint.live()))
+                    .isPresent();
             if (frozen && !same) {
               throw new BreachException(
                   "freezes hold",

@@ -58,8 +58,7 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.access(),
         start.requests(),
         start.audit(),
-        start.planners(),
-        start.drains());
+        start.planners());
   }
 
   private Zone zone() {

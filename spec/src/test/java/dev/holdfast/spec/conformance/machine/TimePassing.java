@@ -70,7 +70,6 @@ final class TimePassing {
         state.access(),
         state.requests(),
         state.audit(),
-        state.planners(),
-        state.drains());
+        state.planners());
   }
 }

@@ -10,10 +10,13 @@ import java.time.Duration;
 /// @param sliceSize how many endpoints one call writes, unless the enactor is atomic
 /// @param keepPlans how many of the newest sealed plans clean-up keeps, even if they are not in use
 /// @param recheck how often the enactor checks for remaining work while no event arrives
-public record EnactorOptions(boolean atomic, int sliceSize, int keepPlans, Duration recheck) {
+/// @param split whether a slice that changes too many of its zone's endpoints is retried in halves,
+///   down to single endpoints. Otherwise it waits for an override
+public record EnactorOptions(
+    boolean atomic, int sliceSize, int keepPlans, Duration recheck, boolean split) {
 
   public static final EnactorOptions DEFAULT =
-      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30));
+      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30), false);
 
   public EnactorOptions {
     if (sliceSize < 1 || sliceSize > Limits.NAMES_PER_CALL) {
@@ -24,24 +27,31 @@ public record EnactorOptions(boolean atomic, int sliceSize, int keepPlans, Durat
       throw new IllegalArgumentException(
           "the number of plans to keep must be at least 1, not " + keepPlans);
     }
+    if (atomic && split) {
+      throw new IllegalArgumentException("an atomic enactor cannot split slices");
+    }
     if (!recheck.isPositive()) {
       throw new IllegalArgumentException("the recheck interval must be positive");
     }
   }
 
   public EnactorOptions withAtomic(boolean changed) {
-    return new EnactorOptions(changed, sliceSize, keepPlans, recheck);
+    return new EnactorOptions(changed, sliceSize, keepPlans, recheck, split);
   }
 
   public EnactorOptions withSliceSize(int changed) {
-    return new EnactorOptions(atomic, changed, keepPlans, recheck);
+    return new EnactorOptions(atomic, changed, keepPlans, recheck, split);
   }
 
   public EnactorOptions withKeepPlans(int changed) {
-    return new EnactorOptions(atomic, sliceSize, changed, recheck);
+    return new EnactorOptions(atomic, sliceSize, changed, recheck, split);
   }
 
   public EnactorOptions withRecheck(Duration changed) {
-    return new EnactorOptions(atomic, sliceSize, keepPlans, changed);
+    return new EnactorOptions(atomic, sliceSize, keepPlans, changed, split);
+  }
+
+  public EnactorOptions withSplit(boolean changed) {
+    return new EnactorOptions(atomic, sliceSize, keepPlans, recheck, changed);
   }
 }

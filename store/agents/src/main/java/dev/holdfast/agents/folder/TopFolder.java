@@ -1,6 +1,7 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlanLayout;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.SplitZone;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
@@ -12,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the places of the zones in one folder, by their names alone. A place is a plan file or the
-/// folder of a split zone. The planner's path may itself be one place.
-final class TopFolder implements AutoCloseable {
+/// Finds the places of the zones in the planner's folder, by their names alone. A place is a plan
+/// file or the folder of a split zone. The planner's path may itself be one place.
+final class TopFolder {
 
   record Place(DomainName zone, Path path) {}
 
@@ -46,27 +47,25 @@ final class TopFolder implements AutoCloseable {
   }
 
   private final Path path;
-  private final PlanLayout layout;
   private final Surroundings around;
   private final Listing listing;
 
-  /// Each entry, with a place for each zone that is read from it.
-  private final Map<Path, List<Place>> known = new HashMap<>();
+  /// Each entry, with its place if it is one.
+  private final Map<Path, Optional<Place>> known = new HashMap<>();
 
   /// The stamp of `path` while it is a place itself.
   private FileStamp single = FileStamp.MISSING;
 
   private boolean hasFailed;
 
-  TopFolder(Path path, PlanLayout layout, Surroundings around, Runnable onEvent) {
-    this.layout = layout;
+  TopFolder(Path path, Surroundings around, Runnable onEvent) {
     this.path = path;
     this.around = around;
     this.listing =
         new Listing(
             path,
             around,
-            entry -> !layout.isNamedAsSplitZone(path) && layout.isNamedAsPlanFile(entry),
+            entry -> !SplitZone.isNamedAsOne(path) && PlanFolder.isNamedAsPlanFile(entry),
             onEvent);
   }
 
@@ -81,7 +80,7 @@ final class TopFolder implements AutoCloseable {
     try {
       return switch (stamp.kind()) {
         case FILE -> single(stamp, isScan);
-        case FOLDER -> layout.isNamedAsSplitZone(path) ? single(stamp, isScan) : entries(isScan);
+        case FOLDER -> SplitZone.isNamedAsOne(path) ? single(stamp, isScan) : entries(isScan);
         case MISSING, BROKEN_LINK, UNUSABLE -> Found.failure(path, stamp.problem());
       };
     } catch (IOException e) {
@@ -92,13 +91,13 @@ final class TopFolder implements AutoCloseable {
   }
 
   private Found single(FileStamp stamp, boolean isScan) {
-    if (stamp.kind() == FileStamp.Kind.FILE && !layout.isNamedAsPlanFile(path)) {
+    if (stamp.kind() == FileStamp.Kind.FILE && !PlanFolder.isNamedAsPlanFile(path)) {
       return Found.failure(
           path, "a plan file is named after its zone: eu.example.yaml or eu.example.zone");
     }
     // The listing of a split zone belongs to its WatchedZone, and a file has none.
     listing.close();
-    List<Place> place = places(path);
+    List<Place> place = List.of(new Place(PlanFolder.zoneOf(path).orElseThrow(), path));
     boolean hasChanged = hasFailed || !stamp.equals(single);
     if (!stamp.isSameFile(single)) {
       around.events().watch(path.getParent());
@@ -127,23 +126,20 @@ final class TopFolder implements AutoCloseable {
     List<String> misnamed = new ArrayList<>();
     for (Path entry : touched) {
       if (listing.entries().contains(entry)) {
-        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).forEach(changed::add);
+        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).ifPresent(changed::add);
       } else if (known.containsKey(entry)) {
-        known.remove(entry).forEach(changed::add);
+        known.remove(entry).ifPresent(changed::add);
       }
     }
-    List<Place> all = isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
+    List<Place> all =
+        isScan ? known.values().stream().flatMap(Optional::stream).toList() : List.of();
     return new Found(
         Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
   }
 
-  private List<Place> places(Path entry) {
-    return layout.zonesOf(entry).stream().map(zone -> new Place(zone, entry)).toList();
-  }
-
-  private List<Place> place(Path entry, List<Path> others, List<String> misnamed) {
+  private static Optional<Place> place(Path entry, List<Path> others, List<String> misnamed) {
     try {
-      List<Place> place = places(entry);
+      Optional<Place> place = PlanFolder.zoneOf(entry).map(zone -> new Place(zone, entry));
       if (place.isEmpty()) {
         others.add(entry);
       }
@@ -152,12 +148,7 @@ final class TopFolder implements AutoCloseable {
       misnamed.add(
           "%s is ignored, because its name is not that of a zone: %s"
               .formatted(entry, e.getMessage()));
-      return List.of();
+      return Optional.empty();
     }
-  }
-
-  @Override
-  public void close() {
-    listing.close();
   }
 }

@@ -1,8 +1,6 @@
 package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.planfile.InvalidPlanException;
-import dev.holdfast.agents.planfile.PlanLayout;
-import dev.holdfast.agents.planfile.PlanProblem;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planfile.SplitZone;
 import dev.holdfast.agents.planfile.ZoneReader;
@@ -72,7 +70,6 @@ final class WatchedZone implements AutoCloseable {
   record Checked(State state, Optional<Duration> again, int files) {}
 
   private final DomainName zone;
-  private final PlanLayout layout;
   private final Surroundings around;
   private final Runnable onEvent;
   private final FileEvents.Listener listener;
@@ -87,7 +84,6 @@ final class WatchedZone implements AutoCloseable {
   private final Completeness completeness;
   private final SortedSet<Path> planFiles = new TreeSet<>();
   private final SortedMap<Path, String> unusable = new TreeMap<>();
-  private final Set<Path> skipped = new HashSet<>();
   private ZoneReader reader;
 
   /// The files that the reader has not read in their present form.
@@ -101,15 +97,13 @@ final class WatchedZone implements AutoCloseable {
   private Duration retryPause = FIRST_RETRY;
 
   /// @param onEvent runs when [#check] has something to do
-  WatchedZone(
-      DomainName zone, Path place, PlanLayout layout, Surroundings around, Runnable onEvent) {
-    this.layout = layout;
+  WatchedZone(DomainName zone, Path place, Surroundings around, Runnable onEvent) {
     this.zone = zone;
     this.around = around;
     this.onEvent = onEvent;
     this.accessed = place;
     this.completeness = new Completeness(around);
-    this.reader = new ZoneReader(zone, layout);
+    this.reader = new ZoneReader(zone);
     this.listener =
         (file, _) -> {
           noticed.add(file);
@@ -119,7 +113,7 @@ final class WatchedZone implements AutoCloseable {
 
   /// The next check looks at this place, and at all other files of the zone if `isScan`.
   void notice(Path place, boolean isScan) {
-    if (places.add(place) && !layout.isNamedAsSplitZone(place)) {
+    if (places.add(place) && !SplitZone.isNamedAsOne(place)) {
       around.events().listen(place, listener);
     }
     noticed.add(place);
@@ -167,7 +161,7 @@ final class WatchedZone implements AutoCloseable {
       suspects.addAll(includes);
     }
     for (Path place : places) {
-      if (layout.isNamedAsSplitZone(place)) {
+      if (SplitZone.isNamedAsOne(place)) {
         suspects.remove(place);
         suspects.addAll(list(place, isScan));
       }
@@ -178,12 +172,11 @@ final class WatchedZone implements AutoCloseable {
   private Set<Path> list(Path folder, boolean isScan) {
     Listing listing =
         folders.computeIfAbsent(
-            folder, _ -> new Listing(folder, around, SplitZone::isRead, onEvent));
+            folder, _ -> new Listing(folder, around, SplitZone::isNamedAsYaml, onEvent));
     accessed = folder;
     unusable.remove(folder);
     try {
       Set<Path> touched = listing.update(isScan);
-      touched.forEach(file -> logIfSkipped(file, listing));
       FileStamp.Kind kind = listing.stamp().kind();
       if (kind == FileStamp.Kind.UNUSABLE || kind == FileStamp.Kind.BROKEN_LINK) {
         unusable.put(folder, listing.stamp().problem());
@@ -195,17 +188,9 @@ final class WatchedZone implements AutoCloseable {
     }
   }
 
-  private void logIfSkipped(Path file, Listing listing) {
-    Optional<PlanProblem> remark = SplitZone.remarkIfSkipped(file);
-    if (!listing.entries().contains(file)) {
-      skipped.remove(file);
-    } else if (remark.isPresent() && skipped.add(file)) {
-      FolderLog.warn(List.of(remark.get()));
-    }
-  }
-
   private boolean isPlanFile(Path file) {
-    return places.contains(file) || folders.containsKey(file.getParent()) && SplitZone.isRead(file);
+    return places.contains(file)
+        || folders.containsKey(file.getParent()) && SplitZone.isNamedAsYaml(file);
   }
 
   /// Takes in the present stamp of a file.
@@ -216,8 +201,9 @@ final class WatchedZone implements AutoCloseable {
     }
     accessed = file;
     FileStamp stamp = around.stamp(file);
-    if (stamp.kind() == FileStamp.Kind.FOLDER) {
-
+    // Emacs locks a file with a hidden link to nothing, which has the file's extension.
+    boolean isHidden = file.getFileName().toString().startsWith(".");
+    if (stamp.kind() == FileStamp.Kind.FOLDER || isHidden && stamp.kind() != FileStamp.Kind.FILE) {
       stamp = FileStamp.MISSING;
     }
     if (completeness.update(file, stamp)) {
@@ -238,7 +224,7 @@ final class WatchedZone implements AutoCloseable {
 
   private void read(Runnable onLongRead) throws InterruptedException {
     if (planFiles.isEmpty()) {
-      reader = new ZoneReader(zone, layout);
+      reader = new ZoneReader(zone);
       changed.clear();
       keepIncludes(Set.of());
       finish(Optional.empty(), List.of(), Duration.ZERO);

@@ -18,54 +18,37 @@ final class Route53Service {
 
   private final String target;
   private final Route53Client client;
-
-  // Amazon's limits for a whole account, from "Throttling for Amazon Route 53 API requests".
-  private final RequestRate requestRate;
-  private final RequestRate changeRate;
+  private final RequestRate rate;
 
   /// @param target its name in messages
-  Route53Service(String target, Route53Client client, RequestRate.Clock clock) {
+  Route53Service(String target, Route53Client client, RequestRate rate) {
     this.target = target;
     this.client = client;
-    this.requestRate = new RequestRate(50, 10, 0.2, clock);
-    this.changeRate = new RequestRate(1_500, 100, 10, clock);
+    this.rate = rate;
   }
 
   /// @throws TargetException if the service refuses, or is still busy after some tries
   <T> T call(DomainName zone, Function<Route53Client, T> request) {
-    return call(zone, TRIES, 0, request);
-  }
-
-  /// As [#call], for a request that creates or deletes `changes` record sets.
-  <T> T change(DomainName zone, int changes, Function<Route53Client, T> request) {
-    return call(zone, TRIES, changes, request);
+    return call(zone, TRIES, request);
   }
 
   /// As [#call], without a second try.
   <T> T callOnce(DomainName zone, Function<Route53Client, T> request) {
-    return call(zone, 1, 0, request);
+    return call(zone, 1, request);
   }
 
-  private <T> T call(DomainName zone, int tries, int changes, Function<Route53Client, T> request) {
+  private <T> T call(DomainName zone, int tries, Function<Route53Client, T> request) {
     for (int attempt = 1; ; attempt++) {
       try {
-        changeRate.take(changes);
-        requestRate.take(1);
+        rate.take();
         T response = request.apply(client);
-        requestRate.succeeded();
-        if (changes > 0) {
-          changeRate.succeeded();
-        }
+        rate.succeeded();
         return response;
       } catch (Route53Exception refusal) {
         if (!isBusy(refusal)) {
           throw TargetException.refused(target, zone, reason(refusal), refusal);
         }
-        requestRate.refused();
-        // The response does not show which of the two limits was exceeded.
-        if (changes > 0 && refusal.isThrottlingException()) {
-          changeRate.refused();
-        }
+        rate.refused();
         if (attempt == tries) {
           throw TargetException.unreachable(
               target, zone, "%d tries were refused: %s".formatted(tries, reason(refusal)));

@@ -143,9 +143,8 @@ final class Route53Write {
     try {
       return Optional.of(
           service
-              .change(
+              .call(
                   name,
-                  changes.size(),
                   client ->
                       client.changeResourceRecordSets(request ->
                           request

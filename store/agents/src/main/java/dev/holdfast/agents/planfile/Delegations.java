@@ -26,8 +26,10 @@ public final class Delegations {
         });
     searched = files.endpoints();
     Set<DomainName> others = new HashSet<>(found);
-    others.removeIf(files.zones()::contains);
-
+    if (!others.isEmpty()) {
+      others.removeIf(files.kept()::containsKey);
+      others.removeAll(Delegation.zones(files));
+    }
     return others;
   }
 }

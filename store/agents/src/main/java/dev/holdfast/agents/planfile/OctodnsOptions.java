@@ -46,9 +46,11 @@ final class OctodnsOptions {
       isLeftOut |=
           switch (option.getKey()) {
             case "ignored" -> isTrue(option.getValue(), key);
-            case "lenient" -> false;
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
-            case "included" -> false;
+            case "included" -> {
+              refuseOtherProviders(option.getValue(), key);
+              yield false;
+            }
             default -> {
               remark(option.getKey(), option.getValue(), key, remarks);
               yield false;
@@ -60,9 +62,6 @@ final class OctodnsOptions {
           options.mapping().line(),
           options.key(),
           "the record is left out and the live record stays, as in octoDNS");
-    } else {
-      String key = YamlPath.below(options.key(), "included");
-      options.find("included").ifPresent(providers -> refuseOtherProviders(providers, key));
     }
     return isLeftOut;
   }

@@ -9,6 +9,9 @@ final class Unsupported {
   private static final String ADVICE =
       " is not supported yet; take it out, or keep the name out of the plan";
 
+  private static final String ALIAS =
+      " is not supported; write the addresses, as records of type A and AAAA";
+
   private static final Map<String, String> KEYS =
       Map.of(
           "geo", "octoDNS's 'geo'" + ADVICE,
@@ -18,8 +21,10 @@ final class Unsupported {
 
   private static final Map<String, String> TYPES =
       Map.of(
+          "ALIAS",
+          "ALIAS" + ALIAS,
           "ANAME",
-          "ANAME is not supported; write ALIAS, which does the same",
+          "ANAME" + ALIAS,
           "URLFWD",
           "URLFWD, a web redirect by a DNS provider, is not supported;"
               + " write the addresses of a web server that redirects");

@@ -23,16 +23,15 @@ final class YamlPlanFile {
   /// better message. A file larger than this is not, because that takes too much memory.
   private static final int MOST_OCTETS_AT_ONCE = 8 << 20;
 
-  private final PlanLayout.Input source;
+  private final ContentsBuilder.Source source;
   private final ContentsBuilder contents;
   private final PlanProblems problems;
-  private final PlanRemarks allRemarks;
   private final PlanRemarks.OnFile remarks;
+
   private final YamlEntryReader reader;
-  private boolean isConfiguration;
 
   private YamlPlanFile(
-      PlanLayout.Input source,
+      ContentsBuilder.Source source,
       DomainName zone,
       ContentsBuilder contents,
       PlanProblems problems,
@@ -40,9 +39,8 @@ final class YamlPlanFile {
     this.source = source;
     this.contents = contents;
     this.problems = problems;
-    this.allRemarks = remarks;
-    this.remarks = new PlanRemarks.OnFile(source.file().toString(), remarks::add);
-    this.reader = new YamlEntryReader(source.file().toString(), zone, source.options());
+    this.remarks = new PlanRemarks.OnFile(source.file(), remarks::add);
+    this.reader = new YamlEntryReader(source.file(), zone);
   }
 
   /// Adds the file's contents to `contents`.
@@ -50,7 +48,7 @@ final class YamlPlanFile {
   /// @param before the file's entries at the previous reading
   /// @return the file's entries, or [YamlEntries#NONE] if it is irregular or has problems
   static YamlEntries read(
-      PlanLayout.Input source,
+      ContentsBuilder.Source source,
       DomainName zone,
       YamlEntries before,
       ContentsBuilder contents,
@@ -60,43 +58,36 @@ final class YamlPlanFile {
     YamlPlanFile file = new YamlPlanFile(source, zone, contents, problems, remarks);
     try {
       YamlEntries entries = file.read(before);
-      if (!file.isConfiguration) {
-        contents.keepNameServers();
-      }
+      contents.keepNameServers(zone);
       return entries;
     } catch (YamlProblem problem) {
-      problems.add(problem.in(source.file().toString()));
+      problems.add(problem.in(source.file()));
       return YamlEntries.NONE;
     }
   }
 
   /// Reads the entries of a file that had the entries `before`. Returns empty if the file is
   /// irregular or has problems.
-  static Optional<YamlEntries> readAgain(
-      Path path, DomainName zone, YamlOptions options, YamlEntries before) throws IOException {
+  static Optional<YamlEntries> readAgain(Path path, DomainName zone, YamlEntries before)
+      throws IOException {
     if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_OCTETS) {
       return Optional.empty();
     }
     try {
       YamlEntries entries =
-          YamlFile.readEntries(path, new YamlEntryReader(path.toString(), zone, options), before);
+          YamlFile.readEntries(path, new YamlEntryReader(path.toString(), zone), before);
       return Optional.of(entries).filter(read -> read.problems().isEmpty());
     } catch (YamlEntries.IrregularException _) {
       return Optional.empty();
     }
   }
 
-  /// Parses any YAML file as one document; empty if it has only comments.
-  static Optional<YamlTree> tree(Path path) throws IOException {
-    return YamlFile.read(path, new PlanRemarks.OnFile(path.toString(), _ -> {}));
-  }
-
   private YamlEntries read(YamlEntries before) throws IOException {
-    Path path = source.file();
+    Path path = Path.of(source.file());
     requireSize(path, YamlReader.MAX_OCTETS);
     try {
       YamlEntries entries = YamlFile.readEntries(path, reader, before);
-      entries.problems().forEach(this::addInvalid);
+      entries.problems().forEach(problem -> problems.add(problem.in(source.file())));
       entries.all().forEach(this::add);
       return entries.problems().isEmpty() ? entries : YamlEntries.NONE;
     } catch (YamlEntries.IrregularException irregular) {
@@ -120,10 +111,8 @@ final class YamlPlanFile {
 
   private void readNames(YamlTree root) {
     switch (root) {
-      case YamlTree.Mapping mapping when OctodnsConfiguration.is(mapping) -> {
-        isConfiguration = true;
-        OctodnsConfiguration.remark(mapping, source.options(), remarks);
-      }
+      case YamlTree.Mapping mapping when OctodnsConfiguration.is(mapping) ->
+          OctodnsConfiguration.remark(mapping, remarks);
       case YamlTree.Mapping mapping -> mapping.entries().forEach(this::readName);
       case YamlTree.Nothing _ -> {
         // Comments only: a file that names no endpoint.
@@ -141,16 +130,7 @@ final class YamlPlanFile {
     try {
       add(reader.read(name, tree));
     } catch (YamlProblem problem) {
-      addInvalid(name, problem);
-    }
-  }
-
-  private void addInvalid(String name, YamlProblem problem) {
-    if (source.options().skipsInvalid()) {
-      allRemarks.addSkipped(problem.in(remarks.file()));
-      reader.ownerIfValid(name).ifPresent(contents::skip);
-    } else {
-      problems.add(problem.in(remarks.file()));
+      problems.add(problem.in(source.file()));
     }
   }
 
@@ -161,7 +141,7 @@ final class YamlPlanFile {
     } catch (InvalidRecordException problem) {
       problems.add(
           new PlanProblem(
-              remarks.file(), entry.line(), reader.key(entry.owner()), problem.getMessage()));
+              source.file(), entry.line(), reader.key(entry.owner()), problem.getMessage()));
     }
   }
 

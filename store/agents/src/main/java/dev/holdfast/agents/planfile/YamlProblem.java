@@ -9,11 +9,7 @@ final class YamlProblem extends RuntimeException {
   private final String key;
 
   YamlProblem(int line, String key, String reason) {
-    this(line, key, reason, null);
-  }
-
-  YamlProblem(int line, String key, String reason, Throwable cause) {
-    super(reason, cause);
+    super(reason);
     this.line = line;
     this.key = key;
   }

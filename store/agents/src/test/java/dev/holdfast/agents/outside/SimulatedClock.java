@@ -1,24 +1,23 @@
 package dev.holdfast.agents.outside;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 
 /// A clock on which waiting takes no time.
 final class SimulatedClock implements RequestRate.Clock {
 
-  private final AtomicLong nanos = new AtomicLong();
+  private long nanos;
 
   @Override
   public long nanos() {
-    return nanos.get();
+    return nanos;
   }
 
   @Override
   public void sleep(Duration time) {
-    nanos.addAndGet(time.toNanos());
+    nanos += time.toNanos();
   }
 
   Duration passed() {
-    return Duration.ofNanos(nanos());
+    return Duration.ofNanos(nanos);
   }
 }

@@ -13,7 +13,6 @@ import dev.holdfast.cli.outside.DnsServerOptions;
 import dev.holdfast.client.HoldfastClient;
 import java.io.IOException;
 import java.time.Duration;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,6 +31,7 @@ import picocli.CommandLine.Option;
     footer = {
       "  holdfast enactor",
       "  holdfast enactor --caller enactor-4 --atomic",
+      "  holdfast enactor --split",
       "  holdfast enactor --delay-before-write 30s --lose-turns 3",
       "  holdfast enactor --target edge-1 --dns-server 192.0.2.53:53 --tsig-key edge-1.key --zone"
           + " eu.example."
@@ -57,7 +57,9 @@ public final class RunEnactor extends ClusterCommand {
   @Option(
       names = "--split",
       description =
-          "Deprecated, and without effect: the guard max-endpoints-changed judges whole plans.")
+          "If the guard max-endpoints-changed refuses a slice, split the slice in halves,"
+              + " down to single endpoints. The guard then limits each slice, and no longer the"
+              + " whole plan. Default: wait for an override.")
   private boolean split;
 
   @Option(
@@ -146,12 +148,8 @@ public final class RunEnactor extends ClusterCommand {
   }
 
   private EnactorOptions options() {
-    if (split) {
-      LoggerFactory.getLogger(RunEnactor.class)
-          .warn("--split has no effect: the guard max-endpoints-changed judges whole plans.");
-    }
     try {
-      return new EnactorOptions(atomic, slice, keep, recheck);
+      return new EnactorOptions(atomic, slice, keep, recheck, split);
     } catch (IllegalArgumentException misuse) {
       throw CommandException.usage(
           "The enactor's options are invalid: %s.".formatted(misuse.getMessage()));

@@ -7,8 +7,6 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
-import dev.holdfast.cli.plan.PlanFileOptions;
-import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.Limits;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,9 +40,7 @@ public final class RunPlanner extends ClusterCommand {
 
   private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofMillis(100);
 
-  @Parameters(
-      paramLabel = "FOLDER",
-      description = "The folder of plan files, or a configuration file of octoDNS.")
+  @Parameters(paramLabel = "FOLDER", description = "The folder of plan files.")
   private Path folder;
 
   @Option(
@@ -107,9 +102,6 @@ public final class RunPlanner extends ClusterCommand {
               + " folder.")
   private String name;
 
-  @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
-  @Mixin private ResolverOptions resolvers = new ResolverOptions();
-
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     if (checkInterval.compareTo(SHORTEST_CHECK_INTERVAL) < 0) {
@@ -120,14 +112,7 @@ public final class RunPlanner extends ClusterCommand {
             ? new HealthChecks(checkInterval, checkTimeout)
             : new HealthChecks(checkInterval, checkTimeout, checkAuthority);
     try (PlannerLoop planner =
-        new PlannerLoop(
-            client,
-            plannerName(),
-            fileOptions.source(folder),
-            interval,
-            settle,
-            checks,
-            resolvers.addresses())) {
+        new PlannerLoop(client, plannerName(), folder, interval, settle, checks)) {
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;

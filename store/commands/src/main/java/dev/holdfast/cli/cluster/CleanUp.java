@@ -18,20 +18,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Deletes old plans, and forgets deleted names.
+/// Deletes old plans.
 @Command(
     name = "cleanup",
     description = {
-      "Deletes the contents of old plans, and forgets old deleted names.",
+      "Deletes the contents of old plans.",
       "Live records stay, and rollbacks to earlier records still work. A plan that"
           + " still waits to be enacted, or that an outside target holds or has claimed, is"
           + " kept and listed with the reason."
     },
-    footer = {
-      "  holdfast cleanup",
-      "  holdfast cleanup --keep 20 --open-older-than 1h",
-      "  holdfast cleanup --deleted-older-than 1d"
-    })
+    footer = {"  holdfast cleanup", "  holdfast cleanup --keep 20 --open-older-than 1h"})
 public final class CleanUp extends ClusterCommand {
 
   @Option(
@@ -50,16 +46,6 @@ public final class CleanUp extends ClusterCommand {
               + " Default: 24h.")
   private Optional<Duration> openOlderThan = Optional.empty();
 
-  @Option(
-      names = "--deleted-older-than",
-      converter = Durations.class,
-      paramLabel = "TIME",
-      description =
-          "Forget the names that were deleted this long ago, so that they take no more room."
-              + " Their deletion can then no longer be rolled back. Default: 7d, and only in zones"
-              + " with at least 1000 deleted names.")
-  private Optional<Duration> deletedOlderThan = Optional.empty();
-
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override
@@ -67,16 +53,9 @@ public final class CleanUp extends ClusterCommand {
     CleanUpRequest.Builder request =
         CleanUpRequest.newBuilder().setHeader(change.header()).setKeepNewest(keep);
     openOlderThan.map(Times::message).ifPresent(request::setOpenOlderThan);
-    deletedOlderThan.map(Times::message).ifPresent(request::setDeletedOlderThan);
     CleanUpResponse response = client.cleanUp(request.build());
-    console.show(response, () -> text(response) + forgotten(response));
+    console.show(response, () -> text(response));
     return ExitCode.DONE;
-  }
-
-  private String forgotten(CleanUpResponse response) {
-    return response.getForgottenNameCount() == 0 && deletedOlderThan.isEmpty()
-        ? ""
-        : " Forgot %s.".formatted(Texts.counted(response.getForgottenNameCount(), "deleted name"));
   }
 
   private static String text(CleanUpResponse response) {

@@ -25,13 +25,8 @@ final class GuardTexts {
                   time(settings.getVelocity().getWindow().getSeconds())));
     }
     if (settings.hasMaxEndpointsChangedPercent()) {
-      String window =
-          settings.hasMaxEndpointsChangedWindow()
-              ? "/" + time(settings.getMaxEndpointsChangedWindow().getSeconds())
-              : "";
       options.add(
-          "--max-endpoints-changed %d%%%s"
-              .formatted(settings.getMaxEndpointsChangedPercent(), window));
+          "--max-endpoints-changed %d%%".formatted(settings.getMaxEndpointsChangedPercent()));
     }
     if (settings.hasTtlRange()) {
       options.add(

@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
     subcommands = {
       SubmitPlan.class,
       DiffPlan.class,
-      ComparePlanAnswers.class,
       ListPlans.class,
       ShowPlan.class,
       EnactPlan.class,

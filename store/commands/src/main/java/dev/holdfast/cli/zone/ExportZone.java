@@ -58,31 +58,20 @@ final class ExportZone extends ClusterCommand {
         export.forEachRemaining(endpoint ->
             console.showLine(ExportChunk.newBuilder().addEndpoints(endpoint), () -> ""));
       } else {
-        write(ExportedZone.read(export), export.zone().getSigned(), console);
-      }
-      if (export.zone().getSigned()) {
-        console.note(ZoneFileWriter.WITHOUT_SIGNATURES);
+        write(ExportedZone.read(export), console);
       }
     }
     return ExitCode.DONE;
   }
 
-  private static void write(ZoneFile exported, boolean isSigned, Appendable out)
-      throws IOException {
-    if (isSigned) {
-      ZoneFileWriter.writeWithoutSignatures(out);
-    }
-    ZoneFileWriter.write(exported, out);
-  }
-
-  private void write(ZoneFile exported, boolean isSigned, Console console) throws IOException {
+  private void write(ZoneFile exported, Console console) throws IOException {
     if (file.isEmpty()) {
-      write(exported, isSigned, console.out());
+      ZoneFileWriter.write(exported, console.out());
       console.out().flush();
       LostWeights.in(exported).ifPresent(console::note);
       return;
     }
-    AtomicFile.write(file.get(), out -> write(exported, isSigned, out));
+    AtomicFile.write(file.get(), out -> ZoneFileWriter.write(exported, out));
     console.note(
         "Wrote %s with %s to %s."
             .formatted(

@@ -18,7 +18,6 @@ import picocli.CommandLine.Command;
       SignZone.class,
       ShowSigning.class,
       RollKey.class,
-      ConfirmDs.class,
       ExportKeys.class,
       UnsignZone.class,
       DeleteZone.class

@@ -3,9 +3,8 @@ package dev.holdfast.dns.signer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The algorithms that the nodes sign with.
+/// The algorithms that the nodes sign with. Keys have 32 octets, and signatures 64.
 public enum Algorithm {
-  RSASHA256(8),
   ECDSAP256SHA256(13),
   ED25519(15);
 

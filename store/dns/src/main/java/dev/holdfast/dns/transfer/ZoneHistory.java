@@ -76,8 +76,7 @@ public final class ZoneHistory {
     Zone zone(Zone current) {
       SortedTable<DomainName, Endpoint> endpoints = current.endpoints();
       for (Map.Entry<DomainName, RecordSets> name : names.entrySet()) {
-        // The store may have forgotten the name meanwhile. DNS shows only the contents.
-        Live live = current.endpoint(current.name()).orElseThrow().live();
+        Live live = endpoints.get(name.getKey()).live();
         Live then = new Live(live.generation(), name.getValue(), live.change());
         endpoints = endpoints.plus(name.getKey(), Endpoint.first(then));
       }
@@ -89,9 +88,7 @@ public final class ZoneHistory {
           current.floorsBelow(),
           current.settings().withSigning(signing),
           endpoints,
-          current.answering(),
-          current.spent(),
-          current.sweep());
+          current.answering());
     }
   }
 

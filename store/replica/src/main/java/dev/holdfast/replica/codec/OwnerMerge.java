@@ -1,7 +1,6 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.State;
@@ -13,7 +12,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
@@ -29,7 +27,7 @@ final class OwnerMerge {
 
   record InZone(DomainName zone, Endpoint endpoint) {}
 
-  record InPlan(long generation, RecordSets contents, Optional<Pools> pools) {}
+  record InPlan(long generation, RecordSets contents) {}
 
   private final PriorityQueue<Cursor> cursors =
       new PriorityQueue<>(
@@ -120,14 +118,12 @@ final class OwnerMerge {
   private static final class PlanCursor extends Cursor {
     private final long generation;
     private final Iterator<Map.Entry<DomainName, RecordSets>> rest;
-    private final Map<DomainName, Pools> pools;
     private RecordSets contents = RecordSets.NONE;
 
     PlanCursor(int ordinal, long generation, PlanContents plan) {
       super(ordinal);
       this.generation = generation;
       this.rest = plan.endpoints().entrySet().iterator();
-      this.pools = plan.pools();
     }
 
     @Override
@@ -143,7 +139,7 @@ final class OwnerMerge {
 
     @Override
     void addTo(Owner owner) {
-      owner.wanted().add(new InPlan(generation, contents, Optional.ofNullable(pools.get(name))));
+      owner.wanted().add(new InPlan(generation, contents));
     }
   }
 }

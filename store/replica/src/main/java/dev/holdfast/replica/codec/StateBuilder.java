@@ -6,11 +6,9 @@ import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.drain.Drains;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
@@ -49,8 +47,7 @@ final class StateBuilder {
 
   private record ZoneInProgress(Zone zone, ByOwner<Endpoint> endpoints) {}
 
-  private record PlanInProgress(
-      StateRecord.PlanHead plan, ByOwner<RecordSets> endpoints, ByOwner<Pools> pools) {}
+  private record PlanInProgress(StateRecord.PlanHead plan, ByOwner<RecordSets> endpoints) {}
 
   /// Values by name, in the order of the stream, which is the order of names.
   private record ByOwner<V>(List<DomainName> owners, List<V> values) {
@@ -87,8 +84,6 @@ final class StateBuilder {
   private Targets targets = Targets.NONE;
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private Freezes freezes = Freezes.NONE;
-  private Drains drains = Drains.NONE;
-  private final List<StateRecord.Effect> effects = new ArrayList<>();
   private TreePMap<Long, GuardOverride> overrides = TreePMap.empty();
   private Access access = Access.NONE;
   private final List<RequestTable.Entry> requests = new ArrayList<>();
@@ -111,11 +106,9 @@ final class StateBuilder {
       }
       case StateRecord.GuardsAt it -> guardsAt(it);
       case StateRecord.PlanHead it ->
-          plans.put(it.generation(), new PlanInProgress(it, new ByOwner<>(), new ByOwner<>()));
+          plans.put(it.generation(), new PlanInProgress(it, new ByOwner<>()));
       case StateRecord.Override(var it) -> overrides = overrides.plus(it.id(), it);
       case StateRecord.Freeze it -> freezes = with(it);
-      case StateRecord.Drained(var drain) -> drains = drains.with(drain);
-      case StateRecord.Effect it -> effects.add(it);
       case StateRecord.Target it -> targets = targets.with(it.target());
       case StateRecord.Report it -> targets = targets.with(with(it));
       case StateRecord.Backends it -> {
@@ -212,7 +205,7 @@ final class StateBuilder {
     in.endpoints().add(owner, endpoint);
   }
 
-  void wanted(long generation, DomainName owner, RecordSets contents, Pools pools) {
+  void wanted(long generation, DomainName owner, RecordSets contents) {
     PlanInProgress in = plans.get(generation);
     if (in == null || in.plan().stage() instanceof StateRecord.Stage.Cleaned) {
       throw new CodecException(
@@ -220,9 +213,6 @@ final class StateBuilder {
     }
     heap.planned();
     in.endpoints().add(owner, contents);
-    if (!pools.isEmpty()) {
-      in.pools().add(owner, pools);
-    }
   }
 
   State state() {
@@ -245,8 +235,7 @@ final class StateBuilder {
         access.enabled(stored.accessEnabled()),
         RequestTable.of(requests, stored.nextSequence(), spentIds),
         new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()),
-        planners(),
-        drains);
+        planners());
   }
 
   private Planners planners() {
@@ -269,15 +258,13 @@ final class StateBuilder {
       built.put(
           name,
           Zone.of(
-                  name,
-                  zone.soa(),
-                  zone.serial(),
-                  zone.floor(),
-                  zone.floorsBelow(),
-                  zone.settings(),
-                  in.endpoints().table())
-              .with(zone.spent())
-              .with(zone.sweep()));
+              name,
+              zone.soa(),
+              zone.serial(),
+              zone.floor(),
+              zone.floorsBelow(),
+              zone.settings(),
+              in.endpoints().table()));
     });
     return Zones.of(SortedTable.copyOf(built))
         .with(new DeletedZones(SortedTable.copyOf(deletedZones), SortedTable.copyOf(lastSerials)));
@@ -286,15 +273,7 @@ final class StateBuilder {
   private Plans plans() {
     SortedMap<Long, Plan> built = new TreeMap<>();
     plans.forEach((generation, in) -> built.put(generation, plan(in)));
-    Plans all = Plans.of(TreePMap.fromSortedMap(built));
-    for (StateRecord.Effect it : effects) {
-      if (!(built.get(it.generation()) instanceof Plan.Sealed)) {
-        throw new CodecException(
-            "plan %d has an effect, but is not sealed".formatted(it.generation()));
-      }
-      all = all.with(it.generation(), it.zone(), it.effect());
-    }
-    return all;
+    return Plans.of(TreePMap.fromSortedMap(built));
   }
 
   private static Plan plan(PlanInProgress in) {
@@ -303,7 +282,6 @@ final class StateBuilder {
     for (var entry : endpoints.entrySet()) {
       octets += PlanContents.octets(entry.getKey(), entry.getValue());
     }
-    octets += in.pools().values().stream().mapToLong(Pools::octets).sum();
-    return in.plan().plan(endpoints, in.pools().table(), octets);
+    return in.plan().plan(endpoints, octets);
   }
 }

@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Writes a state as a stream of records, each after its length. Equal states give equal streams;
 /// see [StateRecord] for the order. [StateReader] is the way back.
@@ -26,26 +25,17 @@ public final class StateWriter {
   private static final Form RECORD = Forms.message(StateRecord.class);
 
   private final OutputStream out;
-  private final Function<StateRecord, Optional<StateRecord>> conversion;
   private final WireOutput octets = new WireOutput(new ChangeTable());
   private long records;
 
-  private StateWriter(OutputStream out, Function<StateRecord, Optional<StateRecord>> conversion) {
-    this.conversion = conversion;
+  private StateWriter(OutputStream out) {
     this.out = out;
   }
 
   /// Writes `state` to `out`, one record at a time, and leaves `out` open.
   public static void write(State state, OutputStream out) throws IOException {
-    write(state, out, Optional::of);
-  }
-
-  /// Writes what `conversion` returns for each record of `state`.
-  static void write(
-      State state, OutputStream out, Function<StateRecord, Optional<StateRecord>> conversion)
-      throws IOException {
     try {
-      new StateWriter(out, conversion).writeAll(state);
+      new StateWriter(out).writeAll(state);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -66,10 +56,6 @@ public final class StateWriter {
   }
 
   private void emit(StateRecord record) {
-    conversion.apply(record).ifPresent(this::put);
-  }
-
-  private void put(StateRecord record) {
     try {
       RECORD.write(record, octets);
       octets.moveTo(out);
@@ -112,17 +98,11 @@ public final class StateWriter {
               : Optional.empty();
       endpoints.add(
           new StateRecord.InZone(
-              in.zone(),
-              lives,
-              endpoint.removals().oldestFirst(),
-              version,
-              edit,
-              Optional.of(endpoint.pools()).filter(it -> !it.isEmpty())));
+              in.zone(), lives, endpoint.removals().oldestFirst(), version, edit));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()
-            .map(in ->
-                new StateRecord.Wanted(in.generation(), place(in.contents(), contents), in.pools()))
+            .map(in -> new StateRecord.Wanted(in.generation(), place(in.contents(), contents)))
             .toList();
     return new StateRecord.Owner(owner.name(), contents, endpoints, wanted);
   }

@@ -38,7 +38,6 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final ReplicaConfig config;
   private final NodeFolder folder;
   private final BooleanSupplier lostNothing;
-  private final FatalErrorHandler halt;
   private final RaftGroup group;
   private final RaftThreads threads;
   private final ClientId client = ClientId.randomId();
@@ -48,7 +47,6 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final ConsensusObserver observer;
   private volatile RaftServer server;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
-  private Optional<LogSync> logSync = Optional.empty();
   private Optional<ConnectionRenewal> renewal = Optional.empty();
 
   /// @param known the members this node begins with
@@ -64,7 +62,6 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.config = config;
     this.folder = folder;
     this.lostNothing = lostNothing;
-    this.halt = halt;
     this.group = RaftSettings.group(config.cluster(), known);
     this.threads = new RaftThreads(config.node(), halt);
     this.commits = new CommitNotifier(config.node());
@@ -81,9 +78,6 @@ public final class EmbeddedRaft implements AutoCloseable {
     requireSpace();
     ProcessExits.keepToOurselves();
     machine.report(observer);
-    LogSync sync = new LogSync(folder, () -> division.map(RaftServer.Division::getRaftLog), halt);
-    logSync = Optional.of(sync);
-    machine.useLogHooks(sync);
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -92,9 +86,8 @@ public final class EmbeddedRaft implements AutoCloseable {
             offered,
             new LeaderFailureDetector(() -> division),
             serializer,
-            sync,
+            this::synced,
             lostNothing,
-            machine::mayVote,
             observer));
     config
         .tls()
@@ -117,7 +110,6 @@ public final class EmbeddedRaft implements AutoCloseable {
     RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
     division = Optional.of(started);
-    sync.started();
     renewal = Optional.of(new ConnectionRenewal(server, started, commits::followers));
     return started;
   }
@@ -166,6 +158,10 @@ public final class EmbeddedRaft implements AutoCloseable {
   /// The newest term this node knows; empty before it has started.
   public Optional<Long> term() {
     return division.map(it -> it.getInfo().getCurrentTerm());
+  }
+
+  private long synced() {
+    return division.map(it -> it.getRaftLog().getFlushIndex()).orElse(-1L);
   }
 
   /// The Raft addresses of the other voters, by id, from Raft's current configuration.
@@ -217,8 +213,5 @@ public final class EmbeddedRaft implements AutoCloseable {
         server.close();
       }
     });
-    if (logSync.isPresent()) {
-      logSync.get().close();
-    }
   }
 }

@@ -13,7 +13,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// Deletes plans that are no longer needed.
 final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
@@ -37,7 +36,6 @@ final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
     observer.onNext(
         CleanUpResponse.newBuilder()
             .setHeader(cleaned.header())
-            .setForgottenNameCount(cleaned.outcome().forgotten())
             .addAllCleanedGenerations(cleaned.outcome().cleaned())
             .addAllSpared(cleaned.outcome().spared().stream().map(CleanUpService::spared).toList())
             .build());
@@ -53,15 +51,7 @@ final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
                 request.getOpenOlderThan(),
                 Duration.ZERO,
                 Limits.LONGEST)
-            : OPEN_OLDER_THAN,
-        request.hasDeletedOlderThan()
-            ? Optional.of(
-                Times.duration(
-                    Field.of("deleted_older_than"),
-                    request.getDeletedOlderThan(),
-                    Duration.ZERO,
-                    Limits.LONGEST))
-            : Optional.empty());
+            : OPEN_OLDER_THAN);
   }
 
   private static SparedPlan spared(Outcome.SparedPlan plan) {

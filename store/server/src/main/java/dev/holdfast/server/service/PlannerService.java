@@ -61,10 +61,7 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     Function<DomainName, EndpointStatus> statuses =
         EndpointStatus.reader(moment.state(), moment.now());
     boolean plansEverywhere = plans(moment.state(), Area.store());
-    var response =
-        InspectEndpointsResponse.newBuilder()
-            .setHeader(headers.of(moment))
-            .setStoresPools(moment.state().isReconciling());
+    var response = InspectEndpointsResponse.newBuilder().setHeader(headers.of(moment));
     long bytes = 0;
     for (DomainName owner : owners) {
       var status =

@@ -34,8 +34,7 @@ class SecondaryLimitsTest {
           new Serial(2),
           Optional.of(new Serial(1)),
           Duration.ofSeconds(9),
-          "",
-          false);
+          "");
 
   private State state = State.EMPTY;
 
