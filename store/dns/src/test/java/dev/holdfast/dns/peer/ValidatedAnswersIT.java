@@ -105,6 +105,12 @@ class ValidatedAnswersIT {
   private static final List<String> TYPES =
       List.of("A", "AAAA", "TXT", "MX", "NS", "SOA", "CNAME", "DS", "DNSKEY", "DNAME");
 
+  /// `unbound` 1.17 rejects the CNAME that a DNAME yields, whoever serves it, when the question is
+  /// for that type. It keeps the rejected record until the second ends, so the next answers for the
+  /// name would depend on the clock.
+  private static final List<String> NOT_ASKED =
+      List.of("a.moved." + ZONE + ". CNAME", "b.moved." + ZONE + ". CNAME");
+
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -159,6 +165,7 @@ class ValidatedAnswersIT {
                 ASKED.stream()
                     .flatMap(name -> TYPES.stream().map(type -> name + ZONE + ". " + type)),
                 Stream.of("secure." + ZONE + ". DS", "insecure." + ZONE + ". DS"))
+            .filter(question -> !NOT_ASKED.contains(question))
             .toList();
     for (String question : questions) {
       String expected = ask(nsd.address(), question);
