@@ -17,6 +17,37 @@ tests:
           - exp_labels: {severity: ticket, job: holdfast, instance: n1}
             exp_annotations: {summary: 'n1 is 20k log entries behind', runbook: runbook.md#HoldfastNodeBehind}
 
+  - name: a node cannot apply a log entry
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_failed_entry_index{instance="n1"}', values: '0x2 12345678x5'}
+      - {series: 'holdfast_failed_entry_index{instance="n2"}', values: '0x8'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: HoldfastEntryFailed, exp_alerts: []}
+      - eval_time: 3m
+        alertname: HoldfastEntryFailed
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations:
+              summary: 'n1 cannot apply log entry 12345678, and answers DNS from the state before it'
+              runbook: runbook.md#HoldfastEntryFailed
+
+  - name: a member makes no progress while the leader changes
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_stalled_members{job="holdfast", instance="n1"}', values: '1 1 0 0'}
+      - {series: 'holdfast_stalled_members{job="holdfast", instance="n2"}', values: '0 0 1 1'}
+      - {series: 'holdfast_stalled_members{job="other", instance="n4"}', values: '0 1 0 0'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HoldfastMemberStalled, exp_alerts: []}
+      - eval_time: 3m
+        alertname: HoldfastMemberStalled
+        exp_alerts:
+          - exp_labels: {severity: page, job: holdfast}
+            exp_annotations:
+              summary: '1 members are behind the leader and make no progress'
+              runbook: runbook.md#HoldfastMemberStalled
+
   - name: 10 elections in 10 minutes, or one
     interval: 1m
     input_series:

@@ -18,6 +18,22 @@ groups:
           summary: '{{ $labels.instance }} has no leader: it accepts no changes, and its DNS answers may be out of date'
           runbook: runbook.md#HoldfastNoLeader
 
+      - alert: HoldfastEntryFailed
+        expr: holdfast_failed_entry_index > 0
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} cannot apply log entry {{ $value | printf "%.0f" }}, and answers DNS from the state before it'
+          runbook: runbook.md#HoldfastEntryFailed
+
+      # Only the leader counts such members, so the rule must not depend on the instance.
+      - alert: HoldfastMemberStalled
+        expr: max by (job) (holdfast_stalled_members) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $value }} members are behind the leader and make no progress'
+          runbook: runbook.md#HoldfastMemberStalled
+
       - alert: HoldfastElections
         expr: increase(holdfast_term[10m]) > 3
         labels: {severity: ticket}

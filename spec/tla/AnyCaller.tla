@@ -31,6 +31,7 @@ PutRecordSets(e)          == Store!PutRecordSets(e)          /\ Witness({})
 DeleteRecordSets(e)       == Store!DeleteRecordSets(e)       /\ Witness({e})
 CleanUp(keep, expired)    == Store!CleanUp(keep, expired)    /\ Witness({})
 AbandonPlan(g)            == Store!AbandonPlan(g)            /\ Witness({})
+ForgetDeleted(es)         == Store!ForgetDeleted(es)         /\ Witness({})
 CreateZone                == Store!CreateZone                /\ Witness({})
 DeleteZone                == Store!DeleteZone                /\ Witness(Endpoints)
 
@@ -111,6 +112,11 @@ Claiming ==
     \/ \E t \in Targets : ForgetTarget(t)
 
 ClaimsSpec == Init /\ [][Planning \/ Enacting \/ CleaningUp \/ Claiming]_vars
+
+Forgetting == \E es \in SUBSET Endpoints : ForgetDeleted(es)
+
+ForgettingSpec ==
+    Init /\ [][Planning \/ Enacting \/ Deleting \/ CleaningUp \/ Claiming \/ Forgetting]_vars
 
 Subjects == {{StoreItself}, {ZoneItself}} \cup (SUBSET Endpoints \ {{}})
 
@@ -244,6 +250,12 @@ HistoryWithinLimit ==
           (e \in DOMAIN endpoints => endpoints'[e].history # endpoints[e].history) =>
           Len(endpoints'[e].history) <= historyLimit]_storeVars
 
+(* The store must not forget a name while an outside target is known to    *)
+(* hold an older generation of it.                                         *)
+TargetsGetDeletions ==
+    \A t \in DOMAIN held, e \in Endpoints \ DOMAIN endpoints :
+        HeldBy(t, e) \notin 1..highest[e] - 1
+
 -----------------------------------------------------------------------------
 (* The following properties are not promises.  Each one is false on        *)
 (* purpose, so that its counterexample shows that the model reaches the    *)
@@ -258,6 +270,11 @@ NothingRolledBack ==
 
 (* A retired endpoint is still in the store.                               *)
 NothingRetired == \A e \in DOMAIN endpoints : Answer(e) # NoAddress
+
+(* The store has forgotten a deleted name, and a plan that waits can still *)
+(* add it again.                                                           *)
+NoneForgottenBeforeItsReturn ==
+    \A e \in Endpoints \ DOMAIN endpoints, g \in Sealed : highest[e] > 0 => ~WantedAt(g, e)
 
 (* The content of a deleted plan is live.                                  *)
 NothingOutlivesItsPlan ==

@@ -107,6 +107,27 @@ DeleteAll(es, override) ==
 Transact(e, g, es) ==
     IF HasLive(e, g) THEN PutAll(es) ELSE DeleteAll(es, FALSE)
 
+(* A clean-up that also forgets all deleted names that nothing needs.      *)
+CleanUpDeleted(keep) ==
+    LET cleaned == Deletable(keep, 0) IN
+    /\ cleaned # {} \/ RunOut # {} \/ Forgettable(cleaned) # {}
+    /\ Deleted(cleaned)
+    /\ endpoints' = EndpointsWithout(Forgettable(cleaned))
+    /\ overrides' = [o \in DOMAIN overrides \ RunOut |-> overrides[o]]
+    /\ UNCHANGED <<lastGeneration, zone, frozen, limitVars, lastOverride, outerVars>>
+
+WhyNotCleanUpDeleted(keep) == {}
+
+(* When an operator switches the history off, the store forgets these      *)
+(* names too.                                                              *)
+SetHistoryLimitToZero ==
+    /\ zone.exists
+    /\ historyLimit' = 0
+    /\ endpoints' = IF historyLimit = 0 THEN endpoints ELSE EndpointsWithout(Forgettable({}))
+    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, guards, leaveVars, outerVars>>
+
+WhyNotSetHistoryLimitToZero == WhyNotSetHistoryLimit(0)
+
 DeleteEmptyZone == NothingAnswers /\ DeleteZone
 
 (* The store grants any number of overrides, but a model needs a bound.    *)
@@ -176,7 +197,11 @@ Freezing ==
 
 Guarding == \E s \in EndpointsAndZone, least \in 0..2 : SetGuards(s, least)
 
-Limiting == \E limit \in 0..HistoryLength : SetHistoryLimit(limit)
+Limiting ==
+    \/ \E limit \in 1..HistoryLength : SetHistoryLimit(limit)
+    \/ SetHistoryLimitToZero
+
+Forgetting == \E keep \in Keeps : CleanUpDeleted(keep)
 
 Overriding ==
     \/ \E at \in Scopes, uses \in 1..2 : GrantOverrideWithin(at, uses)
@@ -192,8 +217,8 @@ Overriding ==
 Transacting ==
     \E e \in Endpoints, g \in Generations, es \in SUBSET Endpoints \ {{}} : Transact(e, g, es)
 
-Spec          == StoreInit /\ [][Next \/ Transacting]_storeVars
-ClaimsSpec    == StoreInit /\ [][Next \/ Claiming]_storeVars
+Spec          == StoreInit /\ [][Next \/ Transacting \/ Forgetting]_storeVars
+ClaimsSpec    == StoreInit /\ [][Next \/ Claiming \/ Forgetting]_storeVars
 FreezeSpec    == StoreInit /\ [][Next \/ Freezing]_storeVars
 GuardsSpec    == StoreInit /\ [][Next \/ Guarding]_storeVars
 HistorySpec   == StoreInit /\ [][Next \/ Limiting]_storeVars

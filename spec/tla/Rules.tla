@@ -27,6 +27,16 @@ ASSUME Without \subseteq
       "window is kept", "window adds up", "undo passes", "single changes", "most decide",
       "zone planners", "one vote" }
     \cup
+    { "whole effect", "frozen count", "overtaken count", "steady whole",
+      "refusal is local", "roll-back is free", "budget adds up", "puts spend",
+      "fail-over is free", "pools verified", "widening counts",
+      "alias remembers", "spares go freely", "returns take back" }
+    \cup
+    { "drain needs role", "undrain needs role", "drain scope heeded",
+      "drain leaves one", "drain is no failure", "drains read again" }
+    \cup
+    { "sealed plans remember", "open plans remember" }
+    \cup
     { "late plans count", "open plans count", "sealed plans count" }
     \cup
     { "store is compared", "waiting plans count", "refusals retried",
@@ -46,7 +56,9 @@ ASSUME Without \subseteq
     { "all servers first", "this version", "signatures first", "past TTLs count",
       "key first", "old signatures end", "TTLs capped", "parent asked",
       "every parent server", "old DS ends", "longest DS TTL", "parent stays",
-      "DS gone first", "steady time counts" }
+      "DS gone first", "steady time counts", "unknown TTL is long", "DS fits",
+      "cancel goes back", "confirmation ends", "later TTLs count",
+      "algorithm signs first", "algorithm signs last" }
 
 \* An endpoint takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -144,6 +156,11 @@ NearerWins == "nearer wins" \notin Without
 
 \* An endpoint forgets what its zone's limit does not let it keep.
 HistoryLimited == "history limit" \notin Without
+
+\* The store keeps a deleted name while an older sealed plan names it, and while
+\* an older plan is open, because that plan may still add the name.
+SealedPlansRemember == "sealed plans remember" \notin Without
+OpenPlansRemember   == "open plans remember"   \notin Without
 
 -----------------------------------------------------------------------------
 (* Plans of differences *)
@@ -263,6 +280,64 @@ UndoPasses == "undo passes" \notin Without
 \* So may a change that replaces the only address of an endpoint.
 SingleChanges == "single changes" \notin Without
 
+\* The guard velocity remembers earlier removals at an alias too.
+AliasRemembers == "alias remembers" \notin Without
+
+\* In a fail-over, giving up a spare for a better address is no removal.
+SparesGoFreely == "spares go freely" \notin Without
+
+\* An address that returns in a fail-over takes back one of the latest removals.
+ReturnsTakeBack == "returns take back" \notin Without
+
+-----------------------------------------------------------------------------
+(* The guard of a whole zone *)
+
+\* The guard judges all that a plan has changed and would change, and not a slice.
+WholeEffect == "whole effect" \notin Without
+
+\* That includes frozen names, and names at which a fail-over overtook the plan.
+FrozenCount    == "frozen count"    \notin Without
+OvertakenCount == "overtaken count" \notin Without
+
+\* The names that a plan adds or deletes do not change its own share.
+SteadyWhole == "steady whole" \notin Without
+
+\* A refusal stops only the names that the guard judges, and no other zone.
+RefusalIsLocal == "refusal is local" \notin Without
+
+\* Neither a roll-back nor a fail-over counts.
+RollBackIsFree == "roll-back is free" \notin Without
+FailOverIsFree == "fail-over is free" \notin Without
+
+\* The store checks that a fail-over stays within the stored pools.
+PoolsVerified == "pools verified" \notin Without
+
+\* A plan that adds to the pools of a name changes that name.
+WideningCounts == "widening counts" \notin Without
+
+\* The budget adds up all changes within its window, including puts.
+BudgetAddsUp == "budget adds up" \notin Without
+PutsSpend    == "puts spend"     \notin Without
+
+-----------------------------------------------------------------------------
+(* Drains *)
+
+\* Only an operator of all names in its scope can begin or end a drain.
+DrainNeedsRole   == "drain needs role"   \notin Without
+UndrainNeedsRole == "undrain needs role" \notin Without
+
+\* A planner applies a drain only within its scope.
+DrainScopeHeeded == "drain scope heeded" \notin Without
+
+\* A planner ignores drains that would leave a name without an address.
+DrainLeavesOne == "drain leaves one" \notin Without
+
+\* A drain is not a failed check, so fail-open does not publish its addresses.
+DrainIsNoFailure == "drain is no failure" \notin Without
+
+\* A planner reads the drains again after it has allocated a generation.
+DrainsReadAgain == "drains read again" \notin Without
+
 -----------------------------------------------------------------------------
 (* Backends *)
 
@@ -354,6 +429,27 @@ ParentStays == "parent stays" \notin Without
 
 \* A zone stays signed until the parent has no DS.
 DsGoneFirst == "DS gone first" \notin Without
+
+\* If nobody has seen or stated the TTL of the DS, it counts as long.
+UnknownTtlIsLong == "unknown TTL is long" \notin Without
+
+\* No command removes the last key that fits a DS which the store knows of.
+DsFits == "DS fits" \notin Without
+
+\* A cancelled roll-over whose key was switched on rolls that key away again.
+CancelGoesBack == "cancel goes back" \notin Without
+
+\* A confirmation ends when the zone asks its parent for something else.
+ConfirmationEnds == "confirmation ends" \notin Without
+
+\* The wait for a compromised key's signatures covers TTLs that were raised meanwhile.
+LaterTtlsCount == "later TTLs count" \notin Without
+
+\* A key of a new algorithm is published when all cached records have its signatures.
+AlgorithmSignsFirst == "algorithm signs first" \notin Without
+
+\* The old algorithm signs the records until no cache has its keys.
+AlgorithmSignsLast == "algorithm signs last" \notin Without
 
 \* A wait counts only time that a leader has seen pass on its monotonic clock.
 SteadyTimeCounts == "steady time counts" \notin Without

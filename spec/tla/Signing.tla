@@ -9,12 +9,12 @@
 (* them.  A leader that crashes sends no report, or a late one.            *)
 (*                                                                         *)
 (* Assumed: the parent publishes what a CDS asks for, or falls back to a   *)
-(* key that is still there; and the leader sees a TTL or a fall-back       *)
-(* before the parent changes it.                                           *)
+(* key that is still there.  The leader sees a fall-back, and a TTL before *)
+(* the parent lowers it; it may never see a TTL that stays.  An operator   *)
+(* confirms and states only what is true and stays so, and unsigns at once *)
+(* only if the leader has seen every DS that can be in a cache.            *)
 (***************************************************************************)
 EXTENDS SigningSteps
-
-CONSTANT Unsigns    \* whether the operator also unsigns the zone
 
 VARIABLES
     ttl,          \* of the zone's records: now, and the longest so far
@@ -27,19 +27,21 @@ vars == <<zone, made, ttl, late, report, parent, cached>>
 
 \* The CDS is the set of keys that the parent should have; {0} asks for no change.
 Published(z) ==
-    [keys    |-> KeysOf(z.zsk) \cup KeysOf(z.ksk),
-     signers |-> KeysOf(z.ksk),
-     signer  |-> Active(z.zsk),
+    [keys    |-> KeysOf(z.zsk) \cup KeySigners(z) \cup (IF IsPublished(z.second) THEN {z.second.zsk} ELSE {}),
+     signers |-> KeySigners(z),
+     signer  |-> {Active(z.zsk), z.second.zsk} \ {0},
+     keyAlgorithms    |-> IF IsPublished(z.second) THEN {1, 2} ELSE {z.algorithm},
+     recordAlgorithms |-> IF z.second.phase # "none" THEN {1, 2} ELSE {z.algorithm},
      cds     |-> CASE z.stage = "signed" -> {Active(z.ksk)} [] z.stage = "ending" -> {} [] OTHER -> {0}]
 
 Served == [zone |-> Published(zone), ttl |-> ttl.now]
 
-\* An answer is <<kind, content, TTL>>.  Records are known by the key that signed them.
+\* An answer is <<kind, content, TTL>>.  Records are known by the keys that signed them.
 AnswersOf(server) ==
     LET z == server.zone
-        cut == z.signer # 0 /\ TtlsCapped /\ server.ttl > LongestTtl
-    IN  {<<"keys", <<z.keys, z.signers>>, KeyTtl>>,
-         <<"records", z.signer, IF cut THEN LongestTtl ELSE server.ttl>>}
+        cut == z.signer # {} /\ TtlsCapped /\ server.ttl > LongestTtl
+    IN  {<<"keys", <<z.keys, z.signers, z.keyAlgorithms>>, KeyTtl>>,
+         <<"records", <<z.signer, z.recordAlgorithms>>, IF cut THEN LongestTtl ELSE server.ttl>>}
 
 Answers == AnswersOf(Served) \cup AnswersOf(late)
     \cup {<<"ds", ds, parent.ttl>> : ds \in {parent.ds, parent.late} \ {{}}}
@@ -68,7 +70,30 @@ Resume == SetSigning(ttl.longest) /\ ByOperator
 Roll   == \E ksk \in BOOLEAN : RollKey(ksk) /\ ByOperator
 
 (* The operator starts to unsign the zone.                                 *)
-Unsign == Unsigns /\ UnsignZone /\ ByOperator
+Unsign == UnsignZone /\ ByOperator
+
+(* The operator shortens the roll-over of a compromised key.               *)
+Compromised == Hurry(ttl.longest) /\ ByOperator
+
+(* The operator starts to replace all keys.                                *)
+ChangeAlgorithm == \E oneKey \in BOOLEAN : RollAlgorithm(oneKey) /\ ByOperator
+
+(* The operator turns a roll-over back.                                    *)
+Cancel == \E ksk \in BOOLEAN : CancelRollover(ksk) /\ ByOperator
+
+(* The operator confirms what the parent's servers have.                   *)
+Confirm ==
+    /\ parent.ds = Awaited(zone) /\ parent.late = Awaited(zone)
+    /\ \E t \in {0, Max(DsTtls)} : ConfirmDs(t)
+    /\ ByOperator
+
+(* The operator removes all keys and signatures without waiting.           *)
+UnsignNow ==
+    /\ UnsignAtOnce
+    /\ \/ KnowsOfDs
+       \/ /\ \A a \in cached \cup Answers : a[1] # "ds"
+          /\ {Published(zone).cds, late.zone.cds} \subseteq {{0}, {}}
+    /\ ByOperator
 
 (* The TTL of the zone's records changes.                                  *)
 ChangeTtl ==
@@ -91,7 +116,7 @@ View == [all |-> parent.ds \cap parent.late, some |-> parent.ds \cup parent.late
 
 (* The store takes the next step of signing, if its waiting time is over.  *)
 Advance(asks) ==
-    /\ AdvanceSigning(report, IF asks THEN View ELSE NotAsked)
+    /\ AdvanceSigning(report, IF asks THEN View ELSE NotAsked, ttl.longest)
     /\ Outdates
     /\ parent' = [parent EXCEPT !.unseen = @ /\ ~asks]
     /\ UNCHANGED <<ttl, late>>
@@ -99,6 +124,7 @@ Advance(asks) ==
 
 ByParent(next) ==
     /\ next # parent
+    /\ ~zone.confirmed
     /\ parent' = next
     /\ UNCHANGED <<zone, made, ttl, late, report>>
     /\ Cache
@@ -109,13 +135,11 @@ HasSeenTtl == zone.dsTtl >= parent.ttl
 ParentFollows ==
     \E cds \in {Published(zone).cds, late.zone.cds} \ {{0}} :
         /\ ~parent.unseen
-        /\ parent.ds # {} => HasSeenTtl
         /\ ByParent([parent EXCEPT !.ds = cds])
 
 (* The parent's late server gets the current DS records.                   *)
 ParentCatchesUp ==
     /\ ~parent.unseen
-    /\ parent.late # {} => HasSeenTtl
     /\ ByParent([parent EXCEPT !.late = parent.ds])
 
 (* The parent lowers the TTL of the DS records.                            *)
@@ -150,6 +174,7 @@ Init ==
 
 Next ==
     \/ Sign \/ Resume \/ Roll \/ Unsign \/ ChangeTtl
+    \/ Compromised \/ ChangeAlgorithm \/ Cancel \/ Confirm \/ UnsignNow
     \/ CatchUp \/ Report \/ \E asks \in BOOLEAN : Advance(asks)
     \/ ParentFollows \/ ParentCatchesUp \/ ParentLowersTtl \/ ParentFallsBack
     \/ Tick \/ ClocksJump
@@ -160,10 +185,12 @@ Spec == Init /\ [][Next]_vars
 Held(answers, kind) == {a[2] : a \in {b \in answers : b[1] = kind}}
 
 (* A resolver that has a DS must be able to validate all keys and records  *)
-(* that it can get or have cached at the same time.                        *)
+(* that it can get or have cached at the same time.  It may demand a       *)
+(* signature of every algorithm among the keys (RFC 6781, section 4.1.4).  *)
 NeverBogus ==
     \A all \in {cached \cup Answers} : \A ds \in Held(all, "ds"), keys \in Held(all, "keys") :
-        ds \cap keys[2] # {} /\ Held(all, "records") \subseteq keys[1]
+        /\ ds \cap keys[2] # {}
+        /\ \A records \in Held(all, "records") : records[1] \cap keys[1] # {} /\ keys[3] \subseteq records[2]
 
 -----------------------------------------------------------------------------
 (* The following properties are not promises.  Each one is false on        *)
@@ -175,6 +202,9 @@ NoKskRolled == zone.ksk.key <= 1 \/ parent.ds # {zone.ksk.key} \/ zone.zsk.key #
 
 (* The zone-signing key has been replaced while the parent has a DS.       *)
 NoZskRolled == zone.zsk.key <= 2 \/ zone.ksk.key # 1 \/ parent.ds = {}
+
+(* All keys and the DS have been replaced by those of another algorithm.   *)
+NoAlgorithmRolled == zone.algorithm = 1 \/ zone.second # NoSecond \/ parent.ds # {zone.ksk.key}
 
 (* A zone that was signed is unsigned again.                               *)
 NeverUnsigned == made = 0 \/ zone.stage # "unsigned"

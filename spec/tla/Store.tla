@@ -322,6 +322,30 @@ CleanUp(keep, expired) ==
     /\ overrides' = [o \in DOMAIN overrides \ RunOut |-> overrides[o]]
     /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, lastOverride, outerVars>>
 
+(* The deleted names that the store may forget once the plans `cleaned`    *)
+(* are gone.  The fence of a forgotten name falls back to the floor of its *)
+(* zone, so no plan may be left that the name's own generation would have  *)
+(* stopped.  An outside target that holds or is getting an older           *)
+(* generation must still get the deletion.                                 *)
+Forgettable(cleaned) ==
+    {e \in DOMAIN endpoints :
+        LET deleted == endpoints[e].live.generation IN
+        /\ Answer(e) = NoAddress
+        /\ OpenPlansRemember => \A g \in Open \ cleaned : g > deleted
+        /\ SealedPlansRemember => \A g \in Sealed \ cleaned : e \in Covers(g) => g > deleted
+        /\ \A g \in Claimed : g >= deleted
+        /\ \A t \in DOMAIN held : HeldBy(t, e) \notin 1..deleted - 1}
+
+EndpointsWithout(es) == [e \in DOMAIN endpoints \ es |-> endpoints[e]]
+
+(* The store forgets some deleted names.  It does this as a part of        *)
+(* another command, such as a clean-up.                                    *)
+ForgetDeleted(es) ==
+    /\ es # {}
+    /\ es \subseteq Forgettable({})
+    /\ endpoints' = EndpointsWithout(es)
+    /\ UNCHANGED <<lastGeneration, plans, zone, frozen, limitVars, leaveVars, outerVars>>
+
 (* A caller gives up one plan, which may be open or sealed.                *)
 AbandonPlan(g) ==
     /\ g \in Open \cup Sealed

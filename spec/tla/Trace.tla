@@ -190,6 +190,7 @@ Act(row) ==
       [] row.do = "DeleteRecordSets" -> DeleteAll(row.es, FALSE)
       [] row.do = "DeleteRecordSetsBringing" -> DeleteRecordSetsBringing(row.e, row.o)
       [] row.do = "CleanUp"          -> CleanUp(row.keep, row.expired)
+      [] row.do = "ForgetDeleted"    -> ForgetDeleted(row.es)
       [] row.do = "AbandonPlan"      -> AbandonPlan(row.g)
       [] row.do = "ClaimEnactment"   -> ClaimEnactment(row.t, row.g)
       [] row.do = "ClaimExpires"     -> ClaimExpires(row.t, row.g)
@@ -224,6 +225,7 @@ WhyNot(row) ==
       [] row.do = "DeleteRecordSets" -> WhyNotDeleteAll(row.es, FALSE)
       [] row.do = "DeleteRecordSetsBringing" -> WhyNotDeleteRecordSetsBringing(row.e, row.o)
       [] row.do = "CleanUp"          -> WhyNotCleanUp(row.keep, row.expired)
+      [] row.do = "ForgetDeleted"    -> {}
       [] row.do = "AbandonPlan"      -> WhyNotAbandonPlan(row.g)
       [] row.do = "ClaimEnactment"   -> WhyNotClaimEnactment(row.t, row.g)
       [] row.do = "ClaimExpires"     -> WhyNotClaimExpires(row.t, row.g)
@@ -358,6 +360,12 @@ Explained(row) ==
              /\ UNCHANGED <<lastGeneration, endpoints, zone, frozen, limitVars, lastOverride,
                             outerVars>>
              /\ Misfits(row) = {} /\ UNCHANGED <<focus, views>>
+      [] row.do = "UsedAsLogged" ->
+             /\ overrides' = [o \in DOMAIN overrides |->
+                   IF o \in DOMAIN row.left THEN [overrides[o] EXCEPT !.uses = row.left[o]]
+                   ELSE overrides[o]]
+             /\ UNCHANGED <<liveVars, frozen, limitVars, lastOverride, outerVars, focus, views>>
+             /\ Misfits(row) = {}
       [] row.do = "ZoneIsMade"   -> ZoneIsMade /\ UNCHANGED <<focus, views>>
       [] row.do \in Beginnings   -> Begun(row)
       [] row.do = "Nothing"      ->
@@ -368,7 +376,7 @@ Explained(row) ==
 Evaluated(what, value) == PrintT("evaluated " \o what \o " " \o ToString(value))
 
 Bridges == {"Focus", "AsLogged", "ApexGoesLive", "ZoneIsMade", "Nothing",
-             "CleanedAsLogged"}
+             "CleanedAsLogged", "UsedAsLogged"}
 
 Tell(row) ==
     \/ /\ row.do \notin Bridges

@@ -43,5 +43,7 @@ make_package() { # distribution, architecture, sentence on Java, further line of
 }
 
 version=$3
+# Scripts find a package by a pattern, which must not match one of an earlier version.
+rm -f "$target"/holdfast_*.deb
 make_package holdfast all 'Needs Java 25.' 'Recommends: openjdk-25-jre-headless | temurin-25-jre | temurin-25-jdk'
 make_package with-java "$(dpkg --print-architecture)" 'Brings its own Java runtime.'

@@ -89,6 +89,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new BackendClient(calls);
   }
 
+  public DrainClient drains() {
+    return new DrainClient(calls);
+  }
+
   public PlannerClient planners() {
     return new PlannerClient(calls);
   }

@@ -1,5 +1,9 @@
 package dev.holdfast.client;
 
+import dev.holdfast.v1.CancelRolloverRequest;
+import dev.holdfast.v1.CancelRolloverResponse;
+import dev.holdfast.v1.ConfirmDsRequest;
+import dev.holdfast.v1.ConfirmDsResponse;
 import dev.holdfast.v1.ExportKeysRequest;
 import dev.holdfast.v1.ExportKeysResponse;
 import dev.holdfast.v1.GetSigningRequest;
@@ -28,6 +32,16 @@ public final class SigningClient {
 
   public RollKeyResponse roll(RollKeyRequest request) {
     return calls.change(SigningServiceGrpc.getRollKeyMethod(), request);
+  }
+
+  /// Turns a rollover back.
+  public CancelRolloverResponse cancelRollover(CancelRolloverRequest request) {
+    return calls.change(SigningServiceGrpc.getCancelRolloverMethod(), request);
+  }
+
+  /// States what the parent zone publishes, for nodes that cannot ask it.
+  public ConfirmDsResponse confirmDs(ConfirmDsRequest request) {
+    return calls.change(SigningServiceGrpc.getConfirmDsMethod(), request);
   }
 
   public UnsignZoneResponse unsign(UnsignZoneRequest request) {

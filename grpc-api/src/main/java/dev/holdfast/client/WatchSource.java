@@ -1,11 +1,14 @@
 package dev.holdfast.client;
 
 import dev.holdfast.v1.AuditServiceGrpc;
+import dev.holdfast.v1.DrainServiceGrpc;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.StreamAuditRequest;
 import dev.holdfast.v1.StreamAuditResponse;
+import dev.holdfast.v1.WatchDrainsRequest;
+import dev.holdfast.v1.WatchDrainsResponse;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -102,6 +105,40 @@ interface WatchSource<Q, E> {
     @Override
     public WatchPlansResponse joined(WatchPlansResponse earlier, WatchPlansResponse later) {
       throw new IllegalStateException("an event of plans is one message");
+    }
+  }
+
+  /// The ids of the drains in force. Each message has all of them, so there is no position.
+  final class OfDrains implements WatchSource<WatchDrainsRequest, WatchDrainsResponse> {
+
+    @Override
+    public MethodDescriptor<WatchDrainsRequest, WatchDrainsResponse> method() {
+      return DrainServiceGrpc.getWatchDrainsMethod();
+    }
+
+    @Override
+    public WatchDrainsRequest resumed(WatchDrainsRequest request, long revision) {
+      return request;
+    }
+
+    @Override
+    public long revision(WatchDrainsResponse event) {
+      return event.getRevision();
+    }
+
+    @Override
+    public boolean completesRevision(WatchDrainsResponse event) {
+      return true;
+    }
+
+    @Override
+    public boolean isContinued(WatchDrainsResponse event) {
+      return false;
+    }
+
+    @Override
+    public WatchDrainsResponse joined(WatchDrainsResponse earlier, WatchDrainsResponse later) {
+      throw new IllegalStateException("an event of drains is one message");
     }
   }
 

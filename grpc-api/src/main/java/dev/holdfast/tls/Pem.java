@@ -12,12 +12,16 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Reads certificates and private keys from PEM files.
 public final class Pem {
 
   private static final String KEY_BEGINS = "-----BEGIN PRIVATE KEY-----";
   private static final String CERTIFICATE_BEGINS = "-----BEGIN CERTIFICATE-----";
+
+  /// The three bytes of UTF-8's mark, as [#text] reads them.
+  private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
   private Pem() {}
 
@@ -56,7 +60,7 @@ public final class Pem {
 
   private static byte[] octets(Path file) {
     try {
-      return Files.readAllBytes(file);
+      return withoutPadding(Files.readAllBytes(file));
     } catch (NoSuchFileException missing) {
       throw new UnusableTlsException("there is no file " + file, missing);
     } catch (AccessDeniedException denied) {
@@ -65,6 +69,17 @@ public final class Pem {
       throw new UnusableTlsException(
           "%s cannot be read: %s".formatted(file, unreadable.getMessage()), unreadable);
     }
+  }
+
+  /// Removes what editors and terminals add: byte-order marks, also those of files that were
+  /// joined, and blanks around the lines.
+  private static byte[] withoutPadding(byte[] octets) {
+    return text(octets)
+        .replace(BYTE_ORDER_MARK, "")
+        .lines()
+        .map(String::strip)
+        .collect(Collectors.joining("\n", "", "\n"))
+        .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private static String text(byte[] octets) {

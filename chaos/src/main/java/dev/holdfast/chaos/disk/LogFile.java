@@ -8,8 +8,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 public record LogFile(Path path) {
 
   private static final int HEADER_OCTETS = 8;
+  private static final int SECTOR_OCTETS = 512;
 
   private static final Pattern FILE =
       Pattern.compile("log_(inprogress_(?<open>\\d+)|(?<closed>\\d+)-\\d+)");
@@ -87,6 +90,40 @@ public record LogFile(Path path) {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.allocate((int) octets), end - octets);
     }
+  }
+
+  /// Removes a random selection of the sectors of the last octets, and at least one. A disk may
+  /// store the sectors of a write in any order until its sync returns.
+  ///
+  /// @param octets more than 0
+  /// @return the number of octets that were removed
+  public long loseSectors(long octets, RandomGenerator chance) throws IOException {
+    int end = end();
+    List<Long> starts = new ArrayList<>();
+    for (long from = end - octets; from < end; from = nextSector(from)) {
+      starts.add(from);
+    }
+    long lost = 0;
+    int certain = chance.nextInt(starts.size());
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+      for (int i = 0; i < starts.size(); i++) {
+        if (i == certain || chance.nextBoolean()) {
+          long from = starts.get(i);
+          int length = (int) (Math.min(nextSector(from), end) - from);
+          lost += channel.write(ByteBuffer.allocate(length), from);
+        }
+      }
+    }
+    return lost;
+  }
+
+  private static long nextSector(long offset) {
+    return (offset / SECTOR_OCTETS + 1) * SECTOR_OCTETS;
+  }
+
+  /// The file with the index up to which the node has synced its log.
+  Path syncedMark() {
+    return path.resolveSibling("synced");
   }
 
   public void flip(int at) throws IOException {

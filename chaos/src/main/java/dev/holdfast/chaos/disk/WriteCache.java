@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /// Records what a running node has written and not synced, in the Raft log and the applied-index
 /// file, so that a power cut can remove it.
@@ -18,6 +19,7 @@ public final class WriteCache implements AutoCloseable {
   private final LogFile log;
   private final AppliedIndexFile mark;
   private final byte[] markBefore;
+  private final byte[] syncedMarkBefore;
   private final Path dataFolder;
   private final Path output;
   private final Strace strace;
@@ -26,12 +28,14 @@ public final class WriteCache implements AutoCloseable {
       LogFile log,
       AppliedIndexFile mark,
       byte[] markBefore,
+      byte[] syncedMarkBefore,
       Path dataFolder,
       Path output,
       Strace strace) {
     this.log = log;
     this.mark = mark;
     this.markBefore = markBefore;
+    this.syncedMarkBefore = syncedMarkBefore;
     this.dataFolder = dataFolder;
     this.output = output;
     this.strace = strace;
@@ -56,7 +60,8 @@ public final class WriteCache implements AutoCloseable {
                 "trace=write,pwrite64,fdatasync",
                 "-e",
                 "inject=fdatasync:delay_enter=%d".formatted(SYNC.toNanos() / 1000)));
-    return new WriteCache(log, mark, mark.read(), dataFolder, output, strace);
+    return new WriteCache(
+        log, mark, mark.read(), Files.readAllBytes(log.syncedMark()), dataFolder, output, strace);
   }
 
   /// Unsynced octets of the log.
@@ -64,22 +69,38 @@ public final class WriteCache implements AutoCloseable {
     return LogFile.unsynchronised(FileCall.of(log.path(), strace.lines()));
   }
 
-  /// Removes the unsynced data after the process has ended. If the node has begun a new log file
-  /// meanwhile, nothing of the log is removed, because its writes were not recorded.
+  /// Removes all unsynced data after the process has ended.
   ///
   /// @return octets of the log that were removed
   public long lose() throws IOException {
+    long octets = cutPower();
+    if (octets > 0) {
+      log.lose(octets);
+    }
+    return octets;
+  }
+
+  /// Like [#lose()], but the disk keeps a random selection of the log's unsynced sectors.
+  public long lose(RandomGenerator chance) throws IOException {
+    long octets = cutPower();
+    return octets > 0 ? log.loseSectors(octets, chance) : 0;
+  }
+
+  /// Takes the two marks back, and returns the unsynced octets of the log. If the node has begun a
+  /// new log file meanwhile, the log counts as synced, because its writes were not recorded.
+  private long cutPower() throws IOException {
     strace.close();
     List<String> lines = strace.lines();
     Files.delete(output);
     Optional<byte[]> synced = AppliedIndexFile.synchronised(FileCall.of(mark.path(), lines));
     mark.write(synced.orElse(markBefore));
+    // The node never syncs this file, and a start would apply the log up to the entry in it.
+    Files.deleteIfExists(dataFolder.resolve("applying"));
     if (!LogFile.of(dataFolder).equals(log)) {
       return 0;
     }
-    long octets = LogFile.unsynchronised(FileCall.of(log.path(), lines));
-    log.lose(octets);
-    return octets;
+    Files.write(log.syncedMark(), syncedMarkBefore);
+    return LogFile.unsynchronised(FileCall.of(log.path(), lines));
   }
 
   /// Stops recording; the node continues.

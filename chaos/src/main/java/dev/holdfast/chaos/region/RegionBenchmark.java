@@ -39,9 +39,10 @@ public final class RegionBenchmark {
 
   private RegionBenchmark() {}
 
+  /// @param drained the number of names in the comparison of a drain with a plan; 0 leaves it out
   /// @param progress receives a line at each step
   /// @throws ClusterException if the cluster does not start or stay complete
-  public static RegionReport run(RegionOptions options, Consumer<String> progress)
+  public static RegionReport run(RegionOptions options, int drained, Consumer<String> progress)
       throws IOException, InterruptedException {
     progress.accept("starting three nodes");
     try (Cluster cluster = Cluster.start(cluster());
@@ -62,7 +63,12 @@ public final class RegionBenchmark {
         progress.accept("measuring for %d s".formatted(options.duration().toSeconds()));
         RegionTimes times = load.run(options.duration());
         alive.run();
-        return load.report(times, memory(cluster.nodes(), planners, enactors));
+        RegionReport report = load.report(times, memory(cluster.nodes(), planners, enactors));
+        if (drained == 0) {
+          return report;
+        }
+        progress.accept("draining an address of %,d names".formatted(drained));
+        return report.with(RegionDrain.measure(client, plans, drained, alive));
       }
     }
   }

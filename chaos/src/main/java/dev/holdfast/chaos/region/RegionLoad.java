@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -214,7 +215,8 @@ public final class RegionLoad implements AutoCloseable {
     if (!checks.haveAllAnswered()) {
       problems.add("a node never answered");
     }
-    return new RegionReport(options, times.micros(), memory, answers, mistaken.size(), problems);
+    return new RegionReport(
+        options, times.micros(), memory, answers, mistaken.size(), problems, Optional.empty());
   }
 
   @Override

@@ -84,6 +84,13 @@ public record RegionOptions(
     }
   }
 
+  /// Checks the number of names in the comparison of a drain with a plan.
+  ///
+  /// @throws IllegalArgumentException with a message for the user
+  public static void checkDrained(int names) {
+    within("drained", names, 0, MOST_ENDPOINTS);
+  }
+
   /// How many endpoints a deployment changes by default.
   public static int tenth(int endpoints) {
     return Math.max(1, endpoints / PARTS);

@@ -3,10 +3,12 @@ package dev.holdfast.chaos.region;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.holdfast.chaos.measure.Table;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
@@ -16,13 +18,15 @@ import org.HdrHistogram.Histogram;
 /// @param memory for each program, the most resident memory of one of its processes, in bytes
 /// @param mistaken the number of pools in which health checks found working backends down
 /// @param problems wrong answers, and changes that did not become live
+/// @param drain the comparison of a drain with a plan, if it was made
 public record RegionReport(
     RegionOptions options,
     Map<Measured, Histogram> micros,
     Map<String, Long> memory,
     AnswerChecks.Result answers,
     int mistaken,
-    List<String> problems) {
+    List<String> problems,
+    Optional<RegionDrain.Times> drain) {
 
   private static final int MOST_PROBLEMS = 20;
 
@@ -30,6 +34,11 @@ public record RegionReport(
     micros = Map.copyOf(micros);
     memory = Map.copyOf(memory);
     problems = List.copyOf(problems);
+  }
+
+  RegionReport with(RegionDrain.Times times) {
+    return new RegionReport(
+        options, micros, memory, answers, mistaken, problems, Optional.of(times));
   }
 
   public boolean passed() {
@@ -63,6 +72,17 @@ public record RegionReport(
               time(times.getValueAtPercentile(50)),
               time(times.getValueAtPercentile(99))));
     }
+    drain.ifPresent(times -> {
+      text.append(
+          row(
+              "afterwards, a drain of an address of %,d names, from the call to all nodes"
+                  .formatted(times.names()),
+              times.drains()));
+      text.append(
+          row(
+              "a plan of %,d names beside it, from submit to all nodes".formatted(times.names()),
+              times.plans()));
+    });
     new TreeMap<>(memory)
         .forEach((program, bytes) ->
             text.append(
@@ -90,6 +110,21 @@ public record RegionReport(
     return text.toString();
   }
 
+  private static String row(String what, List<Duration> times) {
+    Histogram micros = histogram(times);
+    return Table.row(
+        what,
+        Integer.toString(times.size()),
+        time(micros.getValueAtPercentile(50)),
+        time(micros.getValueAtPercentile(99)));
+  }
+
+  private static Histogram histogram(List<Duration> times) {
+    Histogram micros = new Histogram(3);
+    times.forEach(time -> micros.recordValue(time.toNanos() / 1000));
+    return micros;
+  }
+
   private static String time(long micros) {
     return micros < 1_000_000
         ? String.format(Locale.ROOT, "%.0f ms", micros / 1e3)
@@ -108,6 +143,11 @@ public record RegionReport(
     for (Measured measured : Measured.values()) {
       json.add(measured.key(), json(micros.get(measured)));
     }
+    drain.ifPresent(times -> {
+      json.addProperty("drained", times.names());
+      json.add("drain", json(histogram(times.drains())));
+      json.add("plan_beside_drain", json(histogram(times.plans())));
+    });
     JsonObject octets = new JsonObject();
     memory.forEach(octets::addProperty);
     json.add("memory_bytes", octets);

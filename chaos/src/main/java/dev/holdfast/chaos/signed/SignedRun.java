@@ -7,9 +7,13 @@ import dev.holdfast.chaos.report.Check;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.v1.ConfirmDsRequest;
+import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.ParentServers;
 import dev.holdfast.v1.SignZoneRequest;
+import dev.holdfast.v1.Signing;
 import dev.holdfast.v1.SigningSettings;
+import dev.holdfast.v1.SigningStage;
 import dev.holdfast.v1.UnsignZoneRequest;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -18,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,6 +47,9 @@ public final class SignedRun implements AutoCloseable {
 
   /// For the first DS, if faults have delayed it to the end.
   private static final java.time.Duration FIRST_DS = java.time.Duration.ofSeconds(90);
+
+  /// For the end of signing, which waits for the TTL of the DS.
+  private static final java.time.Duration UNSIGNING = java.time.Duration.ofMinutes(3);
 
   private final Cluster cluster;
   private final String zone;
@@ -134,10 +142,8 @@ public final class SignedRun implements AutoCloseable {
       Thread.sleep(PAUSE);
     }
     close();
-    try (HoldfastClient client = cluster.client("signer")) {
-      client.signing().unsign(UnsignZoneRequest.newBuilder().setZone(zone).setAtOnce(true).build());
-    }
     List<String> against = new ArrayList<>(validator.findings());
+    unsign().ifPresent(against::add);
     readers.stream()
         .filter(reader -> reader.state() == Future.State.FAILED)
         .forEach(reader -> against.add("a reader failed: " + reader.exceptionNow()));
@@ -151,6 +157,38 @@ public final class SignedRun implements AutoCloseable {
         "Every signature is valid, and fits all keys and DS records that a resolver can hold.",
         counts,
         against);
+  }
+
+  /// The parent has stopped, so the run confirms that the DS is gone. It repeats that, because a
+  /// last answer of the parent may still arrive and end the confirmation.
+  ///
+  /// @return the fault, if the zone stays signed
+  private Optional<String> unsign() throws InterruptedException {
+    long deadline = System.nanoTime() + UNSIGNING.toNanos();
+    try (HoldfastClient client = cluster.client("signer")) {
+      Signing signing =
+          client
+              .signing()
+              .unsign(UnsignZoneRequest.newBuilder().setZone(zone).setDsTtl(seconds(1)).build())
+              .getSigning();
+      while (signing.getStage() != SigningStage.SIGNING_STAGE_UNSIGNED) {
+        if (System.nanoTime() > deadline) {
+          return Optional.of("the zone stays signed after 'zone unsign': " + signing.getProblem());
+        }
+        if (!signing.getParent().getConfirmed()) {
+          client
+              .signing()
+              .confirmDs(ConfirmDsRequest.newBuilder().setZone(zone).setGone(true).build());
+        }
+        Thread.sleep(PAUSE);
+        signing =
+            client
+                .signing()
+                .read(GetSigningRequest.newBuilder().setZone(zone).build())
+                .getSigning();
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

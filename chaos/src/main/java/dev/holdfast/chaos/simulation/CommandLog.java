@@ -70,8 +70,11 @@ final class CommandLog implements CommandListener {
       case Outcome.PlanSealed _ -> tally.count(CoverageGoal.PLAN_SEALED);
       case Outcome.PlanEnacted enacted when enacted.enacted() > 0 ->
           tally.count(CoverageGoal.PLAN_ENACTED);
-      case Outcome.CleanedUp cleaned ->
-          tally.count(CoverageGoal.PLAN_CLEANED, cleaned.cleaned().size());
+      case Outcome.CleanedUp cleaned -> {
+        tally.count(CoverageGoal.PLAN_CLEANED, cleaned.cleaned().size());
+        tally.count(CoverageGoal.NAME_FORGOTTEN, Math.toIntExact(cleaned.forgotten()));
+      }
+      case Outcome.Drained _ -> tally.count(CoverageGoal.BACKEND_DRAINED);
       case Outcome.RolledBack _ -> tally.count(CoverageGoal.ROLLED_BACK);
       case Outcome.ZoneDeleted _ -> tally.count(CoverageGoal.ZONE_DELETED);
       case Outcome _ -> {}

@@ -62,7 +62,7 @@ final class Run {
             rules,
             SimulatedNames.all(),
             tally,
-            List.of(new CommandLog(story, tally), sources.judge()));
+            List.of(new CommandLog(story, tally), sources.judge(), sources::carriedOut));
     SeededRandom size = chance.fork("cluster");
     this.cluster =
         new Cluster(

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,7 +141,7 @@ class DiskFaultsIT {
     follower.start();
   }
 
-  /// All three disks lose their unsynced data at the same moment.
+  /// All three disks lose some of their unsynced sectors at the same moment.
   @Test
   void aPowerCutOfAllNodesLosesNoAcknowledgedWrite() throws Exception {
     List<WriteCache> caches = new ArrayList<>();
@@ -152,7 +153,7 @@ class DiskFaultsIT {
       ledger.awaitProgress();
       cluster.nodes().parallelStream().forEach(NodeProcess::kill);
       for (WriteCache cache : caches) {
-        lost += cache.lose();
+        lost += cache.lose(new Random(1));
       }
     } finally {
       caches.forEach(WriteCache::close);

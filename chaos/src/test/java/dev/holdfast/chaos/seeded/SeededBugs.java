@@ -137,9 +137,13 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/GuardCheck.java",
-                    "this.now = now;",
-                    "this.now = Instant.now();"))),
+                    PROTOCOL + "protocol/CountedRemovals.java",
+                    "within(limit.window(), state.clock())",
+                    "within(limit.window(), java.time.Instant.now())"),
+                edit(
+                    PROTOCOL + "protocol/CountedRemovals.java",
+                    "get().window(), state.clock())",
+                    "get().window(), java.time.Instant.now())"))),
         new SeededBug(
             "an fsync is skipped",
             "a power cut under load",

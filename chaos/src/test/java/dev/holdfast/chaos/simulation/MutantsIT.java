@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("part-6")
 class MutantsIT {
 
-  private static final long SEEDS = 200;
+  /// The search stops at the first seed that finds the bug. Any change of the product can move that
+  /// seed, so the limit is far above what the rarest bug needs.
+  private static final long SEEDS = 1_000;
 
   static List<Mutation> mutations() {
     return Stream.of(Mutations.all(), FoundFaults.all(), PlannerBugs.all())

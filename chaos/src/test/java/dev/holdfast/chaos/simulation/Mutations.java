@@ -79,13 +79,26 @@ final class Mutations {
                 "if (freeze.isPresent()) {",
                 "if (freeze.isPresent() && mode == Command.Mode.ATOMIC) {")),
         Mutation.of(
-                "velocity counts each change by itself",
-                List.of("velocity holds"),
-                edit(
-                    PROTOCOL + "protocol/GuardCheck.java",
-                    ": endpoint.get().removals().within(limit.get().window(), now);",
-                    ": 0;"))
-            .from(198),
+            "velocity counts each change by itself",
+            List.of("velocity holds"),
+            edit(
+                PROTOCOL + "protocol/CountedRemovals.java",
+                "of(name).within(limit.window(), state.clock())",
+                "0")),
+        Mutation.of(
+            "a budget that forgets earlier changes",
+            List.of("the zone guard holds"),
+            edit(
+                PROTOCOL + "guard/MaxEndpointsChanged.java",
+                "if (spent + endpoints <= allowed) {",
+                "if (endpoints <= allowed) {")),
+        Mutation.of(
+            "deleted names forgotten although late plans have them",
+            List.of("forward only"),
+            edit(
+                PROTOCOL + "protocol/DeletedNames.java",
+                "!isNeeded(zone, it.getKey(), it.getValue())",
+                "it != null")),
         Mutation.of(
             "an atomic change carried out in part",
             List.of("whole plans", "never empty"),

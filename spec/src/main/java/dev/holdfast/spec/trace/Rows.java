@@ -66,7 +66,7 @@ final class Rows {
     });
   }
 
-  private static Row step(Event event, String action) {
+  static Row step(Event event, String action) {
     return new Row(event.number(), action).withFlag("step", true).withFlag("beside", false);
   }
 
@@ -132,7 +132,7 @@ final class Rows {
     }
   }
 
-  private static String left(Event event) {
+  static String left(Event event) {
     return Tla.function(event.usesLeft(), Object::toString, Object::toString);
   }
 

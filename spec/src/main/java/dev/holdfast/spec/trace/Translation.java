@@ -72,8 +72,26 @@ final class Translation {
       rows.addNothing(event, "a repeated request, answered again");
     } else {
       addFirst(event);
+      forgetDeleted(event);
     }
     rows.known.lastGeneration = event.lastGeneration();
+  }
+
+  /// The store forgets deleted names as a part of other commands.
+  private void forgetDeleted(Event event) {
+    if (!event.after().has("forgotten")) {
+      return;
+    }
+    List<Integer> forgotten = rows.numbers(event.after().texts("forgotten"));
+    for (String zone : rows.zonesOf(forgotten)) {
+      rows.focusOnZones(event, Set.of(zone));
+      rows.made.add(
+          Rows.step(event, "ForgetDeleted")
+              .with("last", event.lastGeneration())
+              .withSet(
+                  "es",
+                  forgotten.stream().filter(e -> rows.endpoints.zone(e).equals(zone)).toList()));
+    }
   }
 
   /// The record has the effects of a transaction, but not its comparisons and requested writes.
@@ -89,6 +107,12 @@ final class Translation {
   private void changeKeys(Event event) {
     if (event.lastGeneration() > rows.known.lastGeneration) {
       rows.addAsLogged(event, "a change of keys and records, followed as it was recorded");
+    } else if (!event.usesLeft().isEmpty()) {
+      rows.made.add(
+          new Row(event.number(), "UsedAsLogged")
+              .with("last", event.lastGeneration())
+              .with("left", Rows.left(event))
+              .beyond("a change of keys that used an override"));
     } else {
       rows.addNothing(event, "keys, which Signing.tla is about");
     }
@@ -102,6 +126,7 @@ final class Translation {
       case "Transact" -> transact(event);
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
+      case "Drain", "Undrain" -> rows.addNothing(event, "drains, which Drains.tla is about");
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->
           rows.addNothing(event, "the reports of planners, which change no answer");

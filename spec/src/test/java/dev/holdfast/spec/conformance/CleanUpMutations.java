@@ -11,6 +11,20 @@ final class CleanUpMutations {
 
   static List<Mutation> all() {
     return List.of(
+        Mutation.of(
+            "a name forgotten while an older sealed plan has it",
+            "CleanUpDeleted",
+            edit(
+                "protocol/DeletedNames.java",
+                "plan.generation() <= generation && plan.contents().covers(name)",
+                "plan.generation() == generation && plan.contents().covers(name)")),
+        Mutation.of(
+            "a name forgotten while an older plan is open",
+            "CleanUpDeleted",
+            edit(
+                "protocol/DeletedNames.java",
+                "return oldestUnknown < generation",
+                "return oldestUnknown < 0")),
         Mutation.ofHistory(
             "clean-up that spares what is live or in a history",
             "CleanUp",

@@ -23,8 +23,8 @@ final class GuardMutations {
             "",
             edit(
                 "protocol/LiveWriter.java",
-                "judge.refusals(written)",
-                "judge.refusals(written.isEmpty() ? written :"
+                "check.refusals(written)",
+                "check.refusals(written.isEmpty() ? written :"
                     + " ChangesByOwner.of(written.all().iterator().next()))")),
         Mutation.in(
             Mutation.GUARDS,

@@ -3,6 +3,7 @@ package dev.holdfast.spec.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.spec.conformance.machine.Counterparts;
 import dev.holdfast.spec.conformance.machine.JavaMachine;
 import dev.holdfast.testing.mutation.ChangedClasses;
 import dev.holdfast.testing.mutation.SelectiveClassLoader;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.Map;
 import org.pcollections.TreePMap;
 
 /// The state machine, compiled from a changed source, and loaded in a class loader of its own
@@ -58,6 +60,17 @@ final class Mutant implements AutoCloseable {
       Class<?> type = loader.loadClass(JavaMachine.class.getName());
       assertThat(type).as("the machine under change").isNotEqualTo(JavaMachine.class);
       return (Machine) type.getConstructor(Bounds.class).newInstance(bounds);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot make the changed machine", e);
+    }
+  }
+
+  Counterpart<?> counterpart(String module, Map<String, Object> constants) {
+    try {
+      Class<?> type = loader.loadClass(Counterparts.class.getName());
+      assertThat(type).as("the machine under change").isNotEqualTo(Counterparts.class);
+      return (Counterpart<?>)
+          type.getMethod("of", String.class, Map.class).invoke(null, module, constants);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot make the changed machine", e);
     }

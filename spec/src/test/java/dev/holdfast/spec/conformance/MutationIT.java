@@ -54,6 +54,24 @@ class MutationIT {
     }
   }
 
+  @TestFactory
+  Stream<DynamicTest> findsEveryMutationOfTheSmallerModules() {
+    return ModuleMutations.all().stream()
+        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
+  }
+
+  private void findsInModule(Mutation mutation) throws IOException {
+    String module = ModuleComparison.module(mutation.model());
+    try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
+      Optional<String> difference =
+          ModuleComparison.of(mutation.model(), constants -> mutant.counterpart(module, constants))
+              .difference();
+
+      assertThat(difference).as("a difference because of: %s", mutation).isPresent();
+      assertThat(difference.get()).containsPattern("(?m)^" + mutation.command() + ".*\\Rspec:");
+    }
+  }
+
   @Test
   void reportsTheShortestPathToADisagreement() throws IOException {
     try (Mutant mutant = Mutant.of(FenceMutations.NO_FENCE, folder)) {

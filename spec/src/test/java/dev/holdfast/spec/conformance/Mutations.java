@@ -8,6 +8,11 @@ final class Mutations {
 
   private Mutations() {}
 
+  /// These bugs and those of [ModuleMutations].
+  static List<Mutation> ofAllModules() {
+    return Stream.concat(all().stream(), ModuleMutations.all().stream()).toList();
+  }
+
   static List<Mutation> all() {
     return Stream.of(
             FenceMutations.all(),

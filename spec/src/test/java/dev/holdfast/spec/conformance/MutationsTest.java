@@ -12,7 +12,7 @@ class MutationsTest {
 
   @Test
   void everyMutationFitsTheSource() throws IOException {
-    for (Mutation mutation : Mutations.all()) {
+    for (Mutation mutation : Mutations.ofAllModules()) {
       assertThat(ChangedClasses.sources(mutation.edits())).as(mutation.name()).isNotEmpty();
     }
   }

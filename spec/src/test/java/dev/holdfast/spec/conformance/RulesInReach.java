@@ -38,6 +38,9 @@ final class RulesInReach {
           // Reports of planners are in spec/tla/Planners.tla.
           Rule.TOO_MANY_PLANNER_REPORTS,
           Rule.NO_SUCH_PLANNER,
+          // Drains are in spec/tla/Drains.tla, which ModuleComparisonIT compares.
+          Rule.NO_SUCH_DRAIN,
+          Rule.TOO_MANY_DRAINS,
           // Roles and tokens are in spec/tla/Access.tla, which AccessEqualityTest compares.
           Rule.NOT_PERMITTED,
           Rule.ENABLER_NOT_ADMIN,
@@ -55,7 +58,8 @@ final class RulesInReach {
           Rule.REQUEST_ID_REUSED,
           Rule.REQUEST_FORGOTTEN);
 
-  /// One counting guard stands for all of them.
+  /// One counting guard stands for those that judge one change of one endpoint.
+  /// [ModuleComparisonIT] compares `velocity` and `max-endpoints-changed`.
   private static final Set<String> GUARDS = Set.of(NeverEmpty.RULE, MinAddresses.RULE);
 
   private RulesInReach() {}

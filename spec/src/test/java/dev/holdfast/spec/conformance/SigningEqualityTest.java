@@ -26,6 +26,9 @@ import dev.holdfast.signing.Stage;
 import dev.holdfast.signing.SteadyTime;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -34,9 +37,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tlc2.tool.Action;
@@ -70,6 +75,7 @@ class SigningEqualityTest {
           List.of());
 
   private Tool tool;
+  private String configuration;
   private boolean oneKey;
 
   private record Node(TLCState spec, State machine, Instant now) {
@@ -85,7 +91,26 @@ class SigningEqualityTest {
 
   @ParameterizedTest
   @CsvSource({"SigningSteps,false,4,2000", "SigningSteps_one_key,true,2,500"})
-  void specAndMachineTakeTheSameSteps(String model, boolean oneKey, int keys, int leastStates) {
+  void specAndMachineTakeTheSameSteps(String model, boolean oneKey, int keys, int leastStates)
+      throws IOException {
+    compare(model, oneKey, keys, leastStates);
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "SigningSteps_cancel,false,3,100",
+    "SigningSteps_cancel_one_key,true,2,100",
+    "SigningSteps_confirm,true,1,50",
+    "SigningSteps_algorithm,true,3,100"
+  })
+  void theyAlsoAgreeOnStepsByHand(String model, boolean oneKey, int keys, int leastStates)
+      throws IOException {
+    compare(model, oneKey, keys, leastStates);
+  }
+
+  private void compare(String model, boolean oneKey, int keys, int leastStates) throws IOException {
+    this.configuration = Files.readString(Path.of("models", model + ".cfg"));
     this.tool = load(model);
     this.oneKey = oneKey;
     Set<String> compared = new HashSet<>();
@@ -98,10 +123,11 @@ class SigningEqualityTest {
           Node after = step(node, action, next.elementAt(0));
           String specified = text(variable(after.spec(), "zone"));
           assertThat(text(after)).as(() -> action + " at " + node.spec()).isEqualTo(specified);
-          if (compared.add(specified + after.made())) {
+          if (compared.add(
+              specified + after.made() + TlcValues.field(variable(after.spec(), "zone"), "seen"))) {
             open.add(after);
           }
-        } else if (isRoll(action) && node.made() < keys && (!oneKey || truth(action, "ksk"))) {
+        } else if (mustBeRefused(action, keys - node.made())) {
           assertThat(apply(node, change(node, action)).reply().outcome())
               .as(() -> action + " at " + node.spec())
               .isInstanceOf(Outcome.Refused.class);
@@ -111,8 +137,19 @@ class SigningEqualityTest {
     assertThat(compared).hasSizeGreaterThan(leastStates);
   }
 
-  private static boolean isRoll(Action action) {
-    return action.getName().toString().equals("RollKey");
+  /// Whether a rule is the reason that the model has no step, and not one of its bounds.
+  private boolean mustBeRefused(Action action, int keysLeft) {
+    return switch (action.getName().toString()) {
+      case "RollKey" -> has("roll") && keysLeft > 0 && (!oneKey || truth(action, "ksk"));
+      case "RollAlgorithm" -> has("algorithm") && keysLeft >= (truth(action, "oneKey") ? 1 : 2);
+      case "CancelRollover" -> has("cancel");
+      case "UnsignAtOnce" -> has("now");
+      default -> false;
+    };
+  }
+
+  private boolean has(String command) {
+    return configuration.contains('"' + command + '"');
   }
 
   private Node start() {
@@ -144,18 +181,38 @@ class SigningEqualityTest {
         yield new KeyChange.SignZone(
             APEX, POLICY, next, zsk, false, List.of(), node.now(), List.of());
       }
-      case "SetSigning" -> new KeyChange.SetSigning(APEX, POLICY, Optional.empty());
+      case "SetSigning" ->
+          new KeyChange.SetSigning(APEX, node.signing().orElseThrow().policy(), Optional.empty());
       case "RollKey" ->
           new KeyChange.RollKey(
               APEX, truth(action, "ksk") ? next : key(Dnskey.ZSK, node.made() + 1));
       case "UnsignZone" -> new KeyChange.UnsignZone(APEX, false);
+      case "UnsignAtOnce" -> new KeyChange.UnsignZone(APEX, true);
+      case "Hurry" ->
+          new KeyChange.RollKey(APEX, oneKey ? next : key(Dnskey.ZSK, node.made() + 1), true);
+      case "RollAlgorithm" ->
+          new KeyChange.RollAlgorithm(
+              APEX, next, truth(action, "oneKey") ? next : key(Dnskey.ZSK, node.made() + 2));
+      case "CancelRollover" -> new KeyChange.CancelRollover(APEX, truth(action, "ksk"));
+      case "ConfirmDs" -> {
+        Signing signing = node.signing().orElseThrow();
+        yield new KeyChange.ConfirmDs(
+            APEX,
+            signing.stage().kind() == Stage.Kind.ENDING
+                ? OptionalInt.empty()
+                : OptionalInt.of(signing.ksk().active().dnskey().tag()),
+            Optional.of(TlcValues.number(argument(action, "ttl")))
+                .filter(ttl -> ttl > 0)
+                .map(ttl -> Duration.ofSeconds((long) ttl * TICK)));
+      }
       case "AdvanceSigning" ->
           new KeyChange.AdvanceSigning(
               APEX,
               node.now(),
               new SteadyTime(Instant.EPOCH, node.now()),
               node.signing().orElseThrow().version(),
-              new KeySteps.Observation(truth(action, "everywhere"), view(argument(action, "view"))),
+              new KeySteps.Observation(
+                  truth(action, "everywhere"), view(argument(action, "answered"))),
               List.of(),
               "");
       default -> throw new IllegalStateException("no command for " + action);
@@ -182,12 +239,14 @@ class SigningEqualityTest {
     String stage = TlcValues.name(TlcValues.field(zone, "stage"));
     Function<IValue, String> role =
         it ->
-            "%d %d %b %d"
+            "%d %d %b %d %d"
                 .formatted(
                     number(it, "key"),
                     number(it, "next"),
                     TlcValues.truth(TlcValues.field(it, "switched")),
-                    number(it, "age"));
+                    number(it, "age"),
+                    number(it, "ttl"));
+    IValue second = TlcValues.field(zone, "second");
     return stage.equals("unsigned")
         ? stage
         : List.of(
@@ -195,6 +254,14 @@ class SigningEqualityTest {
                 number(zone, "age"),
                 stage.equals("starting") ? number(zone, "earlierTtl") : 0,
                 number(zone, "dsTtl"),
+                number(zone, "stated"),
+                TlcValues.truth(TlcValues.field(zone, "confirmed")),
+                "%s %d %d %d"
+                    .formatted(
+                        TlcValues.name(TlcValues.field(second, "phase")),
+                        number(second, "ksk"),
+                        number(second, "zsk"),
+                        number(second, "age")),
                 role.apply(TlcValues.field(zone, "zsk")),
                 role.apply(TlcValues.field(zone, "ksk")))
             .toString();
@@ -209,6 +276,18 @@ class SigningEqualityTest {
                   age(stage.seenAt(), node),
                   stage.kind() == Stage.Kind.STARTING ? stage.earlierTtl().toSeconds() / TICK : 0,
                   signing.parent().map(ParentView::ttlSeconds).orElse(0) / TICK,
+                  signing.policy().dsTtl().orElse(Duration.ZERO).toSeconds() / TICK,
+                  signing.parent().filter(ParentView::confirmed).isPresent(),
+                  signing
+                      .algorithmRollover()
+                      .map(it ->
+                          "%s %d %d %d"
+                              .formatted(
+                                  it.phase().name().toLowerCase(Locale.ROOT),
+                                  number(it.ksk()),
+                                  number(it.zsk()),
+                                  age(it.seenAt(), node)))
+                      .orElse("none 0 0 -1"),
                   text(signing.zsk(), node),
                   text(signing.ksk(), node))
               .toString();
@@ -218,12 +297,13 @@ class SigningEqualityTest {
 
   private static String text(KeyRole role, Node node) {
     Optional<KeyRole.Rollover> rollover = role.rollover();
-    return "%d %d %b %d"
+    return "%d %d %b %d %d"
         .formatted(
             number(role.key()),
             rollover.map(it -> number(it.next())).orElse(0),
             rollover.filter(KeyRole.Rollover::switched).isPresent(),
-            age(rollover.flatMap(KeyRole.Rollover::seenAt), node));
+            age(rollover.flatMap(KeyRole.Rollover::seenAt), node),
+            rollover.flatMap(KeyRole.Rollover::recordTtl).orElse(Duration.ZERO).toSeconds() / TICK);
   }
 
   private static long age(Optional<Instant> seenAt, Node node) {

@@ -37,7 +37,8 @@ class SpecToCodeTest {
   @Test
   void everyActionIsOneCommandOrTimePassing() throws IOException {
     List<String> actions = new ArrayList<>(SpecToCode.commands());
-    assertThat(map.modules()).containsOnlyKeys("Access", "Backends", "Planners", "SigningSteps");
+    assertThat(map.modules())
+        .containsOnlyKeys("Access", "Backends", "Drains", "Planners", "SigningSteps");
     for (String module : map.modules().keySet()) {
       String spec = read(Path.of("tla", module + ".tla"));
       assertThat(map.modules().get(module))
@@ -84,7 +85,7 @@ class SpecToCodeTest {
 
   @Test
   void everythingNamedInTheMapExists() throws IOException {
-    List<String> mutations = Mutations.all().stream().map(Mutation::name).toList();
+    List<String> mutations = Mutations.ofAllModules().stream().map(Mutation::name).toList();
     for (SpecToCodeMap.Rule rule : map.rules().values()) {
       assertThat(SpecToCode.commands()).containsAll(rule.commands());
       assertThat(mutations).containsAll(rule.mutations());

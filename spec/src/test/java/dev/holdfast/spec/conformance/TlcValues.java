@@ -1,10 +1,14 @@
 package dev.holdfast.spec.conformance;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
@@ -49,6 +53,26 @@ final class TlcValues {
       case ModelValue _ -> name(value);
       case Enumerable _ -> set(value, TlcValues::name);
       default -> function(value, TlcValues::name, TlcValues::number);
+    };
+  }
+
+  /// Any value, in the form that [Counterpart] describes.
+  static Object plain(IValue value) {
+    return switch (value) {
+      case IntValue number -> number.val;
+      case BoolValue truth -> truth.val;
+      case StringValue _, ModelValue _ -> name(value);
+      case Enumerable _ ->
+          Arrays.stream(members(value)).map(TlcValues::plain).collect(Collectors.toSet());
+      default -> {
+        FcnRcdValue pairs = (FcnRcdValue) ((Value) value).toFcnRcd();
+        Value[] domain = pairs.getDomainAsValues();
+        Map<Object, Object> function = new HashMap<>();
+        for (int i = 0; i < domain.length; i++) {
+          function.put(plain(domain[i]), plain(pairs.values[i]));
+        }
+        yield function;
+      }
     };
   }
 

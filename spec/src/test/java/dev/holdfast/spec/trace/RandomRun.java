@@ -1,6 +1,8 @@
 package dev.holdfast.spec.trace;
 
+import dev.holdfast.access.Scope;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Network;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Limit;
@@ -62,11 +64,52 @@ final class RandomRun {
     recorder.begin(index, state);
     for (int i = 0; i < commands; i++) {
       now = now.plus(Duration.ofSeconds(random.nextInt(60)));
-      Request request = Request.of("by chance", next());
-      Step step = Protocol.apply(state, request, now);
-      recorder.record(++index, request, state, step);
-      state = step.state();
+      record(recorder, next());
     }
+  }
+
+  private void record(Recorder recorder, Command command) {
+    Request request = Request.of("by chance", command);
+    Step step = Protocol.apply(state, request, now);
+    recorder.record(++index, request, state, step);
+    state = step.state();
+  }
+
+  /// Records a drain and the deletion of two names. Clean-up then forgets `www.eu.example.`, and
+  /// keeps `api.eu.example.`, because an older plan has that name.
+  void recordDrainAndForgetting(Recorder recorder) {
+    recorder.begin(index, state);
+    List<DomainName> names = NAMES.subList(1, 3);
+    RecordSet address = address();
+    record(
+        recorder,
+        new Command.CreateZone(ZONES.getFirst(), SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
+    record(
+        recorder,
+        new Command.Drain(
+            List.of(Network.of("192.0.2.0/24")), List.of(Scope.STORE), Optional.empty()));
+    record(recorder, new Command.Undrain(state.revision()));
+    record(recorder, new Command.OpenPlan());
+    long plan = state.lastGeneration();
+    Command.Desired late = new Command.Desired(names.getFirst(), RecordSets.of(address));
+    record(recorder, new Command.StageRecordSets(plan, 0, List.of(late)));
+    record(
+        recorder,
+        new Command.SealPlan(plan, state.plans().find(plan).orElseThrow().digest(), 1, 1));
+    record(
+        recorder, new Command.GrantOverride(List.of("never-empty"), names, Duration.ofHours(1), 2));
+    for (DomainName name : names) {
+      record(
+          recorder,
+          new Command.PutRecordSets(List.of(new Command.Put(name, address)), List.of(), List.of()));
+      record(
+          recorder,
+          new Command.DeleteRecordSets(
+              List.of(new Command.Deletion(name, Optional.empty())),
+              List.of(),
+              List.of(state.lastOverride())));
+    }
+    record(recorder, new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
   }
 
   private Command next() {

@@ -106,6 +106,22 @@ class TraceIT {
   }
 
   @Test
+  void explainsForgettingOnlyIfNoPlanCanReviveTheName() throws Exception {
+    Path trace = folder.resolve("forgetting");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
+      new RandomRun(SEED).recordDrainAndForgetting(recorder);
+    }
+    TraceReport report = TraceCheck.check(trace);
+    assertThat(report.accepted()).as(report.text()).isTrue();
+
+    String text = Files.readString(trace);
+    assertThat(text).contains("\"forgotten\":[\"www.eu.example.\"]");
+    Files.writeString(trace, text.replace("\"forgotten\":[\"www", "\"forgotten\":[\"api"));
+    assertThat(TraceCheck.check(trace).unexplained().orElseThrow().action()).isEqualTo("CleanUp");
+  }
+
+  @Test
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = folder.resolve("large");
     try (Recorder recorder =

@@ -17,12 +17,15 @@ import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.v1.AllowedNetworks;
+import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListFreezesRequest;
+import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
+import dev.holdfast.v1.UndrainRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -375,6 +378,28 @@ class ConsoleIT {
   }
 
   @Test
+  void showsADrainWithItsReasonAsText() {
+    DrainRequest request =
+        DrainRequest.newBuilder()
+            .setHeader(RequestHeader.newBuilder().setReason("<b>power</b> work"))
+            .addNetworks("203.0.113.0/24")
+            .build();
+    try (HoldfastClient client = cluster.client("ada")) {
+      long id = client.drains().drain(request).getDrain().getId();
+      try {
+        for (String view : List.of("", "pools")) {
+          try (Page page = open(view)) {
+            assertThat(region(page, "Drained")).containsText("203.0.113.0/24");
+            assertThat(region(page, "Drained")).containsText("<b>power</b> work");
+          }
+        }
+      } finally {
+        client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
+      }
+    }
+  }
+
+  @Test
   void showsTheNameOfTheProduct() {
     try (Page page = open("drift")) {
       assertThat(page.locator("header")).containsText("Holdfast");
@@ -384,6 +409,7 @@ class ConsoleIT {
   @ParameterizedTest
   @CsvSource({
     "'', ListFreezes, Frozen",
+    "'', ListDrains, Drained",
     "'', ListPlans, Waiting plans",
     "'', ListTargets, Late enactors",
     "'', StreamAudit, Refused in the last hour",

@@ -198,6 +198,7 @@ class BackupCommandIT {
   /// Configurations of three nodes, their data beside them.
   private static List<Path> configs(String cluster) throws IOException {
     Path in = Files.createDirectories(folder.resolve("cluster-" + cluster));
+    Files.writeString(in.resolve("secret"), Files.readString(secretFile()));
     StringBuilder members = new StringBuilder();
     for (String node : List.of("n1", "n2", "n3")) {
       members.append(
@@ -209,10 +210,14 @@ class BackupCommandIT {
       files.add(
           Files.writeString(
               in.resolve(node + ".yaml"),
-              "cluster: %s\nnode: %s\ndata: data-%s\nreplication: {free_space_min: 64MiB}\nmembers:\n%s"
+              "cluster: %s\nnode: %s\ndata: data-%s\nsecret_file: secret\nreplication: {free_space_min: 64MiB}\nmembers:\n%s"
                   .formatted(cluster, node, node, members)));
     }
     return files;
+  }
+
+  private static Path secretFile() {
+    return LiveNodes.cluster().nodes().getFirst().secretFile();
   }
 
   private static String free() {

@@ -2,6 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.Formats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -71,7 +72,10 @@ class CommandLineTest {
   void theVersionIsThatOfTheBuild() {
     Cli run = Cli.run("--version");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).matches("holdfast [0-9]+\\.[0-9]+\\.[0-9]+.*\\R");
+    assertThat(run.out())
+        .matches(
+            "holdfast [0-9]+\\.[0-9]+\\.[0-9]+\\S* \\(commit ([0-9a-f]{8,}(-dirty)?|unknown), format %d\\)\\R"
+                .formatted(Formats.NEWEST));
   }
 
   @Test

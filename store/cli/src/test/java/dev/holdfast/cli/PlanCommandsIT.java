@@ -55,6 +55,78 @@ class PlanCommandsIT {
   }
 
   @Test
+  void aRepositoryOfOctodnsIsComparedAndMovedOver() throws IOException {
+    String made = "made." + zone;
+    Files.writeString(folder.resolve(made + "yaml"), "www: {type: CNAME, value: web.example}");
+    Path configuration =
+        Files.writeString(
+            folder.resolve("config.yaml"),
+            """
+            providers:
+              files: {class: octodns.provider.yaml.YamlProvider, directory: ., default_ttl: 600}
+            zones: {'*': {lenient: true, sources: [files]}}
+            """);
+    String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", folder.toString()};
+
+    Cli before = LiveNodes.done(diff);
+    assertThat(before.lines()).contains("  + 600 CNAME web.example.");
+    assertThat(before.err()).contains("The store has no zone " + made);
+
+    Cli submit =
+        LiveNodes.done(
+            "plan",
+            "submit",
+            configuration.toString(),
+            "--octodns-root",
+            folder.toString(),
+            "--create-zones",
+            "ns1.test.",
+            "--enact");
+    assertThat(submit.err()).contains("Zone %s was created.".formatted(made));
+    assertThat(LiveNodes.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
+    assertThat(LiveNodes.done(diff).out())
+        .contains("would change 0 endpoints, and are live already at 1");
+  }
+
+  @Test
+  void aFileChangesNoNameOfAZoneWithinItsOwn() throws IOException {
+    LiveNodes.done("zone", "create", "sub." + zone, "--name-server", "ns1.test.");
+    LiveNodes.done("records", "put", "api.sub." + zone, "60", "A", "192.0.2.1");
+    plan("api.sub: {type: A, value: 192.0.2.2}");
+
+    Cli submit =
+        LiveNodes.done("plan", "submit", folder.toString(), "--enact", "--default-ttl", "7");
+
+    assertThat(submit.err()).contains("never answered");
+    assertThat(LiveNodes.done("records", "get", "api.sub." + zone).out()).contains("192.0.2.1");
+    assertThat(LiveNodes.done("records", "get", "api.sub.%s@%1$s".formatted(zone)).out())
+        .containsPattern("7\\s.*A\\s+192.0.2.2");
+  }
+
+  @Test
+  void bothSidesOfACutNeedTheInnerZone() throws IOException {
+    plan("sub: {type: NS, value: ns.example.}");
+    Files.writeString(folder.resolve("sub." + zone + "yaml"), "'': {type: TXT, value: text}");
+
+    Cli submit = LiveNodes.run("plan", "submit", folder.toString());
+
+    assertThat(submit.exitCode()).isEqualTo(1);
+    assertThat(submit.err()).contains("sub." + zone, "--create-zones");
+  }
+
+  @Test
+  void anAliasGetsTheAddressesOfItsTargetOrAWarning() throws IOException {
+    plan(
+        "web: {type: A, value: 192.0.2.1}\n'': {type: ALIAS, ttl: 60, value: web.%s}\nout: {type: ALIAS, ttl: 60, value: cdn.invalid.}"
+            .formatted(zone));
+
+    Cli diff = LiveNodes.done("plan", "diff", folder.toString());
+
+    assertThat(diff.lines()).contains("  + 60 A 192.0.2.1");
+    assertThat(diff.err()).contains("cdn.invalid.");
+  }
+
+  @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");
@@ -209,9 +281,9 @@ class PlanCommandsIT {
 
   @Test
   void aPlanForTheApexKeepsNameServersAndPrintsRemarks() throws IOException {
-    Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {lenient: true}}");
+    Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {azuredns: {}}}");
     Cli run = LiveNodes.done("plan", "submit", folder.toString(), "--enact");
-    assertThat(run.err()).contains(file + ":1: ''.octodns.lenient: ", "has no effect here");
+    assertThat(run.err()).contains(file + ":1: ''.octodns.azuredns: ", "has no effect here");
     assertThat(LiveNodes.done("records", "get", zone).out()).contains("192.0.2.1", "ns1.test.");
   }
 

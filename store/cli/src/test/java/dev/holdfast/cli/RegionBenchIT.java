@@ -35,7 +35,9 @@ class RegionBenchIT {
     JsonObject report = JsonParser.parseString(run.out()).getAsJsonObject();
     assertThat(report.get("passed").getAsBoolean()).isTrue();
     assertThat(report.get("answers").getAsLong()).isGreaterThan(1000);
-    for (String change : List.of("backend_down", "changed_line", "deployment", "put")) {
+    for (String change :
+        List.of(
+            "backend_down", "changed_line", "deployment", "put", "drain", "plan_beside_drain")) {
       assertThat(report.getAsJsonObject(change).get("count").getAsLong()).as(change).isPositive();
     }
     assertThat(report.getAsJsonObject("memory_bytes").keySet())
@@ -49,6 +51,7 @@ class RegionBenchIT {
     assertInvalid("--checks is 295. It must be 300 to 250000.", "--checks", "295");
     assertInvalid("--checks is 301. It must be a multiple of 5", "--checks", "301");
     assertInvalid("--changed is 0. It must be 1 to 10000.", "--changed", "0");
+    assertInvalid("--drained is 1000001. It must be 0 to 1000000.", "--drained=1000001");
     assertInvalid("--failures is 601. It must be 1 to 600.", "--failures", "601");
     assertInvalid("--duration is 0 s. It must be greater than 0", "--duration", "0s");
     assertInvalid(

@@ -6,20 +6,41 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.dns.SecondaryServer;
+import dev.holdfast.testing.dns.Unbound;
+import dev.holdfast.v1.GetSigningRequest;
+import dev.holdfast.v1.Signing;
+import dev.holdfast.v1.SigningStage;
+import dev.holdfast.v1.ZoneKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
 
 /// Keys come from BIND and Knot and go there, and are stored only encrypted. Needs their tools.
 @Tag("long")
@@ -29,6 +50,23 @@ class SigningKeysIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TEXT =
       "$ORIGIN %s\n$TTL 60\n@ SOA ns host 1 1 1 600 60\n@ NS ns\nns A 127.0.0.1\nwww A %s\n";
+
+  private static final String SHORT_TEXT =
+      "$ORIGIN %s\n$TTL 2\n@ SOA ns host 1 1 1 600 2\n@ NS ns.example.\nwww A 192.0.2.1\n";
+  private static final String KNOT =
+      """
+      policy:
+        - id: quick
+          dnskey-ttl: 2
+          %s
+      zone:
+        - domain: %s
+          file: %s
+          acl: here
+          zonefile-sync: -1
+          dnssec-signing: on
+          dnssec-policy: quick
+      """;
 
   private static Cluster cluster;
 
@@ -60,14 +98,18 @@ class SigningKeysIT {
     String signed =
         done("zone", "sign", zone, "--ksk", file(ksk + ".private"), "--zsk", file(zsk + ".private"))
             .out();
-    assertThat(signed).contains(ds);
+    assertThat(signed).contains(ds, "secondaries get NSEC3");
     assertThat(importSigned(zone, "192.0.2.2", false).err())
         .contains("are left out; the nodes sign");
     done("records", "put", "new." + zone, "60", "A", "192.0.2.3");
     awaitValidated(ksk, zone, "new." + zone);
-    assertThat(done("zone", "export", zone).out()).contains("192.0.2.2").doesNotContain("RRSIG");
+    assertThat(done("zone", "export", zone).out())
+        .contains("192.0.2.2", "; The nodes sign this zone")
+        .doesNotContain("RRSIG");
 
     done("zone", "export-keys", zone, file("out"));
+    assertThat(done("audit").lines())
+        .anyMatch(it -> it.contains("ExportKeys") && it.contains(zone));
     tool("dnssec-signzone -q -S -K out -o %s -f again zone".formatted(zone));
     assertThat(tool("dnssec-dsfromkey -2 -f again " + zone).strip()).isEqualTo(ds);
     tool("keymgr -D kasp %s import-bind out/%s.private".formatted(zone, ksk));
@@ -148,6 +190,181 @@ class SigningKeysIT {
     assertNoFileHas(zone, tsig.replaceFirst("(?s).*secret \"([^\"]*)\".*", "$1"));
   }
 
+  /// The procedures "If you have the private keys" and "Change the algorithm" of the manual.
+  @Test
+  void anRsaZoneOfKnotMovesInAndRollsToEcdsaWhileAResolverValidatesIt() throws Exception {
+    String parent = create("example.");
+    String zone = "rsa.example.";
+    done("zone", "sign", parent, "--keys=1");
+    Path anchor =
+        Files.writeString(
+            folder.resolve("anchor"),
+            parent + " DNSKEY " + signing(parent).getKeys(0).getDnskey() + "\n");
+    Files.createDirectories(folder.resolve("knot"));
+    String keymgr = "keymgr -D knot/keys " + zone;
+    String ksk = tool(keymgr + " generate algorithm=8 size=2048 ksk=yes").strip();
+    String zsk = tool(keymgr + " generate algorithm=8 size=2048 ksk=no").strip();
+    String ds = tool(keymgr + " ds").lines().findFirst().orElseThrow().replaceFirst(".* DS ", "");
+    done("records", "put", zone, "2", "NS", "ns.example.");
+    done("records", "put", zone, "2", "DS", ds);
+    InetSocketAddress node = cluster.nodes().getFirst().dnsAddress();
+
+    try (SecondaryServer knot = knot(zone, "manual: on\n    algorithm: rsasha256")) {
+      CompletableFuture<Cli> follower = follow(zone, knot);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> dig(cluster.nodes().getFirst(), "www." + zone).contains("RRSIG\tA 8"));
+      try (Unbound resolver = Unbound.before(node, node, zone, anchor, folder.resolve("unbound"))) {
+        await()
+            .atMost(TIMEOUT)
+            .ignoreExceptions()
+            .until(() -> isValidated(resolver, "www." + zone));
+        Cli signed =
+            done(
+                "zone",
+                "sign",
+                zone,
+                "--ksk",
+                file("knot/keys/keys/" + ksk + ".pem"),
+                "--zsk",
+                file("knot/keys/keys/" + zsk + ".pem"),
+                "--validity=1m",
+                "--propagation=0s",
+                "--nxdomain");
+        assertThat(signed.out()).containsIgnoringCase(ds).contains("take-over", "the SOA's expire");
+        takeOver(zone, knot, follower);
+        validateUntil(resolver, zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_SIGNED);
+
+        done("freeze", "--zone", parent, "--reason=test");
+        done("zone", "roll", zone, "--algorithm=13");
+        validateUntil(resolver, zone, it -> it.getProblem().contains("is frozen"));
+        done("unfreeze", "--zone", parent, "--reason=test");
+
+        assertThat(validateUntil(resolver, zone, it -> it.getKeysCount() == 2).getKeysList())
+            .allMatch(key -> key.getAlgorithm() == 13);
+        assertThat(run("zone", "unsign", zone, "--now").err()).contains("resolvers would reject");
+        assertThat(resolver.log()).doesNotContain("validation failure");
+      }
+    }
+  }
+
+  @Test
+  void theNodesPublishTheNewKeyOfAFollowedSigner() throws Exception {
+    String zone = "followed.test.";
+    try (SecondaryServer knot = knot(zone, "propagation-delay: 1")) {
+      CompletableFuture<Cli> follower = follow(zone, knot);
+      assertThat(done("zone", "sign", zone, "--shared").out()).contains(zone + " IN CDS ");
+      List<String> before = dnskeys(signing(zone));
+
+      tool("knotc -b -c knot/config zone-key-rollover %s zsk".formatted(zone));
+
+      until(zone, it -> !before.containsAll(dnskeys(it)));
+      takeOver(zone, knot, follower);
+    }
+  }
+
+  @Test
+  void anOperatorAnswersForAParentThatTheNodesCannotAsk() throws Exception {
+    String zone = "by-hand.test.";
+    Files.writeString(folder.resolve("zone"), SHORT_TEXT.formatted(zone));
+    done("zone", "import", file("zone"));
+    done("zone", "sign", zone, "--keys=1", "--validity=1m", "--propagation=0s");
+    Signing first = until(zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_SIGNED);
+    done("zone", "roll", zone, "--ksk", "--compromised");
+    until(zone, it -> !it.getDs().equals(first.getDs()));
+
+    assertThat(done("zone", "roll", zone, "--cancel").out())
+        .contains(first.getDs(), "counts as 2 days");
+    assertThat(run("zone", "confirm-ds", zone, "--gone").err())
+        .contains("asks its parent for the DS of key");
+    done("zone", "confirm-ds", zone, "--published=" + first.getKeys(0).getTag(), "--ds-ttl=2s");
+    assertThat(until(zone, it -> it.getKeysCount() == 1).getDs()).isEqualTo(first.getDs());
+
+    done("zone", "unsign", zone);
+    done("zone", "confirm-ds", zone, "--gone");
+    until(zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_UNSIGNED);
+  }
+
+  private static List<String> dnskeys(Signing signing) {
+    return signing.getKeysList().stream().map(ZoneKey::getDnskey).toList();
+  }
+
+  /// Knot as the primary and signer of `zone`.
+  private SecondaryServer knot(String zone, String policy) throws Exception {
+    Path text = Files.writeString(folder.resolve("knot.zone"), SHORT_TEXT.formatted(zone));
+    int port = FreePorts.next();
+    SecondaryServer knot =
+        SecondaryServer.start(
+            SecondaryServer.Kind.KNOT,
+            folder.resolve("knot"),
+            port,
+            KNOT.formatted(policy, zone, text));
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(() ->
+            tool("dig +dnssec @127.0.0.1 -p %d %s SOA".formatted(port, zone)).contains("RRSIG"));
+    return knot;
+  }
+
+  private static CompletableFuture<Cli> follow(String zone, SecondaryServer primary) {
+    CompletableFuture<Cli> follower =
+        CompletableFuture.supplyAsync(
+            () -> run("zone", "follow", zone, "--from", address(primary)),
+            Thread::startVirtualThread);
+    await().atMost(TIMEOUT).until(() -> done("freezes").out().contains(zone));
+    return follower;
+  }
+
+  private static void takeOver(
+      String zone, SecondaryServer primary, CompletableFuture<Cli> follower) throws Exception {
+    done("zone", "take-over", zone, "--from", address(primary));
+    assertThat(follower.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).exitCode()).isZero();
+  }
+
+  private static String address(SecondaryServer server) {
+    return "127.0.0.1:" + server.address().getPort();
+  }
+
+  private static Signing validateUntil(
+      Unbound resolver, String zone, Predicate<Signing> condition) {
+    return until(
+        zone,
+        signing -> {
+          assertThat(List.of("www." + zone, "missing." + zone))
+              .allMatch(it -> isValidated(resolver, it));
+          return condition.test(signing);
+        });
+  }
+
+  private static boolean isValidated(Unbound resolver, String name) {
+    Message query =
+        Message.newQuery(Record.newRecord(Name.fromConstantString(name), Type.A, DClass.IN));
+    query.getHeader().setFlag(Flags.AD);
+    try {
+      return new SimpleResolver(resolver.address()).send(query).getHeader().getFlag(Flags.AD);
+    } catch (IOException silent) {
+      throw new UncheckedIOException(silent);
+    }
+  }
+
+  private static Signing until(String zone, Predicate<Signing> condition) {
+    return await()
+        .atMost(Duration.ofMinutes(4))
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> signing(zone), condition);
+  }
+
+  private static Signing signing(String zone) {
+    try (HoldfastClient client = cluster.client("ada")) {
+      return client
+          .signing()
+          .read(GetSigningRequest.newBuilder().setZone(zone).build())
+          .getSigning();
+    }
+  }
+
   private void assertNoFileHas(String zone, String tsig) throws Exception {
     done("backup", "save", file("backup"));
     Path exported = Path.of(done("zone", "export-keys", zone, file("out")).lines().getFirst());
@@ -206,7 +423,10 @@ class SigningKeysIT {
   }
 
   private static Cli run(String... arguments) {
-    return Cli.at(cluster, arguments);
+    // The first request to a node that has just started is slow on a busy machine.
+    return Cli.at(
+        cluster,
+        Stream.concat(Stream.of(arguments), Stream.of("--timeout=1m")).toArray(String[]::new));
   }
 
   private static Cli done(String... arguments) {

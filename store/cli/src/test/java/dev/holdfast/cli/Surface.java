@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -84,6 +85,25 @@ final class Surface {
         .flatMap(line -> Stream.of(line.split("\\|")[1].split(",")))
         .map(name -> name.strip().replace("`", ""))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /// The environment variables that the commands and the launcher read. Those of a node follow from
+  /// its configuration keys.
+  static SortedSet<String> variables(Path tree) throws IOException {
+    Pattern read = Pattern.compile("(?:\"|\\$\\{)(HOLDFAST_[A-Z_]*[A-Z])");
+    SortedSet<String> names = new TreeSet<>();
+    for (String place :
+        List.of(
+            "store/commands/src/main/java",
+            "store/cli/src/main/distribution/bin",
+            ".mvn/find-jdk.sh")) {
+      try (Stream<Path> files = Files.walk(tree.resolve(place))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          read.matcher(Files.readString(file)).results().forEach(it -> names.add(it.group(1)));
+        }
+      }
+    }
+    return names;
   }
 
   private void addFile(FileDescriptor file) {

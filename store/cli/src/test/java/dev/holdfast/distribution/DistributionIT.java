@@ -107,6 +107,8 @@ class DistributionIT {
         .isDirectoryContaining("glob:**/holdfast.aot")
         .isDirectoryContaining("glob:**/commands.aot");
     assertThat(originOfMain(unpacked)).isEqualTo("shared objects file");
+    assertRunsOnTheSimplestProcessor(unpacked);
+
     var copy = Files.move(unpacked, elsewhere.resolve("moved"));
     assertThat(originOfMain(copy)).isEqualTo("shared objects file");
     try (var jars = Files.list(copy.resolve("lib"))) {
@@ -182,6 +184,31 @@ class DistributionIT {
 
   private static String name(Class<?> command) {
     return command.getAnnotation(CommandLine.Command.class).name();
+  }
+
+  /// Packages ship the cache of the machine that has built them. QEMU emulates a processor that has
+  /// only the instructions of all processors of its kind.
+  private void assertRunsOnTheSimplestProcessor(Path distribution) throws Exception {
+    var jdk = Path.of(System.getProperty("java.home"));
+    var emulator =
+        System.getProperty("os.arch").equals("amd64")
+            ? "qemu-x86_64 -cpu qemu64"
+            : "qemu-aarch64 -cpu cortex-a53";
+    // The launcher prefers a runtime in the folder "java".
+    var java = Files.createDirectories(distribution.resolve("java/bin")).resolve("java");
+    Files.writeString(
+        java, "#!/bin/sh\nulimit -c 0\nexec %s '%s/bin/java' \"$@\"\n".formatted(emulator, jdk));
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+
+    var run =
+        Script.at(distribution.resolve("bin/holdfast"))
+            .in(elsewhere)
+            .with("HOLDFAST_JAVA_OPTIONS", "-Xmx256m -XX:AOTMode=on")
+            .run("config", "keys");
+
+    assertThat(run.exitCode()).as("%s%s", run.out(), run.err()).isZero();
+    assertThat(run.out()).contains("dns.threads");
+    Files.delete(java);
   }
 
   /// With options for a JVM, the launcher starts one for help and version too.

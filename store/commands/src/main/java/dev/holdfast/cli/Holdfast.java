@@ -12,6 +12,9 @@ import dev.holdfast.cli.certs.CertCommands;
 import dev.holdfast.cli.cluster.CleanUp;
 import dev.holdfast.cli.cluster.Status;
 import dev.holdfast.cli.config.ConfigCommands;
+import dev.holdfast.cli.drain.EndDrain;
+import dev.holdfast.cli.drain.ListDrains;
+import dev.holdfast.cli.drain.StartDrain;
 import dev.holdfast.cli.drift.ShowDrift;
 import dev.holdfast.cli.freeze.Freeze;
 import dev.holdfast.cli.freeze.ListFreezes;
@@ -62,6 +65,9 @@ final class Holdfast {
           Freeze.class,
           Unfreeze.class,
           ListFreezes.class,
+          StartDrain.class,
+          EndDrain.class,
+          ListDrains.class,
           TargetCommands.class,
           ShowHealth.class,
           ShowDrift.class,

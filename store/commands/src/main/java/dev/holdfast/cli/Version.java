@@ -1,18 +1,18 @@
 package dev.holdfast.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import static dev.holdfast.server.Version.COMMIT;
+import static dev.holdfast.server.Version.TEXT;
+
+import dev.holdfast.protocol.Formats;
 import picocli.CommandLine.IVersionProvider;
 
-/// The version of this software, as the build has written it.
+/// The line that `--version` prints: the release, its commit, and the newest format that it reads.
 final class Version implements IVersionProvider {
 
   @Override
-  public String[] getVersion() throws IOException {
-    try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
-      String version = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-      return new String[] {"holdfast " + version};
-    }
+  public String[] getVersion() {
+    return new String[] {
+      "holdfast %s (commit %s, format %d)".formatted(TEXT, COMMIT, Formats.NEWEST)
+    };
   }
 }

@@ -40,14 +40,21 @@ public record BackendReports(TreePMap<String, PlannerReport> byPlanner) {
   }
 
   /// The results for one check that count at `now`, by planner.
+  ///
+  /// Early releases store a report under the planner's name alone. After an upgrade, the same
+  /// planner reports under its name and its caller, and its earlier result must not outvote the new
+  /// one.
   public SortedMap<String, CheckResult> results(String check, Instant now) {
-    SortedMap<String, CheckResult> results = new TreeMap<>();
+    TreeMap<String, CheckResult> results = new TreeMap<>();
     byPlanner.forEach((planner, report) -> {
       CheckResult result = report.results().get(check);
       if (result != null && !report.isExpired(now)) {
         results.put(planner, result);
       }
     });
+    results
+        .keySet()
+        .removeIf(key -> Reporter.isAlsoKnownWithCaller(key, results.navigableKeySet()));
     return results;
   }
 

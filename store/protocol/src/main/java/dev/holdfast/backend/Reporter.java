@@ -1,5 +1,7 @@
 package dev.holdfast.backend;
 
+import java.util.NavigableSet;
+
 /// Who reports backends: a planner, and the caller that runs it. Two callers may give their
 /// planners the same name and do not replace each other's reports.
 ///
@@ -11,9 +13,21 @@ public record Reporter(String planner, String caller) {
   /// The text under which the store keeps the report: `planner-1 (ada)`. It divides at the first
   /// parenthesis, so the planner's own ones become brackets.
   public String key() {
-    return caller.isEmpty()
-        ? planner
-        : planner.replace('(', '[').replace(')', ']') + BEFORE_CALLER + caller + ")";
+    return caller.isEmpty() ? planner : beforeCaller(planner) + caller + ")";
+  }
+
+  private static String beforeCaller(String planner) {
+    return planner.replace('(', '[').replace(')', ']') + BEFORE_CALLER;
+  }
+
+  /// Whether `key` is a planner's name without a caller, and `keys` has that planner with one.
+  static boolean isAlsoKnownWithCaller(String key, NavigableSet<String> keys) {
+    if (key.endsWith(")")) {
+      return false;
+    }
+    String prefix = beforeCaller(key);
+    String next = keys.ceiling(prefix);
+    return next != null && next.startsWith(prefix);
   }
 
   public static Reporter of(String key) {

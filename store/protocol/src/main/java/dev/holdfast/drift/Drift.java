@@ -17,12 +17,14 @@ public record Drift(Cause cause, String detail) {
     NEWER_FILES,
     /// Some backends of the name have not been checked yet.
     HEALTH_UNKNOWN,
-    /// Guards do not allow the removal of all unhealthy addresses yet.
+    /// Guards do not allow the removal of all unhealthy, drained or former addresses yet.
     REMOVAL_LIMITED,
     /// The entry in the file cannot stand beside the live record sets that it keeps.
     FILE_ERROR,
     /// The store does not accept a plan for the name.
-    NOT_PROPOSED
+    NOT_PROPOSED,
+    /// The target of the name's ALIAS cannot be resolved, so its live addresses stay.
+    LOOKUP_FAILED
   }
 
   public Drift {

@@ -6,18 +6,25 @@ import java.util.Optional;
 /// One owner name's live contents and the contents before them, newest first.
 ///
 /// An endpoint whose contents are empty has been retired. It stays in its zone, because its
-/// generation must outlive its records: a late plan is older than the retirement too.
+/// generation must outlive its records: a late plan is older than the retirement too. See
+/// [dev.holdfast.protocol.DeletedNames] for when it is forgotten.
 ///
 /// @param removals see [Removals]
-public record Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
+public record Endpoint(
+    Live live, List<Live> history, Removals removals, Provenance provenance, Pools pools) {
 
   public Endpoint {
     history = List.copyOf(history);
   }
 
+  /// An endpoint without pools.
+  public Endpoint(Live live, List<Live> history, Removals removals, Provenance provenance) {
+    this(live, history, removals, provenance, Pools.NONE);
+  }
+
   /// An endpoint that has had no contents before.
   public static Endpoint first(Live live) {
-    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN);
+    return new Endpoint(live, List.of(), Removals.NONE, Provenance.UNKNOWN, Pools.NONE);
   }
 
   /// This endpoint with `next` live. Every write passes here, and the fence is checked here.
@@ -27,7 +34,7 @@ public record Endpoint(Live live, List<Live> history, Removals removals, Provena
   ///   the store, since a command that asks for this is refused before
   public Endpoint enact(Live next, int historyLimit) {
     requireNewer(next.generation());
-    return new Endpoint(next, past(historyLimit), removals, provenance);
+    return new Endpoint(next, past(historyLimit), removals, provenance, pools);
   }
 
   /// This endpoint with the same contents under a newer generation. Nothing changed, so history,
@@ -35,7 +42,7 @@ public record Endpoint(Live live, List<Live> history, Removals removals, Provena
   public Endpoint keep(long generation) {
     requireNewer(generation);
     return new Endpoint(
-        new Live(generation, live.contents(), live.change()), history, removals, provenance);
+        new Live(generation, live.contents(), live.change()), history, removals, provenance, pools);
   }
 
   private void requireNewer(long generation) {
@@ -58,11 +65,19 @@ public record Endpoint(Live live, List<Live> history, Removals removals, Provena
   }
 
   public Endpoint with(Removals counted) {
-    return counted.equals(removals) ? this : new Endpoint(live, history, counted, provenance);
+    return counted.equals(removals)
+        ? this
+        : new Endpoint(live, history, counted, provenance, pools);
   }
 
   public Endpoint with(Provenance changed) {
-    return changed == provenance ? this : new Endpoint(live, history, removals, changed);
+    return changed == provenance ? this : new Endpoint(live, history, removals, changed, pools);
+  }
+
+  public Endpoint with(Pools changed) {
+    return changed.equals(pools)
+        ? this
+        : new Endpoint(live, history, removals, provenance, changed);
   }
 
   public boolean isRetired() {

@@ -33,6 +33,20 @@ public record Removals(List<Removal> oldestFirst) {
         .sum();
   }
 
+  /// These removals without the latest `addresses`.
+  public Removals without(int addresses) {
+    List<Removal> kept = new ArrayList<>(oldestFirst);
+    int left = addresses;
+    while (left > 0 && !kept.isEmpty()) {
+      Removal latest = kept.removeLast();
+      if (latest.addresses() > left) {
+        kept.add(new Removal(latest.at(), latest.addresses() - left));
+      }
+      left -= latest.addresses();
+    }
+    return kept.isEmpty() ? NONE : new Removals(kept);
+  }
+
   /// These removals and one more at `now`, less those that the window has left behind.
   public Removals with(int addresses, Duration window, Instant now) {
     Instant start = now.minus(window);

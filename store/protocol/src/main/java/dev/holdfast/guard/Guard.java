@@ -4,6 +4,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -147,6 +148,31 @@ public interface Guard {
       @Override
       public String figure() {
         return endpoints + " of " + answering;
+      }
+    }
+
+    /// The zone's budget has no room for `endpoints` more changes before `fitsAt`.
+    ///
+    /// @param spent the changes within the window so far
+    @Stored(10)
+    record OverBudget(
+        int percent, Duration window, int endpoints, int spent, int answering, Instant fitsAt)
+        implements Violation {
+      @Override
+      public String rule() {
+        return MaxEndpointsChanged.RULE;
+      }
+
+      @Override
+      public String limit() {
+        return "at most %d %% of the zone's endpoints changed within %s"
+            .formatted(percent, DurationText.text(window));
+      }
+
+      @Override
+      public String figure() {
+        return "%d of %d, %d of them before this change"
+            .formatted(spent + endpoints, answering, spent);
       }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,6 +18,7 @@ import java.util.OptionalInt;
 /// @param ttlRange see [TtlInRange]
 /// @param bothFamilies see [Families]; `false` switches it off where the zone has it on
 /// @param allowedNetworks see [AllowedNetworks]; in order, none twice
+/// @param changeWindow makes `maxEndpointsChangedPercent` a budget for this much time
 public record GuardSettings(
     OptionalInt minAddresses,
     OptionalInt maxRemovalPercent,
@@ -24,7 +26,8 @@ public record GuardSettings(
     OptionalInt maxEndpointsChangedPercent,
     Optional<TtlRange> ttlRange,
     Optional<Boolean> bothFamilies,
-    Optional<List<Network>> allowedNetworks) {
+    Optional<List<Network>> allowedNetworks,
+    Optional<Duration> changeWindow) {
 
   /// The greatest number of networks in one setting.
   public static final int MAX_NETWORKS = 256;
@@ -42,7 +45,32 @@ public record GuardSettings(
           Optional.empty(),
           Optional.empty());
 
+  /// Settings without a budget.
+  public GuardSettings(
+      OptionalInt minAddresses,
+      OptionalInt maxRemovalPercent,
+      Optional<VelocityLimit> velocity,
+      OptionalInt maxEndpointsChangedPercent,
+      Optional<TtlRange> ttlRange,
+      Optional<Boolean> bothFamilies,
+      Optional<List<Network>> allowedNetworks) {
+    this(
+        minAddresses,
+        maxRemovalPercent,
+        velocity,
+        maxEndpointsChangedPercent,
+        ttlRange,
+        bothFamilies,
+        allowedNetworks,
+        Optional.empty());
+  }
+
   public GuardSettings {
+    changeWindow.ifPresent(window -> VelocityLimit.checkWindow(MaxEndpointsChanged.RULE, window));
+    if (changeWindow.isPresent() && maxEndpointsChangedPercent.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s has a window, but no share".formatted(MaxEndpointsChanged.RULE));
+    }
     Percent.check(MaxRemoval.RULE, maxRemovalPercent);
     Percent.check(MaxEndpointsChanged.RULE, maxEndpointsChangedPercent);
     if (minAddresses.isPresent()
@@ -86,6 +114,7 @@ public record GuardSettings(
             : zone.maxEndpointsChangedPercent,
         ttlRange.or(() -> zone.ttlRange),
         bothFamilies.or(() -> zone.bothFamilies),
-        allowedNetworks.or(() -> zone.allowedNetworks));
+        allowedNetworks.or(() -> zone.allowedNetworks),
+        changeWindow.or(() -> zone.changeWindow));
   }
 }

@@ -1,7 +1,11 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// One endpoint before and after a change, as guards see it.
 ///
@@ -23,5 +27,17 @@ public record GuardedChange(
   /// altogether, because no part of a single address can be kept.
   public boolean replacesOnlyAddress() {
     return reached.size() == 1 && reachable.size() > 0;
+  }
+
+  /// What is left of a fail-over once the addresses in `back` have returned and the spares are
+  /// gone. A return adds capacity, so the guards on removals judge only this rest.
+  public GuardedChange afterReturn(List<Rdata> back, Set<Rdata> spares) {
+    Stream<Rdata> kept =
+        reached.addresses().stream()
+            .filter(it -> !spares.contains(it) || reachable.addresses().contains(it));
+    ReachableAddresses returned =
+        new ReachableAddresses(Stream.concat(kept, back.stream()).toList(), reached.outside());
+    return new GuardedChange(
+        settings, live, next, returned, reachable, Math.max(0, lostLately - back.size()));
   }
 }

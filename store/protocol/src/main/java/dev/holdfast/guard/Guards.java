@@ -1,6 +1,7 @@
 package dev.holdfast.guard;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The list of all guards.
@@ -16,6 +17,9 @@ public final class Guards {
           new TtlInRange(),
           new Families(),
           new AllowedNetworks());
+
+  /// The guards that limit how many addresses may be removed.
+  public static final Set<String> OF_REMOVALS = Set.of(MaxRemoval.RULE, Velocity.RULE);
 
   /// A CNAME stands alone (RFC 2181, section 10.1). No override can lift it, because nothing could
   /// answer from contents that break it.

@@ -1,11 +1,12 @@
 package dev.holdfast.guard;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
-/// Limits the share of a zone's answering endpoints that one change may alter. A single endpoint
-/// may always change. New endpoints do not count, nor do those whose contents stay the same. The
-/// guard checks a change as a whole, so its refusal names the zone's apex and stops all of the
-/// change.
+/// Limits the share of a zone's answering endpoints that one plan or one command may change. With a
+/// window, the same share is also a budget for all changes within that time. A single endpoint may
+/// always change. New endpoints do not count, nor do those whose contents stay the same.
 public final class MaxEndpointsChanged {
 
   public static final String RULE = "max-endpoints-changed";
@@ -20,5 +21,25 @@ public final class MaxEndpointsChanged {
       return Optional.empty();
     }
     return Optional.of(new Guard.Violation.TooManyChanged(percent, changed, answering));
+  }
+
+  /// Checks the budget, for a change that has passed [#judge].
+  ///
+  /// @param endpoints how many endpoints are still to be changed
+  public static Optional<Guard.Violation> judgeBudget(
+      GuardSettings zone, Spending spending, int endpoints, int answering, Instant now) {
+    if (zone.changeWindow().isEmpty()) {
+      return Optional.empty();
+    }
+    Duration window = zone.changeWindow().get();
+    int percent = zone.maxEndpointsChangedPercent().orElseThrow();
+    int allowed = Math.max(1, (int) ((long) percent * answering / 100));
+    int spent = spending.within(window, now);
+    if (spent + endpoints <= allowed) {
+      return Optional.empty();
+    }
+    Instant fitsAt = spending.whenDownTo(allowed - endpoints, window, now);
+    return Optional.of(
+        new Guard.Violation.OverBudget(percent, window, endpoints, spent, answering, fitsAt));
   }
 }

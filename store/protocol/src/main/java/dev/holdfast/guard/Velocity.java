@@ -6,8 +6,8 @@ import java.util.Optional;
 /// many small removals count like one large one. The whole is the present addresses together with
 /// those removed within the window.
 ///
-/// Removals are recorded at the endpoint that holds the addresses, from the time when the guard is
-/// set. At an alias, only the present change counts.
+/// Removals are recorded at each endpoint that has the guard, also at an alias, from the time when
+/// the guard is set. Addresses that return in a fail-over take the latest removals back.
 public final class Velocity implements Guard {
 
   public static final String RULE = "velocity";

@@ -13,10 +13,14 @@ public record VelocityLimit(int percent, Duration window) {
 
   public VelocityLimit {
     Percent.check(Velocity.RULE, OptionalInt.of(percent));
+    checkWindow(Velocity.RULE, window);
+  }
+
+  static void checkWindow(String rule, Duration window) {
     if (window.compareTo(Duration.ofSeconds(1)) < 0 || window.compareTo(LONGEST_WINDOW) > 0) {
       throw new IllegalArgumentException(
           "the window of %s is %s; it must be from 1 second to %d days"
-              .formatted(Velocity.RULE, window, LONGEST_WINDOW.toDays()));
+              .formatted(rule, window, LONGEST_WINDOW.toDays()));
     }
   }
 }

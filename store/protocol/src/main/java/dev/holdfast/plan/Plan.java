@@ -1,7 +1,9 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -80,6 +82,32 @@ public sealed interface Plan {
     /// A plan that states no origin.
     public Sealed(long generation, Change opened, Change sealed, PlanContents contents) {
       this(generation, opened, sealed, contents, Optional.empty());
+    }
+
+    /// Whether the plan claims to follow health checks. The store checks that claim name by name.
+    public boolean isOfHealth() {
+      return states(PlanOrigin.Source.HEALTH);
+    }
+
+    /// The pools that an endpoint has once this plan is live there. A health plan cannot change
+    /// them, and only a planner's plan can remove them from a name that still answers.
+    public Pools poolsAfter(DomainName owner, Pools stored) {
+      if (isOfHealth()) {
+        return stored;
+      }
+      Pools own = contents.pools().get(owner);
+      if (own != null) {
+        return own;
+      }
+      boolean isKept =
+          !stored.isEmpty()
+              && !states(PlanOrigin.Source.FILES)
+              && !contents.endpoints().get(owner).isEmpty();
+      return isKept ? stored : Pools.NONE;
+    }
+
+    private boolean states(PlanOrigin.Source source) {
+      return stated.filter(origin -> origin.source() == source).isPresent();
     }
 
     @Override

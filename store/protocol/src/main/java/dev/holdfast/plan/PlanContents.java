@@ -1,15 +1,18 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.SortedMap;
 
 /// The contents of a plan: all record sets of each endpoint that it names. A plan does not affect
 /// any other endpoint.
@@ -18,11 +21,16 @@ import java.util.SequencedMap;
 /// @param recordSets how many record sets they hold together
 /// @param octets what names, record sets and values take in wire form: what staging is bounded by
 /// @param digest see [PlanDigest]
+/// @param pools of the endpoints that have any; they are not part of the digest
 public record PlanContents(
-    SortedTable<DomainName, RecordSets> endpoints, long recordSets, long octets, Digest digest) {
+    SortedTable<DomainName, RecordSets> endpoints,
+    long recordSets,
+    long octets,
+    Digest digest,
+    SortedTable<DomainName, Pools> pools) {
 
   public static final PlanContents NONE =
-      new PlanContents(SortedTable.empty(), 0, 0, PlanDigest.EMPTY);
+      new PlanContents(SortedTable.empty(), 0, 0, PlanDigest.EMPTY, SortedTable.empty());
 
   /// Octets of a record set beside its values: type, TTL, and number of values.
   private static final int SET_OCTETS = 10;
@@ -51,7 +59,24 @@ public record PlanContents(
         endpoints.plusAll(owners, owners.stream().map(staged::get).toList()),
         recordSets + moreSets,
         octets + moreOctets,
-        extended);
+        extended,
+        pools);
+  }
+
+  /// These contents with the pools of more of their endpoints. Equal pools are stored once.
+  public PlanContents withPools(SortedMap<DomainName, Pools> staged) {
+    if (staged.isEmpty()) {
+      return this;
+    }
+    Map<Pools, Pools> shared = new HashMap<>();
+    List<Pools> values =
+        staged.values().stream().map(one -> shared.computeIfAbsent(one, it -> it)).toList();
+    return new PlanContents(
+        endpoints,
+        recordSets,
+        octets + values.stream().mapToLong(Pools::octets).sum(),
+        digest,
+        pools.plusAll(List.copyOf(staged.keySet()), values));
   }
 
   /// What one endpoint adds to [#octets].

@@ -1,5 +1,7 @@
 package dev.holdfast.plan;
 
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -9,12 +11,16 @@ import org.pcollections.TreePMap;
 /// All plans the store remembers, by generation.
 ///
 /// @param totals derived from them
-public record Plans(TreePMap<Long, Plan> byGeneration, PlanTotals totals) {
+/// @param effects of sealed plans on the zones that limit changes, by generation and apex
+public record Plans(
+    TreePMap<Long, Plan> byGeneration,
+    PlanTotals totals,
+    TreePMap<Long, SortedTable<DomainName, PlanEffect>> effects) {
 
   /// How many cleaned plans stay known by number and digest; the oldest are forgotten first.
   public static final int CLEANED_LIMIT = 1000;
 
-  public static final Plans NONE = new Plans(TreePMap.empty(), PlanTotals.NONE);
+  public static final Plans NONE = new Plans(TreePMap.empty(), PlanTotals.NONE, TreePMap.empty());
 
   /// Plans read from somewhere: they are counted.
   public static Plans of(TreePMap<Long, Plan> byGeneration) {
@@ -22,7 +28,7 @@ public record Plans(TreePMap<Long, Plan> byGeneration, PlanTotals totals) {
     for (Plan plan : byGeneration.values()) {
       totals = totals.with(plan);
     }
-    return new Plans(byGeneration, totals);
+    return new Plans(byGeneration, totals, TreePMap.empty());
   }
 
   public Optional<Plan> find(long generation) {
@@ -53,7 +59,34 @@ public record Plans(TreePMap<Long, Plan> byGeneration, PlanTotals totals) {
   public Plans with(Plan plan) {
     Plan before = byGeneration.get(plan.generation());
     PlanTotals others = before == null ? totals : totals.without(before);
-    return new Plans(byGeneration.plus(plan.generation(), plan), others.with(plan));
+    return new Plans(
+        byGeneration.plus(plan.generation(), plan),
+        others.with(plan),
+        plan instanceof Plan.Sealed ? effects : effects.minus(plan.generation()));
+  }
+
+  public Optional<PlanEffect> effect(long generation, DomainName apex) {
+    return Optional.ofNullable(effects.get(generation)).map(byZone -> byZone.get(apex));
+  }
+
+  /// These plans with the effect of a sealed one on a zone; the same object if it is known already.
+  public Plans with(long generation, DomainName apex, PlanEffect effect) {
+    SortedTable<DomainName, PlanEffect> byZone =
+        effects.getOrDefault(generation, SortedTable.empty());
+    return effect.equals(byZone.get(apex))
+        ? this
+        : new Plans(byGeneration, totals, effects.plus(generation, byZone.plus(apex, effect)));
+  }
+
+  public Plans withoutEffectsOn(DomainName apex) {
+    var left = effects;
+    for (var plan : effects.entrySet()) {
+      if (plan.getValue().containsKey(apex)) {
+        SortedTable<DomainName, PlanEffect> others = plan.getValue().minus(apex);
+        left = others.isEmpty() ? left.minus(plan.getKey()) : left.plus(plan.getKey(), others);
+      }
+    }
+    return new Plans(byGeneration, totals, left);
   }
 
   /// These plans less the oldest cleaned ones above [#CLEANED_LIMIT].
@@ -68,7 +101,7 @@ public record Plans(TreePMap<Long, Plan> byGeneration, PlanTotals totals) {
       kept = kept.minus(plan.generation());
       left = left.without(plan);
     }
-    return new Plans(kept, left);
+    return new Plans(kept, left, effects);
   }
 
   private Stream<Plan> newestFirst() {

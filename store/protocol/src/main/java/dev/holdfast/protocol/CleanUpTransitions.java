@@ -8,6 +8,8 @@ import dev.holdfast.plan.Plans;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,10 +49,18 @@ final class CleanUpTransitions {
         events.add(new Event.PlanChanged(rest));
       }
     }
-    Outcome outcome = new Outcome.CleanedUp(List.copyOf(cleaned), List.copyOf(spared));
-    State after = forgetExpiredClaims(forgetExpiredOverrides(state));
+    State after = forgetExpiredDrains(forgetExpiredClaims(forgetExpiredOverrides(state)));
+    after = cleaned.isEmpty() ? after : after.with(plans.forgettingOldCleaned());
+    Zones zones = DeletedNames.cleanUp(after, command.deletedOlderThan());
+    long forgotten = zones == state.zones() ? 0 : deletedNames(state.zones()) - deletedNames(zones);
     return new Transition(
-        cleaned.isEmpty() ? after : after.with(plans.forgettingOldCleaned()), outcome, events);
+        zones == state.zones() ? after : after.with(zones),
+        new Outcome.CleanedUp(List.copyOf(cleaned), List.copyOf(spared), forgotten),
+        events);
+  }
+
+  private static long deletedNames(Zones zones) {
+    return zones.all().stream().mapToLong(Zone::deleted).sum();
   }
 
   static Transition abandonPlan(State state, Command.AbandonPlan command, Change change) {
@@ -192,6 +202,11 @@ final class CleanUpTransitions {
       left = override.isExpired(state.clock()) ? left.minus(override.id()) : left;
     }
     return left == state.overrides() ? state : state.withOverrides(left);
+  }
+
+  private static State forgetExpiredDrains(State state) {
+    var left = state.drains().withoutExpired(state.clock());
+    return left == state.drains() ? state : state.with(left);
   }
 
   private static State forgetExpiredClaims(State state) {

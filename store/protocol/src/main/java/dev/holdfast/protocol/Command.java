@@ -6,8 +6,10 @@ import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Network;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -150,13 +152,23 @@ public sealed interface Command {
   /// @param keepNewest how many of the newest sealed plans are kept even if they are not needed; at
   ///   least 1
   /// @param openOlderThan open plans are deleted when opened at least this long ago
+  /// @param deletedOlderThan names that were deleted at least this long ago are forgotten; see
+  ///   [DeletedNames] for what happens without it
   @Stored(8)
-  record CleanUp(int keepNewest, Duration openOlderThan) implements Command, AddsNothing {
+  record CleanUp(int keepNewest, Duration openOlderThan, Optional<Duration> deletedOlderThan)
+      implements Command, AddsNothing {
+
+    public CleanUp(int keepNewest, Duration openOlderThan) {
+      this(keepNewest, openOlderThan, Optional.empty());
+    }
+
     public CleanUp {
       if (keepNewest < 1) {
         throw new IllegalArgumentException("clean-up keeps at least 1 sealed plan");
       }
       Limits.checkDuration("the age of open plans to clean up", openOlderThan);
+      deletedOlderThan.ifPresent(
+          age -> Limits.checkDuration("the age of deleted names to forget", age));
     }
   }
 
@@ -267,6 +279,23 @@ public sealed interface Command {
 
   @Stored(18)
   record Unfreeze(Held held) implements Command, Urgent {}
+
+  /// Takes the addresses of networks out of the pools of the names in `scopes`.
+  ///
+  /// @param validFor absent if the drain lasts until it is ended
+  @Stored(value = 33, since = 6)
+  record Drain(
+      List<Network> networks, List<dev.holdfast.access.Scope> scopes, Optional<Duration> validFor)
+      implements Command, Urgent {
+
+    public Drain {
+      dev.holdfast.drain.Drain.check(networks, scopes, validFor);
+    }
+  }
+
+  /// Ends a drain.
+  @Stored(value = 34, since = 6)
+  record Undrain(long drain) implements Command, Urgent {}
 
   /// Replaces the guards set at a zone or at one of its endpoints.
   ///
@@ -383,7 +412,22 @@ public sealed interface Command {
   }
 
   /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
-  record Desired(DomainName owner, RecordSets contents) {}
+  ///
+  /// @param pools the values among which fail-overs may move the endpoint, if it has any
+  record Desired(DomainName owner, RecordSets contents, Optional<Pools> pools) {
+
+    public Desired {
+      pools = pools.filter(it -> !it.isEmpty());
+    }
+
+    public Desired(DomainName owner, RecordSets contents) {
+      this(owner, contents, Optional.empty());
+    }
+
+    public Desired(DomainName owner, RecordSets contents, Pools pools) {
+      this(owner, contents, Optional.of(pools));
+    }
+  }
 
   /// @param problem why the zone's newest plan files are not in force; empty if they are
   record ReportedZone(DomainName zone, String problem) {
@@ -404,8 +448,16 @@ public sealed interface Command {
   /// @param type the type of the record set to delete; if it is absent, all record sets of the
   ///   owner are deleted
   record Deletion(DomainName owner, Optional<RecordType> type) {
+    /// Before format 4, the DS of a zone within another one was stored at the inner zone's apex.
+    /// From format 6 on, it is deleted there unless the outer zone has a DS, which goes first.
     DomainName endpoint(State state) {
-      return type.map(one -> state.endpointOf(owner, one)).orElse(owner);
+      DomainName usual = type.map(one -> state.endpointOf(owner, one)).orElse(owner);
+      boolean isOnlyAtApex =
+          state.isReconciling()
+              && !usual.equals(owner)
+              && !state.zones().contents(usual).has(RecordType.DS)
+              && state.zones().contents(owner).has(RecordType.DS);
+      return isOnlyAtApex ? owner : usual;
     }
   }
 

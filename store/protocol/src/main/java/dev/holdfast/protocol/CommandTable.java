@@ -9,6 +9,7 @@ import static dev.holdfast.access.Role.READER;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
@@ -46,6 +47,8 @@ final class CommandTable {
       case Command.ForgetPlanner forget -> PlannerTransitions.forgetPlanner(state, forget);
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
+      case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
+      case Command.Undrain undrain -> DrainTransitions.undrain(state, undrain);
       case Command.SetGuards set -> GuardTransitions.setGuards(state, set);
       case Command.SetHistoryLimit(var zone, int contents) ->
           GuardTransitions.setHistoryLimit(state, zone, contents);
@@ -80,9 +83,19 @@ final class CommandTable {
           Formats.RECONCILING;
       case Command.Freeze freeze when freeze.purpose().isPresent() -> Formats.RECONCILING;
       case Command.EnactPlan enact when enact.wantedOnly() -> Formats.RECONCILING;
+      case Command.StageRecordSets stage
+          when stage.endpoints().stream().anyMatch(it -> it.pools().isPresent()) ->
+          Formats.RECONCILING;
+      case Command.SetGuards set when set.settings().changeWindow().isPresent() ->
+          Formats.RECONCILING;
+      case Command.CleanUp cleanUp when cleanUp.deletedOlderThan().isPresent() ->
+          Formats.RECONCILING;
       case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
           Formats.ZONE_RULES;
+      case Command.GrantOverride grant when grant.rules().contains(Guards.SIGNED_ZONE) ->
+          Formats.ZONE_RULES;
+      case Command.ChangeKeys(var keys) -> keys.format();
       case Command.AddToken add when add.key().isPresent() -> Formats.SIGNING;
       case Command.AddToken add when add.tsig().isPresent() -> 3;
       default -> command.getClass().getAnnotation(Stored.class).since();
@@ -137,6 +150,9 @@ final class CommandTable {
       case Command.ForgetPlanner _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.Freeze freeze -> List.of(over(freeze.held()));
       case Command.Unfreeze unfreeze -> List.of(over(unfreeze.held()));
+      case Command.Drain drain ->
+          List.of(new Need(OPERATOR, drain.scopes().stream().map(Area.All::new)));
+      case Command.Undrain undrain -> List.of(new Need(OPERATOR, drained(state, undrain)));
       case Command.SetGuards set ->
           List.of(
               Need.of(
@@ -208,6 +224,12 @@ final class CommandTable {
     };
   }
 
+  private static Stream<Area> drained(State state, Command.Undrain undrain) {
+    return state.drains().find(undrain.drain()).stream()
+        .flatMap(drain -> drain.scopes().stream())
+        .map(Area.All::new);
+  }
+
   private static List<DomainName> lifted(State state, Command.RevokeOverride revoke) {
     var override = state.overrides().get(revoke.override());
     return override == null ? List.of() : override.endpoints();
@@ -251,6 +273,9 @@ final class CommandTable {
       case Command.ForgetPlanner forget -> few("planner " + forget.planner());
       case Command.Freeze freeze -> held(freeze.held());
       case Command.Unfreeze unfreeze -> held(unfreeze.held());
+      case Command.Drain drain ->
+          few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
+      case Command.Undrain undrain -> few("drain " + undrain.drain());
       case Command.SetGuards set ->
           few(set.endpoint().map(DomainName::toString).orElse("zone " + set.zone()));
       case Command.SetHistoryLimit set -> few("zone " + set.zone());

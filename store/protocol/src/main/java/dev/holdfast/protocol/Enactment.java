@@ -41,7 +41,7 @@ final class Enactment {
                 change,
                 OverrideUse.ofEnactment(state, command.overrides(), plan.generation()),
                 command.mode())
-            .by(Provenances.Writer.of(plan.origin()));
+            .enacting(plan);
     Predicate<DomainName> isMeant = command.wantedOnly() ? wanted(state, plan) : _ -> true;
     switch (command.scope()) {
       case Command.Scope.All() ->

@@ -1,10 +1,12 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -24,9 +26,12 @@ import java.util.function.Function;
 /// @param revision at which the live contents last changed; 0 if there never were any
 /// @param waiting the newest plan of any planner that can still go live here
 /// @param removable how many of the live addresses `max-removal`, `velocity` and `min-addresses`
-///   allow one change to remove at this moment
+///   allow one change to remove at this moment, beside the spares that it gives up
 /// @param ownedByNodes the types whose record sets the nodes make or drop here, whatever a plan has
 /// @param isApex whether a zone begins at this name
+/// @param pools within which a fail-over may move the endpoint
+/// @param leastAddresses the setting of `min-addresses`, or 0
+/// @param zone the apex of the zone that the name is in
 public record EndpointStatus(
     DomainName owner,
     long generation,
@@ -36,18 +41,31 @@ public record EndpointStatus(
     Optional<Waiting> waiting,
     int removable,
     List<RecordType> ownedByNodes,
-    boolean isApex) {
+    boolean isApex,
+    Pools pools,
+    int leastAddresses,
+    Optional<DomainName> zone) {
 
   /// A sealed plan that is not live at the endpoint yet.
   ///
   /// @param openedAt the revision at which it was opened
-  public record Waiting(long generation, long openedAt, PlanOrigin origin, RecordSets contents) {}
+  /// @param pools those that the endpoint has once the plan is live
+  /// @param isHeld whether a guard would refuse it here at this moment. Only a plan that may keep a
+  ///   name from failing over, or that its zone's guard judges as a whole, is examined
+  public record Waiting(
+      long generation,
+      long openedAt,
+      PlanOrigin origin,
+      RecordSets contents,
+      Pools pools,
+      boolean isHeld) {}
 
   /// Reads the status of endpoints from one state.
   public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
     Provenances provenances = new Provenances(state);
     return owner -> {
       NameState name = state.zones().at(owner);
+      Pools pools = name.pools();
       return new EndpointStatus(
           owner,
           name.generation(),
@@ -61,11 +79,45 @@ public record EndpointStatus(
                       plan.generation(),
                       plan.opened().revision(),
                       plan.origin(),
-                      plan.contents().endpoints().get(owner))),
+                      plan.contents().endpoints().get(owner),
+                      plan.poolsAfter(owner, pools),
+                      isHeld(state, plan, name, now))),
           name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
-          name.zone().filter(zone -> zone.name().equals(owner)).isPresent());
+          name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
+          pools,
+          name.endpoint().isPresent() ? name.settings().minAddresses().orElse(0) : 0,
+          name.zone().map(Zone::name));
     };
+  }
+
+  private static boolean isHeld(State state, Plan.Sealed plan, NameState name, Instant now) {
+    boolean isJudgedWhole =
+        name.zone()
+            .filter(zone -> zone.settings().guards().maxEndpointsChangedPercent().isPresent())
+            .isPresent();
+    if (plan.origin().source() == PlanOrigin.Source.HEALTH
+        || name.pools().isEmpty() && !isJudgedWhole) {
+      return false;
+    }
+    // Without a stored count, as for a plan from before format 6, each check would count the plan.
+    if (isJudgedWhole
+        && state.plans().effect(plan.generation(), name.zone().orElseThrow().name()).isEmpty()) {
+      return false;
+    }
+    Command enact =
+        new Command.EnactPlan(
+            plan.generation(),
+            new Command.Scope.Named(List.of(name.owner())),
+            Command.Mode.INDEPENDENT,
+            List.of());
+    List<Refusal> refusals =
+        Protocol.apply(state.withoutAccess(), Request.of("", enact), now)
+            .reply()
+            .outcome()
+            .refusals();
+    // A frozen name takes no fail-over either, so its plan is not worth replacing.
+    return !refusals.isEmpty() && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
   }
 
   private static int removable(Endpoint endpoint, GuardSettings guards, Instant now) {

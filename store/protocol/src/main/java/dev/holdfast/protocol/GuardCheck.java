@@ -2,6 +2,7 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.GuardedChange;
@@ -22,7 +23,9 @@ import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,15 +41,31 @@ final class GuardCheck {
   private final Zones live;
   private final Zones after;
   private final OverrideUse overrides;
-  private final Instant now;
+  private final CountedRemovals removals;
+  private final Predicate<EndpointUpdate> isFailOver;
+
+  /// The removals of the names that `velocity` guards, as they are after the checked changes.
+  private final Map<DomainName, Removals> counted = new TreeMap<>();
+
+  /// The addresses that fail-overs bring back, and the spares that they give up for those.
+  private record Return(Set<Rdata> back, Set<Rdata> spares) {
+
+    static final Return NONE = new Return(Set.of(), Set.of());
+  }
 
   /// @param live the zones before the change
   /// @param after the zones with the change
-  GuardCheck(Zones live, Zones after, OverrideUse overrides, Instant now) {
+  GuardCheck(
+      Zones live,
+      Zones after,
+      OverrideUse overrides,
+      CountedRemovals removals,
+      Predicate<EndpointUpdate> isFailOver) {
     this.live = live;
     this.after = after;
     this.overrides = overrides;
-    this.now = now;
+    this.removals = removals;
+    this.isFailOver = isFailOver;
   }
 
   /// The refusals of `changes`, which are made together.
@@ -55,18 +74,39 @@ final class GuardCheck {
     for (EndpointUpdate change : changes.all()) {
       judge(change, refusals);
     }
-    for (DomainName alias : new AffectedAliases(live, after).to(changes.all())) {
+    Set<DomainName> aliases = new AffectedAliases(live, after).to(changes.all());
+    Return behindAliases = aliases.isEmpty() ? Return.NONE : returnOf(changes.all());
+    for (DomainName alias : aliases) {
       if (!changes.contains(alias)) {
-        judgeAlias(live.at(alias), refusals);
+        judgeAlias(live.at(alias), behindAliases, refusals);
       }
     }
     return refusals;
   }
 
+  /// Records the removed addresses for `velocity`, once the changes have passed.
+  void keepRemovals() {
+    counted.forEach(removals::put);
+  }
+
+  private Return returnOf(Collection<EndpointUpdate> changes) {
+    List<EndpointUpdate> failOvers = changes.stream().filter(isFailOver).toList();
+    if (failOvers.isEmpty()) {
+      return Return.NONE;
+    }
+    Return all = new Return(new HashSet<>(), new HashSet<>());
+    for (EndpointUpdate change : failOvers) {
+      NameState before = change.before();
+      all.back().addAll(before.pools().returned(before.contents(), change.contents()));
+      all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
+    }
+    return all;
+  }
+
   private void judge(EndpointUpdate change, List<Refusal.GuardBroken> refusals) {
     NameState before = change.before();
-    int lostLately = lostLately(before.endpoint(), before.settings());
-    judge(before, guarded(before, change.contents(), lostLately), refusals);
+    Return returning = isFailOver.test(change) ? returnOf(List.of(change)) : Return.NONE;
+    judge(before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
     if (Occlusion.begins(change)) {
       Occlusion.hidden(change, live, after)
           .filter(hidden -> !overrides.lift(NeverEmpty.RULE, hidden))
@@ -78,10 +118,10 @@ final class GuardCheck {
 
   /// The alias itself does not change, so it is checked only if it would lead to other addresses
   /// than before.
-  private void judgeAlias(NameState alias, List<Refusal.GuardBroken> refusals) {
-    GuardedChange change = guarded(alias, alias.contents(), 0);
+  private void judgeAlias(NameState alias, Return returning, List<Refusal.GuardBroken> refusals) {
+    GuardedChange change = guarded(alias, alias.contents(), removals.latelyAtAlias(alias));
     if (!change.reached().equals(change.reachable())) {
-      judge(alias, change, refusals);
+      judge(alias, change, returning, refusals);
     }
   }
 
@@ -108,9 +148,21 @@ final class GuardCheck {
     return isHidden ? ReachableAddresses.NOTHING : reach;
   }
 
-  private void judge(NameState name, GuardedChange change, List<Refusal.GuardBroken> refusals) {
+  private void judge(
+      NameState name, GuardedChange change, Return returning, List<Refusal.GuardBroken> refusals) {
+    List<Rdata> back =
+        returning.back().isEmpty()
+            ? List.of()
+            : change.reachable().addresses().stream()
+                .filter(it ->
+                    returning.back().contains(it) && !change.reached().addresses().contains(it))
+                .toList();
+    GuardedChange rest =
+        returning == Return.NONE ? change : change.afterReturn(back, returning.spares());
+    removals.after(name, back.size(), rest).ifPresent(it -> counted.put(name.owner(), it));
     for (Guard guard : Guards.OF_ENDPOINTS) {
-      Optional<Guard.Violation> found = guard.judge(change);
+      Optional<Guard.Violation> found =
+          guard.judge(Guards.OF_REMOVALS.contains(guard.rule()) ? rest : change);
       if (found.isPresent() && !overrides.lift(guard.rule(), name.owner(), change)) {
         refusals.add(
             new Refusal.GuardBroken(
@@ -127,15 +179,9 @@ final class GuardCheck {
     return guard.isSetIn(zone.guards()) ? Refusal.SetBy.ZONE : Refusal.SetBy.DEFAULT;
   }
 
-  private int lostLately(Optional<Endpoint> endpoint, GuardSettings settings) {
-    Optional<VelocityLimit> limit = settings.velocity();
-    return limit.isEmpty() || endpoint.isEmpty()
-        ? 0
-        : endpoint.get().removals().within(limit.get().window(), now);
-  }
-
-  /// Returns a second update for the endpoint of `change`, which records the addresses that
-  /// `change` removes. There is none if `velocity` is not set, or if the record stays the same.
+  /// Before format 6: returns a second update for the endpoint of `change`, which records the
+  /// addresses that `change` removes. There is none if `velocity` is not set, or if the record
+  /// stays the same.
   static Optional<EndpointUpdate> counted(
       Zones live, Zones after, EndpointUpdate change, Instant now) {
     Optional<VelocityLimit> limit = change.before().settings().velocity();
@@ -151,16 +197,15 @@ final class GuardCheck {
         : Optional.of(new EndpointUpdate(change.written(), counted));
   }
 
-  /// Checks the guard `max-endpoints-changed`, which limits the share of a zone that one change may
-  /// alter. Endpoints that keep their contents under a new generation do not count, because plans
-  /// restate whole zones.
+  /// Checks the guard `max-endpoints-changed` as formats before 6 do: for one command alone. Later
+  /// formats use [ChangeLimit].
   ///
   /// @param written all endpoints that the change writes
   static List<Refusal> ofWholeZones(
       Zones live, Collection<EndpointUpdate> written, OverrideUse overrides) {
     SortedMap<DomainName, Integer> changed = new TreeMap<>();
     for (EndpointUpdate one : written) {
-      if (isLimited(one.zone()) && isTouched(one)) {
+      if (one.zone().limitsChanges() && isTouched(one)) {
         changed.merge(one.zone().name(), 1, Integer::sum);
       }
     }
@@ -174,10 +219,6 @@ final class GuardCheck {
                   new Refusal.GuardBroken(apex, violation, Refusal.SetBy.ZONE, Optional.empty())));
     });
     return refusals;
-  }
-
-  private static boolean isLimited(Zone zone) {
-    return zone.settings().guards().maxEndpointsChangedPercent().isPresent();
   }
 
   private static boolean isTouched(EndpointUpdate change) {

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol;
 
+import dev.holdfast.guard.Spending;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
@@ -51,9 +52,18 @@ final class GuardTransitions {
 
   /// Setting what is set already changes nothing.
   private static Transition with(State state, Zone zone, ZoneSettings after, Outcome outcome) {
-    return Transition.of(
-        after.equals(zone.settings()) ? state : state.with(state.zones().with(zone.with(after))),
-        outcome);
+    if (after.equals(zone.settings())) {
+      return Transition.of(state, outcome);
+    }
+    Zone changed = zone.with(after);
+    if (after.guards().changeWindow().isEmpty()) {
+      changed = changed.with(Spending.NONE);
+    }
+    if (after.historyLimit() == 0 && zone.settings().historyLimit() > 0) {
+      // Whoever switches the history off wants no roll-backs, and often needs the room at once.
+      changed = DeletedNames.all(state, changed);
+    }
+    return Transition.of(state.with(state.zones().with(changed)), outcome);
   }
 
   private static Transition noSuchZone(State state, DomainName zone) {

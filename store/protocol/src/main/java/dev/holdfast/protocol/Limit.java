@@ -56,6 +56,8 @@ public enum Limit {
       "endpoints of one zone that have guards of their own",
       WayOn.GUARD_ZONE),
 
+  /// Drains that have not expired.
+  DRAINS(Rule.TOO_MANY_DRAINS, 1_000, "drains in force", WayOn.UNDRAIN),
   /// Outside targets.
   TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", WayOn.FORGET),
 
@@ -166,6 +168,8 @@ public enum Limit {
     static final String UNFREEZE =
         "Remove freezes with 'holdfast unfreeze', or freeze a zone or the whole store instead";
 
+    static final String UNDRAIN =
+        "End drains with 'holdfast undrain', or drain several networks with one command";
     static final String GUARD_ZONE =
         "Set guards for the whole zone instead, with 'holdfast guards set'";
 

@@ -2,9 +2,11 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -17,8 +19,10 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Makes contents live. A command that changes answers proposes its endpoints here one by one. Each
@@ -49,10 +53,16 @@ final class LiveWriter {
   /// The endpoints that already hold the proposed contents. Only their generation changes.
   private final ChangesByOwner unchanged = new ChangesByOwner();
 
+  /// The results of [Signatures#areOutdatedIn] by apex, so that a command searches a zone once.
+  private final Map<DomainName, Boolean> outdatedSignatures = new TreeMap<>();
+
   private final NameLookup names;
 
   private final Provenances provenances;
   private Provenances.Writer writer = new Provenances.Writer.Hand();
+  private Optional<Plan.Sealed> plan = Optional.empty();
+  private ChangeLimit limit;
+  private final CountedRemovals removals;
   private Zones draft;
   private int alreadyLive;
 
@@ -73,6 +83,8 @@ final class LiveWriter {
     this.draft = state.zones();
     this.names = new NameLookup(state.zones());
     this.provenances = new Provenances(state);
+    this.limit = new ChangeLimit(state, plan);
+    this.removals = new CountedRemovals(state);
   }
 
   /// Sets the kind of writer for the provenance. Without this call, the change counts as one by
@@ -80,6 +92,13 @@ final class LiveWriter {
   LiveWriter by(Provenances.Writer other) {
     writer = other;
     return this;
+  }
+
+  /// Makes this a writer of a plan, which its zones judge as a whole.
+  LiveWriter enacting(Plan.Sealed enacted) {
+    plan = Optional.of(enacted);
+    limit = new ChangeLimit(state, plan);
+    return by(Provenances.Writer.of(enacted.origin()));
   }
 
   /// Permits changes of a signed zone, because its import replaces all signatures.
@@ -91,11 +110,20 @@ final class LiveWriter {
 
   /// Writes `contents` at `owner`, or records the refusal.
   void propose(DomainName owner, RecordSets contents) {
-    propose(names.at(owner), contents);
+    NameState found = names.at(owner);
+    if (plan.isPresent()) {
+      propose(found, contents, plan.get().poolsAfter(owner, found.pools()));
+    } else {
+      propose(found, contents);
+    }
   }
 
   /// The same for a name that the caller has looked up already.
   void propose(NameState found, RecordSets proposed) {
+    propose(found, proposed, proposed.isEmpty() ? Pools.NONE : found.pools());
+  }
+
+  private void propose(NameState found, RecordSets proposed, Pools pools) {
     DomainName owner = found.owner();
     if (found.zone().isEmpty()) {
       refuse(new Refusal.InNoZone(owner));
@@ -123,7 +151,7 @@ final class LiveWriter {
     }
     if (state.isBounded()) {
       if (contents.equals(found.contents())) {
-        unchanged.put(withProvenance(found.keep(generation, change)));
+        write(completed(found.keep(generation, change), pools), unchanged);
         return;
       }
       if (voidsSignatures(found, contents)) {
@@ -136,15 +164,16 @@ final class LiveWriter {
         return;
       }
     }
-    write(withProvenance(found.enact(new Live(generation, contents, changing))));
+    write(completed(found.enact(new Live(generation, contents, changing)), pools), written);
   }
 
-  private EndpointUpdate withProvenance(EndpointUpdate update) {
+  /// Adds what format 6 stores beside the contents.
+  private EndpointUpdate completed(EndpointUpdate update, Pools pools) {
     if (!state.isReconciling()) {
       return update;
     }
     Provenance provenance = provenances.after(update.before(), update.contents(), writer);
-    return new EndpointUpdate(update.before(), update.after().with(provenance));
+    return new EndpointUpdate(update.before(), update.after().with(provenance).with(pools));
   }
 
   /// The nodes make the signatures and keys of the zones that they sign, and the DS of such a zone
@@ -169,7 +198,15 @@ final class LiveWriter {
         && Signatures.areIn(changed)
         && !givesUp
         && !imported.equals(Optional.of(changed.name()))
+        && !hasOutdatedSignatures(changed)
         && !overrides.lift(Guards.SIGNED_ZONE, changed.name());
+  }
+
+  /// A zone that already answers without its signatures has nothing left to protect. Formats 4 and
+  /// 5 refuse its changes all the same.
+  private boolean hasOutdatedSignatures(Zone zone) {
+    return state.isReconciling()
+        && outdatedSignatures.computeIfAbsent(zone.name(), _ -> Signatures.areOutdatedIn(zone));
   }
 
   /// The fence: contents that are not newer than the live generation are refused. A plan that is
@@ -182,21 +219,49 @@ final class LiveWriter {
     }
   }
 
-  private void write(EndpointUpdate enacted) {
-    DomainName owner = enacted.owner();
-    if (mode == Command.Mode.INDEPENDENT) {
-      Zones after = draft.with(List.of(enacted));
+  /// @param into [#written] or [#unchanged]
+  private void write(EndpointUpdate update, ChangesByOwner into) {
+    ChangeKind kind = kind(update);
+    if (mode == Command.Mode.INDEPENDENT && (into == written || kind.isGuarded())) {
       OverrideUse needed = overrides.fork();
+      Zones after = into == written ? draft.with(List.of(update)) : draft;
+      GuardCheck check = check(draft, after, needed);
       List<Refusal.GuardBroken> found =
-          new GuardCheck(draft, after, needed, state.clock()).refusals(ChangesByOwner.of(enacted));
+          into == written ? check.refusals(ChangesByOwner.of(update)) : new ArrayList<>();
+      limit.refusal(update.zone(), kind, needed).ifPresent(found::add);
       if (!found.isEmpty()) {
-        found.forEach(refusal -> refuse(refusal.reportedAt(owner)));
+        found.forEach(refusal -> refuse(refusal.reportedAt(update.owner())));
+        return;
+      }
+      List<Refusal> bogus = KnownDs.refusals(state, draft, after, List.of(update), needed);
+      if (!bogus.isEmpty()) {
+        refusals.addAll(bogus);
         return;
       }
       overrides.adopt(needed);
+      check.keepRemovals();
       draft = after;
     }
-    written.put(enacted);
+    limit.add(update.zone(), kind);
+    into.put(update);
+  }
+
+  /// Roll-backs only restore what the guards have let through, and the nodes' own writes keep
+  /// signed zones valid, so `max-endpoints-changed` takes neither for a change.
+  private ChangeKind kind(EndpointUpdate update) {
+    boolean isExempt =
+        writer instanceof Provenances.Writer.RollBack || writer instanceof Provenances.Writer.Nodes;
+    boolean isOfHealth = plan.isPresent() && plan.get().isOfHealth();
+    if (!state.isReconciling() || isExempt || !(isOfHealth || update.zone().limitsChanges())) {
+      return ChangeKind.RESTATED;
+    }
+    return ChangeKind.of(
+        update.before().endpoint(), update.contents(), update.after().pools(), isOfHealth);
+  }
+
+  private GuardCheck check(Zones live, Zones after, OverrideUse use) {
+    return new GuardCheck(
+        live, after, use, removals, update -> kind(update) == ChangeKind.FAIL_OVER);
   }
 
   void refuse(Refusal refusal) {
@@ -206,10 +271,15 @@ final class LiveWriter {
   Result conclude() {
     if (mode == Command.Mode.ATOMIC) {
       draft = draft.with(written.all());
-      GuardCheck judge = new GuardCheck(state.zones(), draft, overrides, state.clock());
-      refusals.addAll(judge.refusals(written));
+      GuardCheck check = check(state.zones(), draft, overrides);
+      refusals.addAll(check.refusals(written));
+      refusals.addAll(KnownDs.refusals(state, state.zones(), draft, written.all(), overrides));
+      check.keepRemovals();
     }
-    List<Refusal> whole = GuardCheck.ofWholeZones(state.zones(), written.all(), overrides);
+    List<Refusal> whole =
+        state.isReconciling()
+            ? limit.refusals(overrides)
+            : GuardCheck.ofWholeZones(state.zones(), written.all(), overrides);
     boolean refused = !whole.isEmpty() || (mode == Command.Mode.ATOMIC && !refusals.isEmpty());
     if (refused) {
       whole.addAll(refusals);
@@ -227,19 +297,23 @@ final class LiveWriter {
   /// The next state: it has the draft, the next serial of each changed zone, and one use less of
   /// each override that was needed.
   private State after() {
-    if (written.isEmpty()) {
-      return unchanged.isEmpty() ? state : state.with(draft.with(unchanged.all()));
+    if (written.isEmpty() && unchanged.isEmpty()) {
+      return state;
     }
-    Zones zones = counted().with(unchanged.all());
+    Zones zones =
+        state.isReconciling()
+            ? limit.spent(removals.writtenTo(draft.with(unchanged.all())))
+            : counted().with(unchanged.all());
     Set<DomainName> apexes = new TreeSet<>();
     written.all().forEach(one -> apexes.add(one.zone().name()));
     for (DomainName apex : apexes) {
-      zones = zones.with(zones.find(apex).orElseThrow().nextVersion());
+      zones =
+          zones.with(DeletedNames.afterWrite(state, zones.find(apex).orElseThrow().nextVersion()));
     }
     return overrides.consumed(state.with(zones));
   }
 
-  /// The draft, with the removed addresses recorded at the endpoints that `velocity` guards.
+  /// The draft, with the removed addresses recorded as formats before 6 do it.
   private Zones counted() {
     List<EndpointUpdate> counted = new ArrayList<>();
     for (EndpointUpdate one : written.all()) {

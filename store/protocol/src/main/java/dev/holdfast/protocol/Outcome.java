@@ -59,8 +59,10 @@ public sealed interface Outcome {
               + " endpoints written as generation "
               + made.generation();
       case CleanedUp cleaned ->
-          "%d plans cleaned, %d spared"
-              .formatted(cleaned.cleaned().size(), cleaned.spared().size());
+          "%d plans cleaned, %d spared".formatted(cleaned.cleaned().size(), cleaned.spared().size())
+              + (cleaned.forgotten() == 0
+                  ? ""
+                  : ", %d deleted names forgotten".formatted(cleaned.forgotten()));
       case PlanAbandoned _ -> "abandoned";
       case EnactmentClaimed claimed -> "claimed until " + claimed.expiresAt();
       case EnactmentReported reported ->
@@ -73,6 +75,9 @@ public sealed interface Outcome {
       case PlannerForgotten _ -> "forgotten";
       case Frozen frozen -> frozen.subjects() + " frozen";
       case Unfrozen unfrozen -> unfrozen.subjects() + " unfrozen";
+      case Drained drained ->
+          "drain " + drained.drain() + drained.until().map(end -> ", until " + end).orElse("");
+      case Undrained _ -> "ended";
       case GuardsSet _ -> "guards set";
       case HistoryLimitSet set -> "%d contents kept".formatted(set.contents());
       case OverrideGranted granted -> "override %d granted".formatted(granted.override());
@@ -135,8 +140,14 @@ public sealed interface Outcome {
   @Stored(28)
   record Transacted(boolean held, long generation, int endpoints) implements Outcome {}
 
+  /// @param forgotten how many deleted names were forgotten
   @Stored(8)
-  record CleanedUp(List<Long> cleaned, List<SparedPlan> spared) implements Outcome {}
+  record CleanedUp(List<Long> cleaned, List<SparedPlan> spared, long forgotten) implements Outcome {
+
+    public CleanedUp(List<Long> cleaned, List<SparedPlan> spared) {
+      this(cleaned, spared, 0);
+    }
+  }
 
   @Stored(29)
   record PlanAbandoned(long generation) implements Outcome {}
@@ -176,6 +187,13 @@ public sealed interface Outcome {
 
   @Stored(19)
   record Unfrozen(int subjects) implements Outcome {}
+
+  /// @param until absent if the drain has no end
+  @Stored(34)
+  record Drained(long drain, Optional<Instant> until) implements Outcome {}
+
+  @Stored(35)
+  record Undrained(long drain) implements Outcome {}
 
   /// @param endpoint where they were set; absent for the zone as a whole
   @Stored(20)

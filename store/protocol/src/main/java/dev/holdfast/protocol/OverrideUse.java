@@ -2,8 +2,7 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardedChange;
-import dev.holdfast.guard.MaxRemoval;
-import dev.holdfast.guard.Velocity;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -23,10 +22,6 @@ import org.pcollections.TreePMap;
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
 /// most once, however many endpoints need it, and not at all if no guard refuses.
 final class OverrideUse {
-
-  /// The guards that limit removals. They need no override for a roll-back, which only restores
-  /// what was live before, or for the replacement of the only address of an endpoint.
-  private static final Set<String> OF_REMOVALS = Set.of(MaxRemoval.RULE, Velocity.RULE);
 
   private final List<GuardOverride> brought;
 
@@ -64,11 +59,12 @@ final class OverrideUse {
     return new OverrideUse(use.brought, offered, use.hasZoneRules, use.free);
   }
 
-  /// The same for a roll-back.
+  /// The same for a roll-back. It only restores what was live before, so it needs no override of
+  /// the guards on removals.
   static OverrideUse ofRollBack(State state, List<Long> ids) {
     OverrideUse use = of(state, ids);
     return state.hasZoneRules()
-        ? new OverrideUse(use.brought, use.offered, true, OF_REMOVALS)
+        ? new OverrideUse(use.brought, use.offered, true, Guards.OF_REMOVALS)
         : use;
   }
 
@@ -115,7 +111,7 @@ final class OverrideUse {
   boolean lift(String rule, DomainName endpoint, GuardedChange change) {
     boolean isFree =
         free.contains(rule)
-            || hasZoneRules && change.replacesOnlyAddress() && OF_REMOVALS.contains(rule);
+            || hasZoneRules && change.replacesOnlyAddress() && Guards.OF_REMOVALS.contains(rule);
     return isFree || lift(rule, endpoint, hasZoneRules && change.live().has(RecordType.DHCID));
   }
 

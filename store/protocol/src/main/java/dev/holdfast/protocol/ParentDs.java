@@ -1,18 +1,26 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.freeze.Freeze;
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// The DS of a signed zone whose parent is in this store. It follows the zone's CDS, and no plan,
 /// import or roll-back of the parent changes it.
@@ -32,6 +40,39 @@ public final class ParentDs {
           }
           return true;
         });
+  }
+
+  /// The timing rules for a zone that the nodes sign. The store has seen every DS of a parent that
+  /// it holds itself, and formats before 6 take an unknown TTL as short.
+  public static KeySteps steps(State state, DomainName apex, Signing signing) {
+    boolean isHere =
+        parent(state.zones(), apex).isPresent() && signing.policy().parentServers().isEmpty();
+    return new KeySteps(
+        apex,
+        signing,
+        state.isReconciling() && !isHere ? SigningPolicy.UNKNOWN_DS_TTL : Duration.ZERO);
+  }
+
+  /// The longest TTL that the DS of the zone at `apex` has or had in a parent of this store.
+  public static int longestTtlSeconds(Zones zones, DomainName apex) {
+    return parent(zones, apex).flatMap(outer -> outer.endpoint(apex)).stream()
+        .flatMap(cut -> Stream.concat(Stream.of(cut.live()), cut.history().stream()))
+        .flatMap(live -> live.contents().find(RecordType.DS).stream())
+        .mapToInt(RecordSet::ttlSeconds)
+        .max()
+        .orElse(0);
+  }
+
+  /// Whether the zone at `apex` is a copy of a primary that still answers for it.
+  public static boolean isFollowed(State state, DomainName apex) {
+    ZoneFreeze freeze = state.freezes().zones().get(apex);
+    return freeze != null && freeze.purpose().equals(Optional.of(ZoneFreeze.Purpose.FOLLOWING));
+  }
+
+  /// The freeze that keeps the DS of the zone at `apex` from changing in a parent of this store.
+  public static Optional<Freeze> freeze(State state, DomainName apex) {
+    return parent(state.zones(), apex)
+        .flatMap(outer -> state.freezes().holding(outer.name(), apex.in(outer.name())));
   }
 
   /// `contents` with the DS that the zone below the cut asks for, if `found` is such a cut.
@@ -72,6 +113,35 @@ public final class ParentDs {
   /// `made` with the DS of the zone at `apex` written, and its delegation where that is missing. A
   /// parent that is frozen or signed elsewhere stays as it is, and the zone waits for it.
   static Transition write(Transition made, DomainName apex, Change change) {
+    return write(
+        made, apex, change, (cut, delegation) -> kept(made.state().zones(), cut, delegation));
+  }
+
+  /// `made`, which has unsigned the zone at `apex`, without the DS records of the keys of `ended`.
+  /// Those of the next signer stay.
+  static Transition withoutOwn(Transition made, DomainName apex, Signing ended, Change change) {
+    List<Rdata> others =
+        KnownDs.held(made.state().zones(), apex).stream()
+            .filter(ds ->
+                ended.keys().stream().noneMatch(key -> key.dnskey().isTrusted(apex, List.of(ds))))
+            .toList();
+    return write(
+        made,
+        apex,
+        change,
+        (_, delegation) ->
+            delegation
+                .find(RecordType.DS)
+                .filter(_ -> !others.isEmpty())
+                .map(set -> delegation.with(new RecordSet(RecordType.DS, set.ttlSeconds(), others)))
+                .orElseGet(() -> delegation.without(RecordType.DS)));
+  }
+
+  private static Transition write(
+      Transition made,
+      DomainName apex,
+      Change change,
+      BiFunction<NameState, RecordSets, RecordSets> wish) {
     Zones zones = made.state().zones();
     Optional<Zone> parent = parent(zones, apex).filter(outer -> !Signatures.areIn(outer));
     if (parent.isEmpty()) {
@@ -82,7 +152,7 @@ public final class ParentDs {
         cut.contents().isEmpty()
             ? RecordSets.of(zones.contents(apex).find(RecordType.NS).stream().toList())
             : cut.contents();
-    RecordSets wanted = kept(zones, cut, delegation);
+    RecordSets wanted = wish.apply(cut, delegation);
     if (wanted.equals(delegation)) {
       return made;
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
@@ -9,6 +10,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// OpenPlan, StageRecordSets and SealPlan: the steps in which a planner writes a plan. None of them
 /// changes an answer; [Enactment] does that.
@@ -53,14 +56,16 @@ final class PlanTransitions {
           state, new Refusal.ChunkGap(plan.generation(), plan.chunks(), command.chunk()));
     }
     SequencedMap<DomainName, RecordSets> staged = new LinkedHashMap<>();
+    SortedMap<DomainName, Pools> pools = new TreeMap<>();
     for (Command.Desired desired : command.endpoints()) {
       boolean twice = staged.putIfAbsent(desired.owner(), desired.contents()) != null;
       if (twice || plan.contents().covers(desired.owner())) {
         return Transition.refused(
             state, new Refusal.EndpointTwice(desired.owner(), plan.generation(), command.chunk()));
       }
+      desired.pools().ifPresent(its -> pools.put(desired.owner(), its));
     }
-    PlanContents contents = plan.contents().withAll(staged);
+    PlanContents contents = plan.contents().withAll(staged).withPools(pools);
     if (contents.endpoints().size() > state.most(Limit.PLAN_ENDPOINTS)) {
       return Transition.refused(
           state,
@@ -129,7 +134,10 @@ final class PlanTransitions {
     }
     Plan.Sealed sealed =
         new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents(), plan.stated());
-    return Transition.of(state.with(sealed), sealed(sealed), new Event.PlanChanged(sealed));
+    return Transition.of(
+        PlanEffects.withPlan(state.with(sealed), sealed),
+        sealed(sealed),
+        new Event.PlanChanged(sealed));
   }
 
   private static Outcome sealed(Plan.Sealed plan) {

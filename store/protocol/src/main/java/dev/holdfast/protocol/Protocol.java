@@ -35,7 +35,13 @@ public final class Protocol {
         request,
         Permissions.judge(state, request.caller(), request.command())
             .map(refusal -> Transition.refused(state, refusal))
-            .orElseGet(() -> CommandTable.carryOut(state, request.command(), change)));
+            .orElseGet(() -> carryOut(state, request.command(), change)));
+  }
+
+  private static Transition carryOut(State state, Command command, Change change) {
+    Transition done = CommandTable.carryOut(state, command, change);
+    State counted = PlanEffects.updated(state, done.state(), command);
+    return counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
   }
 
   /// Returns the earlier reply if this is the same request again, and a refusal if a different

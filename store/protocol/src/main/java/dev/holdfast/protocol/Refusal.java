@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
@@ -368,11 +369,33 @@ public sealed interface Refusal {
 
     @Override
     public Text text() {
+      return new Text(violation.rule(), subject(), violation.limit() + place(), violation.figure());
+    }
+
+    private String place() {
+      if (changed.isEmpty()) {
+        return "";
+      }
+      return rule().equals(MaxEndpointsChanged.RULE)
+          ? " in zone " + name
+          : " at " + name + ", which changes with it";
+    }
+  }
+
+  @Stored(91)
+  record NoSuchDrain(long drain) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.NO_SUCH_DRAIN, "drain " + drain, "a drain in force", "none of this id");
+    }
+  }
+
+  @Stored(92)
+  record TooManyDrains(long most, long found) implements Refusal {
+    @Override
+    public Text text() {
       return new Text(
-          violation.rule(),
-          subject(),
-          violation.limit() + (changed.isEmpty() ? "" : " at " + name + ", which changes with it"),
-          violation.figure());
+          Rule.TOO_MANY_DRAINS, "the store", "at most " + most + " drains", found + " with this");
     }
   }
 
@@ -656,6 +679,70 @@ public sealed interface Refusal {
             case SHARED -> "another signer shares it";
             case ENDING -> "it is being unsigned";
           });
+    }
+  }
+
+  /// No DS record of the parent would fit a key that signs the zone's keys. Both lists have tags.
+  @Stored(100)
+  record DsWithoutKey(DomainName zone, List<Integer> ds, List<Integer> keys) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.SIGNED_ZONE,
+          zone.toString(),
+          "a key for one of the DS records " + joined(ds),
+          keys.isEmpty() ? "no key" : "the keys " + joined(keys));
+    }
+  }
+
+  /// The parent has no DS record any more, but resolvers may still have one in their caches.
+  @Stored(101)
+  record DsStillCached(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.SIGNED_ZONE, zone.toString(), "no DS record in caches", "one that was published");
+    }
+  }
+
+  @Stored(102)
+  record EqualKeyTags(DomainName zone, int tag) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE, zone.toString(), "a different tag for each key", tag + " twice");
+    }
+  }
+
+  @Stored(103)
+  record UnsignsOtherSigner(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.KEYS_IN_USE, zone.toString(), "no other signer", "one");
+    }
+  }
+
+  @Stored(104)
+  record NoRollover(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE, zone.toString(), "a roll-over that can be cancelled", "none");
+    }
+  }
+
+  /// An operator has confirmed something other than what the zone asks of its parent.
+  ///
+  /// @param awaited the tag of the key whose DS the zone asks for; empty if it asks for none
+  @Stored(105)
+  record DsNotAwaited(DomainName zone, List<Integer> awaited) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.KEYS_IN_USE,
+          zone.toString(),
+          awaited.isEmpty() ? "the deletion of the DS" : "the DS of key " + joined(awaited),
+          "another confirmation");
     }
   }
 

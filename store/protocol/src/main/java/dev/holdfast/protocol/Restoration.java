@@ -105,16 +105,18 @@ public final class Restoration {
                   new Live(generation(), live.contents(), live.change()),
                   endpoint.history(),
                   endpoint.removals(),
-                  endpoint.provenance()));
+                  endpoint.provenance(),
+                  endpoint.pools()));
         });
     return Zone.of(
-        zone.name(),
-        zone.soa(),
-        zone.serial().ahead(leap),
-        generation(),
-        FloorsBelow.NONE,
-        zone.settings(),
-        SortedTable.copyOf(endpoints));
+            zone.name(),
+            zone.soa(),
+            zone.serial().ahead(leap),
+            generation(),
+            FloorsBelow.NONE,
+            zone.settings(),
+            SortedTable.copyOf(endpoints))
+        .with(zone.spent());
   }
 
   private Plans plans() {

@@ -37,6 +37,8 @@ public final class Rule {
   public static final String TOO_MANY_FREEZES = "too-many-freezes";
   public static final String TOO_MANY_GUARD_SETTINGS = "too-many-guard-settings";
   public static final String UNKNOWN_GUARD = "unknown-guard";
+  public static final String NO_SUCH_DRAIN = "no-such-drain";
+  public static final String TOO_MANY_DRAINS = "too-many-drains";
 
   /// A report must be newer than what the target was reported to hold.
   public static final String STALE_REPORT = "stale-report";
@@ -115,6 +117,7 @@ public final class Rule {
           STAGED_OCTETS,
           TOO_MANY_FREEZES,
           TOO_MANY_GUARD_SETTINGS,
+          TOO_MANY_DRAINS,
           TOO_MANY_TARGETS,
           TOO_MANY_CLAIMS,
           TOO_MANY_REPORTS,

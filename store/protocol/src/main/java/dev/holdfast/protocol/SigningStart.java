@@ -5,10 +5,8 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeyRole;
 import dev.holdfast.signing.Signing;
@@ -17,7 +15,6 @@ import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +23,6 @@ import java.util.stream.Stream;
 
 /// SignZone: the first keys of a zone, which may have been signed elsewhere until now.
 final class SigningStart {
-
-  /// Where a signature has the tag of its key (RFC 4034, section 3.1).
-  private static final int TAG_AT = 16;
 
   private SigningStart() {}
 
@@ -43,17 +37,25 @@ final class SigningStart {
     Optional<Refusal> refusal =
         OverrideUse.problem(state, sign.overrides())
             .or(() -> unknownToResolvers(zone, sign))
-            .or(() -> unusable(zone.name(), signing));
+            .or(() -> unusable(zone.name(), signing))
+            .or(() -> equalTags(state, zone.name(), signing));
     if (refusal.isPresent()) {
       return Transition.refused(state, refusal.get());
     }
     State signed = SigningTransitions.with(state, zone, Optional.of(signing), change);
+    OverrideUse overrides = OverrideUse.of(state, sign.overrides());
+    List<Refusal> bogus = KnownDs.ofSigning(state, signed.zones(), zone.name(), overrides);
+    if (!bogus.isEmpty()) {
+      return Transition.of(state, new Outcome.Refused(bogus));
+    }
     LiveWriter.Result written =
-        withoutOldSignatures(signed.with(Freezes.NONE), zone, sign.overrides(), change);
+        withoutOldSignatures(signed.with(Freezes.NONE), zone, overrides, change).conclude();
+    // The writer takes the uses of the overrides only if it has changed an endpoint.
+    State next = written.events().isEmpty() ? overrides.consumed(written.state()) : written.state();
     return written.refused()
         ? Transition.of(state, new Outcome.Refused(written.refusals()))
         : new Transition(
-            written.state().with(state.freezes()),
+            next.with(state.freezes()),
             new Outcome.KeysChanged(SigningTransitions.summary(signing)),
             written.events());
   }
@@ -61,18 +63,10 @@ final class SigningStart {
   /// The keys that the zone had stay published: caches hold signatures made with them.
   private static List<Dnskey> otherKeys(Zone zone, KeyChange.SignZone sign) {
     Stream<Dnskey> earlier =
-        Signatures.areIn(zone) || sign.shared() ? published(zone).stream() : Stream.empty();
+        Signatures.areIn(zone) || sign.shared() ? KnownDs.published(zone).stream() : Stream.empty();
     return Stream.concat(earlier, sign.otherKeys().stream())
         .filter(key -> !key.equals(sign.ksk().dnskey()) && !key.equals(sign.zsk().dnskey()))
         .toList();
-  }
-
-  private static List<Dnskey> published(Zone zone) {
-    return values(zone, RecordType.DNSKEY).filter(Dnskey::isOne).map(Dnskey::new).toList();
-  }
-
-  private static Stream<Rdata> values(Zone zone, RecordType type) {
-    return zone.contents(zone.name()).find(type).stream().flatMap(set -> set.rdata().stream());
   }
 
   /// Resolvers trust a zone that was signed elsewhere by its keys, and would reject others.
@@ -80,24 +74,24 @@ final class SigningStart {
     if (!Signatures.areIn(zone) || sign.shared()) {
       return Optional.empty();
     }
-    List<Dnskey> known = published(zone);
+    List<Dnskey> known = KnownDs.published(zone);
     return Stream.of(sign.ksk(), sign.zsk())
         .map(SigningKey::dnskey)
         .filter(key ->
-            !known.contains(key) || (key.equals(sign.ksk().dnskey()) && !signsKeys(zone, key)))
+            !known.contains(key)
+                || (key.equals(sign.ksk().dnskey()) && !KnownDs.signsKeys(zone, key)))
         .findFirst()
         .map(key ->
             new Refusal.KeyNotTrusted(
                 zone.name(), key.tag(), known.stream().map(Dnskey::tag).toList()));
   }
 
-  private static boolean signsKeys(Zone zone, Dnskey key) {
-    return values(zone, RecordType.RRSIG)
-        .filter(signature -> signature.length() > TAG_AT + Short.BYTES)
-        .map(signature -> ByteBuffer.wrap(signature.toBytes()))
-        .anyMatch(signature ->
-            signature.getChar(0) == RecordType.DNSKEY.code()
-                && signature.getChar(TAG_AT) == key.tag());
+  /// Some resolvers try only the first key that has the tag of a signature.
+  static Optional<Refusal> equalTags(State state, DomainName apex, Signing signing) {
+    return signing
+        .repeatedTag()
+        .filter(_ -> state.isReconciling())
+        .map(tag -> new Refusal.EqualKeyTags(apex, tag));
   }
 
   /// Each record set needs a signature of every algorithm among the keys (RFC 4035, section 2.2).
@@ -119,14 +113,16 @@ final class SigningStart {
     if (shared) {
       return Stage.of(Stage.Kind.SHARED, otherKeys, Duration.ZERO);
     }
+    return Stage.of(Stage.Kind.STARTING, otherKeys, longestCached(zone, policy));
+  }
+
+  /// How long a resolver may keep any answer that the zone has given.
+  static Duration longestCached(Zone zone, SigningPolicy policy) {
     long seconds = Math.max(policy.keyTtlSeconds(), zone.soa().ttlSeconds());
     for (Endpoint endpoint : zone.endpoints().values()) {
       seconds = Math.max(seconds, cachedSeconds(endpoint));
     }
-    return Stage.of(
-        Stage.Kind.STARTING,
-        otherKeys,
-        Duration.ofSeconds(Math.min(seconds, SigningPolicy.LONGEST_CACHED.toSeconds())));
+    return Duration.ofSeconds(Math.min(seconds, SigningPolicy.LONGEST_CACHED.toSeconds()));
   }
 
   /// PastTtlsCount: a server that is behind may still answer with a TTL that was lowered.
@@ -146,29 +142,32 @@ final class SigningStart {
     return seconds;
   }
 
-  /// [LiveWriter] leaves out what signing adds, so writing the same contents again deletes it.
-  private static LiveWriter.Result withoutOldSignatures(
-      State signed, Zone zone, List<Long> overrides, Change change) {
+  /// [LiveWriter] leaves out what signing adds, so writing the same contents again deletes it. From
+  /// format 6 on the zone's digest is deleted too, because the nodes do not compute it.
+  private static LiveWriter withoutOldSignatures(
+      State signed, Zone zone, OverrideUse overrides, Change change) {
+    RecordSets atApex =
+        signed.isReconciling()
+            ? zone.contents(zone.name()).without(Signing.ZONEMD)
+            : zone.contents(zone.name());
     List<DomainName> owners = new ArrayList<>();
     zone.endpoints()
         .forEach((owner, endpoint) -> {
           RecordSets contents = endpoint.live().contents();
-          if (Signatures.unsigned(contents, owner.equals(zone.name())) != contents) {
+          boolean isApex = owner.equals(zone.name());
+          if (!Signatures.unsigned(isApex ? atApex : contents, isApex).equals(contents)) {
             owners.add(owner);
           }
         });
     State drawn = owners.isEmpty() ? signed : signed.drawingGeneration();
     LiveWriter writer =
-        new LiveWriter(
-                drawn,
-                drawn.lastGeneration(),
-                change,
-                OverrideUse.of(drawn, overrides),
-                Command.Mode.ATOMIC)
+        new LiveWriter(drawn, drawn.lastGeneration(), change, overrides, Command.Mode.ATOMIC)
             .by(new Provenances.Writer.Nodes());
     for (DomainName owner : owners) {
-      writer.propose(drawn.zones().nameIn(zone.name(), owner), zone.contents(owner));
+      writer.propose(
+          drawn.zones().nameIn(zone.name(), owner),
+          owner.equals(zone.name()) ? atApex : zone.contents(owner));
     }
-    return writer.conclude();
+    return writer;
   }
 }

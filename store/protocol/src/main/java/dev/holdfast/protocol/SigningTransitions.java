@@ -1,6 +1,7 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.Signing;
@@ -10,9 +11,11 @@ import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// The changes of a zone's keys. No freeze stops them: they change no record of the zone, and its
-/// signatures would expire otherwise.
+/// signatures would expire otherwise. The exception is unsigning at once, which changes every
+/// answer.
 final class SigningTransitions {
 
   private final State state;
@@ -48,8 +51,13 @@ final class SigningTransitions {
     return switch (keys) {
       case KeyChange.SignZone _ -> refused(new Refusal.SignedAlready(zone.name()));
       case KeyChange.SetSigning set -> setSigning(signing, set);
-      case KeyChange.RollKey roll -> rollKey(signing, roll.next());
-      case KeyChange.UnsignZone unsign -> unsignZone(signing, unsign.atOnce());
+      case KeyChange.RollKey roll -> rollKey(signing, roll);
+      case KeyChange.RollAlgorithm roll -> rollAlgorithm(signing, roll);
+      case KeyChange.CancelRollover cancel -> cancelRollover(signing, cancel.ksk());
+      case KeyChange.ConfirmDs confirm -> confirmDs(signing, confirm);
+      case KeyChange.ExportKeys _ ->
+          Transition.of(state, new Outcome.KeysChanged("private keys exported"));
+      case KeyChange.UnsignZone unsign -> unsignZone(signing, unsign);
       case KeyChange.AdvanceSigning advance -> advanceSigning(signing, advance);
       case KeyChange.EncryptKeys encrypt -> store(Optional.of(signing.encryptedAs(encrypt.keys())));
       case KeyChange.EncryptToken _ -> throw new IllegalArgumentException("a token has no zone");
@@ -73,20 +81,138 @@ final class SigningTransitions {
       stage = SigningStart.stage(zone, set.policy(), staysShared, stage.otherKeys());
     }
     Signing changed = signing.with(set.policy()).with(stage);
-    return SigningStart.unusable(zone.name(), changed)
-        .map(refusal -> Transition.refused(state, refusal))
-        .orElseGet(() -> store(Optional.of(changed)));
-  }
-
-  private Transition rollKey(Signing signing, SigningKey next) {
-    KeySteps steps = new KeySteps(zone.name(), signing);
-    if (steps.mayRoll(next.dnskey().isKsk())) {
-      return store(Optional.of(steps.roll(next)));
+    Optional<Refusal> refusal =
+        OverrideUse.problem(state, set.overrides())
+            .or(() -> SigningStart.unusable(zone.name(), changed))
+            .or(() ->
+                set.otherKeys()
+                    .filter(keys -> !keys.isEmpty())
+                    .flatMap(_ -> SigningStart.equalTags(state, zone.name(), changed)));
+    if (refusal.isPresent()) {
+      return refused(refusal.get());
     }
-    return refused(new Refusal.KeyStepUnderWay(zone.name(), signing.stage().kind()));
+    boolean staysAlone =
+        signing.stage().kind() == Stage.Kind.SHARED && stage.kind() != Stage.Kind.SHARED;
+    OverrideUse overrides = OverrideUse.of(state, set.overrides());
+    return KnownDs.ofKeys(state.zones(), zone.name(), changed)
+        .filter(_ -> staysAlone && state.isReconciling())
+        .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, zone.name()))
+        .map(this::refused)
+        .orElseGet(() -> using(overrides, store(Optional.of(changed))));
   }
 
-  private Transition unsignZone(Signing signing, boolean atOnce) {
+  private static Transition using(OverrideUse overrides, Transition made) {
+    return new Transition(overrides.consumed(made.state()), made.outcome(), made.events());
+  }
+
+  private KeySteps steps(Signing signing) {
+    return ParentDs.steps(state, zone.name(), signing);
+  }
+
+  private Transition rollKey(Signing signing, KeyChange.RollKey roll) {
+    boolean ksk = roll.next().dnskey().isKsk();
+    boolean isUnderWay =
+        (ksk && signing.ksk().rollover().isPresent())
+            || ((!ksk || signing.hasOneKey()) && signing.zsk().rollover().isPresent());
+    if (roll.compromised() && isUnderWay) {
+      return store(Optional.of(hurried(signing, ksk)));
+    }
+    if (!steps(signing).mayRoll(ksk)) {
+      return refused(new Refusal.KeyStepUnderWay(zone.name(), signing.stage().kind()));
+    }
+    Signing rolled = steps(signing).roll(roll.next());
+    return storeWithNewKeys(roll.compromised() ? hurried(rolled, ksk) : rolled);
+  }
+
+  /// Only the wait for signatures can be shortened. The other waits are for real TTLs in any case.
+  private Signing hurried(Signing signing, boolean ksk) {
+    return (!ksk || signing.hasOneKey()) && signing.zsk().rollover().isPresent()
+        ? steps(signing).hurry(SigningStart.longestCached(zone, signing.policy()))
+        : signing;
+  }
+
+  private Transition rollAlgorithm(Signing signing, KeyChange.RollAlgorithm roll) {
+    KeySteps steps = steps(signing);
+    return steps.mayRoll(true) && steps.mayRoll(false)
+        ? storeWithNewKeys(steps.rollAlgorithm(roll.ksk(), roll.zsk()))
+        : refused(new Refusal.KeyStepUnderWay(zone.name(), signing.stage().kind()));
+  }
+
+  private Transition storeWithNewKeys(Signing next) {
+    // A zone that has equal tags already must be able to roll one of those keys away.
+    return SigningStart.equalTags(state, zone.name(), next)
+        .filter(_ -> zone.signing().orElseThrow().repeatedTag().isEmpty())
+        .map(this::refused)
+        .orElseGet(() -> store(Optional.of(next)));
+  }
+
+  /// The DS of the new key may have been published before the CDS asked for it.
+  private Transition cancelRollover(Signing signing, boolean ksk) {
+    Optional<Signing> back = steps(signing).cancel(ksk, change.at());
+    if (back.isEmpty()) {
+      return refused(new Refusal.NoRollover(zone.name()));
+    }
+    return KnownDs.ofKeys(state.zones(), zone.name(), back.get())
+        .filter(_ -> KnownDs.ofKeys(state.zones(), zone.name(), signing).isEmpty())
+        .map(this::refused)
+        .orElseGet(() -> store(back));
+  }
+
+  private Transition confirmDs(Signing signing, KeyChange.ConfirmDs confirm) {
+    OptionalInt awaited =
+        signing.stage().kind() == Stage.Kind.ENDING
+            ? OptionalInt.empty()
+            : OptionalInt.of(signing.ksk().active().dnskey().tag());
+    if (!confirm.key().equals(awaited)) {
+      return refused(new Refusal.DsNotAwaited(zone.name(), awaited.stream().boxed().toList()));
+    }
+    Signing confirmed = steps(signing.with(signing.policy().stating(confirm.dsTtl()))).confirm();
+    String step =
+        awaited.isPresent()
+            ? "DS of key %d confirmed".formatted(awaited.getAsInt())
+            : "deletion of the DS confirmed";
+    return Transition.of(
+        with(state, zone, Optional.of(confirmed), change), new Outcome.KeysChanged(step));
+  }
+
+  private Transition unsignZone(Signing signing, KeyChange.UnsignZone unsign) {
+    Optional<Refusal> problem = OverrideUse.problem(state, unsign.overrides());
+    if (problem.isPresent()) {
+      return refused(problem.get());
+    }
+    if (state.isReconciling() && unsign.atOnce()) {
+      return unsignAtOnce(signing, OverrideUse.of(state, unsign.overrides()));
+    }
+    if (state.isReconciling() && signing.stage().kind() == Stage.Kind.SHARED) {
+      return refused(new Refusal.UnsignsOtherSigner(zone.name()));
+    }
+    return end(signing.with(signing.policy().stating(unsign.dsTtl())), unsign.atOnce());
+  }
+
+  private Transition unsignAtOnce(Signing signing, OverrideUse overrides) {
+    DomainName apex = zone.name();
+    Optional<Refusal> refusal =
+        state
+            .freezes()
+            .holding(apex, apex)
+            .or(() ->
+                ParentDs.freeze(state, apex)
+                    .filter(_ -> !KnownDs.held(state.zones(), apex).isEmpty()))
+            .<Refusal>map(freeze -> new Refusal.Frozen(apex, freeze))
+            .or(() ->
+                KnownDs.ofUnsigning(state.zones(), apex, signing)
+                    .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, apex)));
+    if (refusal.isPresent()) {
+      return refused(refusal.get());
+    }
+    Transition unsigned =
+        Transition.of(
+            with(state, zone, Optional.empty(), change), new Outcome.KeysChanged("unsigned"));
+    return using(overrides, ParentDs.withoutOwn(unsigned, apex, signing, change));
+  }
+
+  /// @param atOnce as formats before 6 do it: unchecked, and with every DS of the zone
+  private Transition end(Signing signing, boolean atOnce) {
     Stage stage = signing.stage();
     Transition ending =
         store(
@@ -111,9 +237,7 @@ final class SigningTransitions {
       return store(Optional.of(renewed));
     }
     Signing counted = renewed.countedUntil(change.at(), advance.steady());
-    Optional<Signing> next =
-        new KeySteps(zone.name(), counted.withProblem(advance.problem()))
-            .advance(advance.seen(), change.at());
+    Optional<Signing> next = takeSteps(counted.withProblem(advance.problem()), advance.seen());
     for (SigningKey key : advance.next()) {
       next = next.map(current -> rollIfDue(current, key, change.at()));
     }
@@ -125,8 +249,23 @@ final class SigningTransitions {
     return store(isSame ? Optional.of(signing) : next);
   }
 
+  private Optional<Signing> takeSteps(Signing signing, KeySteps.Observation seen) {
+    if (!state.isReconciling()) {
+      return steps(signing).advance(seen, change.at());
+    }
+    // A follower lifts its freeze for each copy, and the leader may have looked in that moment.
+    if (signing.stage().kind() == Stage.Kind.STARTING && ParentDs.isFollowed(state, zone.name())) {
+      return steps(signing.with(signing.stage().with(Optional.empty())))
+          .advance(new KeySteps.Observation(false, seen.parent()), change.at());
+    }
+    boolean notesTtl = seen.everywhere() && steps(signing).needsRecordTtl();
+    return steps(notesTtl ? hurried(signing, false) : signing)
+        .advance(seen, change.at())
+        .map(next -> steps(next).withCommonCds());
+  }
+
   private Signing rollIfDue(Signing signing, SigningKey next, Instant now) {
-    KeySteps steps = new KeySteps(zone.name(), signing);
+    KeySteps steps = steps(signing);
     return steps.nextRollover(next.dnskey().isKsk()).filter(due -> !now.isBefore(due)).isPresent()
         ? steps.roll(next)
         : signing;
@@ -140,7 +279,8 @@ final class SigningTransitions {
   }
 
   /// `state` with another signing of `zone`, and the next serial if that changes any answer.
-  static State with(State state, Zone zone, Optional<Signing> next, Change change) {
+  static State with(State state, Zone zone, Optional<Signing> wanted, Change change) {
+    Optional<Signing> next = wanted.map(it -> zone.signing().map(it::after).orElse(it));
     if (zone.signing().equals(next)) {
       return state;
     }

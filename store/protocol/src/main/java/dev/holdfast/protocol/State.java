@@ -2,6 +2,7 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.access.Access;
 import dev.holdfast.backend.BackendReports;
+import dev.holdfast.drain.Drains;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
@@ -26,6 +27,7 @@ import org.pcollections.TreePMap;
 /// @param requests the replies given to requests that had an id
 /// @param audit the newest commands applied, refused ones included
 /// @param planners what planners report about their zones and drift
+/// @param drains the networks that operators have taken out of pools
 public record State(
     Rules rules,
     Counters counters,
@@ -38,7 +40,8 @@ public record State(
     Access access,
     RequestTable requests,
     AuditLog audit,
-    Planners planners) {
+    Planners planners,
+    Drains drains) {
 
   /// The state of a new cluster.
   public static final State EMPTY =
@@ -54,7 +57,38 @@ public record State(
           Access.NONE,
           RequestTable.EMPTY,
           AuditLog.EMPTY,
-          Planners.NONE);
+          Planners.NONE,
+          Drains.NONE);
+
+  /// A state without drains.
+  public State(
+      Rules rules,
+      Counters counters,
+      Zones zones,
+      Plans plans,
+      Targets targets,
+      BackendReports backends,
+      Freezes freezes,
+      TreePMap<Long, GuardOverride> overrides,
+      Access access,
+      RequestTable requests,
+      AuditLog audit,
+      Planners planners) {
+    this(
+        rules,
+        counters,
+        zones,
+        plans,
+        targets,
+        backends,
+        freezes,
+        overrides,
+        access,
+        requests,
+        audit,
+        planners,
+        Drains.NONE);
+  }
 
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
@@ -135,25 +169,25 @@ public record State(
   public State with(Rules changed) {
     return new State(
         changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(Counters changed) {
     return new State(
         rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(Zones changed) {
     return new State(
         rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(Plans changed) {
     return new State(
         rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(Plan changed) {
@@ -163,31 +197,37 @@ public record State(
   State with(Targets changed) {
     return new State(
         rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(BackendReports changed) {
     return new State(
         rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(Planners changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, changed);
+        audit, changed, drains);
+  }
+
+  State with(Drains changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, planners, changed);
   }
 
   State with(Freezes changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State withOverrides(TreePMap<Long, GuardOverride> changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
-        planners);
+        planners, drains);
   }
 
   /// This state with access control switched off, for trying a change regardless of its caller.
@@ -198,18 +238,18 @@ public record State(
   State with(Access changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(RequestTable changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
-        audit, planners);
+        audit, planners, drains);
   }
 
   State with(AuditLog changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        changed, planners);
+        changed, planners, drains);
   }
 }

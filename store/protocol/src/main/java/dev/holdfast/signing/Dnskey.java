@@ -6,6 +6,7 @@ import dev.holdfast.record.Rdata;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 
 /// The public part of a key: the data of its DNSKEY record (RFC 4034, section 2).
 public record Dnskey(Rdata rdata) {
@@ -15,8 +16,12 @@ public record Dnskey(Rdata rdata) {
 
   public static final int KSK = 257;
 
+  /// The number of the algorithm RSA/SHA-256.
+  public static final int RSASHA256 = 8;
+
   private static final int PROTOCOL = 3;
   private static final int HEAD_OCTETS = 4;
+  private static final int SHA_1 = 1;
   private static final int SHA_256 = 2;
   private static final int SHA_384 = 4;
 
@@ -42,6 +47,12 @@ public record Dnskey(Rdata rdata) {
     return (rdata.octetAt(1) & 1) != 0;
   }
 
+  Dnskey asZsk() {
+    byte[] octets = rdata.toBytes();
+    octets[1] &= ~1;
+    return new Dnskey(Rdata.of(octets));
+  }
+
   public int algorithm() {
     return rdata.octetAt(3) & 0xff;
   }
@@ -63,6 +74,28 @@ public record Dnskey(Rdata rdata) {
   /// Whether `ds` names this key. SHA-1 does not count: resolvers ignore it beside other digests.
   public boolean matches(DomainName apex, Rdata ds) {
     return ds.equals(ds(apex)) || ds.equals(ds(apex, SHA_384, "SHA-384"));
+  }
+
+  /// Whether a resolver that has the DS records `all` trusts this key. It uses those with SHA-1
+  /// only if there are no better ones (RFC 4509, section 3).
+  public boolean isTrusted(DomainName apex, List<Rdata> all) {
+    return all.stream().anyMatch(ds -> hasDigest(ds, SHA_256) || hasDigest(ds, SHA_384))
+        ? all.stream().anyMatch(ds -> matches(apex, ds))
+        : all.contains(ds(apex, SHA_1, "SHA-1"));
+  }
+
+  /// The tags of the keys that the DS records `all` name. Resolvers ignore records with an unknown
+  /// digest, so those are left out.
+  public static List<Integer> tagsIn(List<Rdata> all) {
+    return all.stream()
+        .filter(ds -> hasDigest(ds, SHA_1) || hasDigest(ds, SHA_256) || hasDigest(ds, SHA_384))
+        .map(ds -> (int) ByteBuffer.wrap(ds.toBytes()).getChar())
+        .distinct()
+        .toList();
+  }
+
+  private static boolean hasDigest(Rdata ds, int type) {
+    return ds.length() > HEAD_OCTETS && ds.octetAt(HEAD_OCTETS - 1) == type;
   }
 
   private Rdata ds(DomainName apex, int type, String name) {

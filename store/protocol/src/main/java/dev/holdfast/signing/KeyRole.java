@@ -17,7 +17,10 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
   ///
   /// @param seenAt since when all servers have had the last step; for the switch of the key that
   ///   the parent knows, the parent's servers too
-  public record Rollover(SigningKey next, boolean switched, Optional<Instant> seenAt) {}
+  /// @param recordTtl if the old key is compromised, the longest TTL of the records that it has
+  ///   signed. Otherwise the roll-over waits for the longest TTL that any record may have
+  public record Rollover(
+      SigningKey next, boolean switched, Optional<Instant> seenAt, Optional<Duration> recordTtl) {}
 
   public static KeyRole of(SigningKey key, Instant since) {
     return new KeyRole(key, since, Optional.empty());
@@ -34,7 +37,25 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
   }
 
   KeyRole with(SigningKey next, boolean switched, Optional<Instant> seenAt) {
-    return new KeyRole(key, since, Optional.of(new Rollover(next, switched, seenAt)));
+    Optional<Duration> recordTtl = rollover.flatMap(Rollover::recordTtl);
+    return new KeyRole(key, since, Optional.of(new Rollover(next, switched, seenAt, recordTtl)));
+  }
+
+  /// This role with a roll-over that waits for `ttl`, or for a longer TTL that was noted before.
+  KeyRole hurried(Duration ttl) {
+    Rollover now = rollover.orElseThrow();
+    Optional<Duration> longest =
+        now.recordTtl().filter(it -> it.compareTo(ttl) > 0).or(() -> Optional.of(ttl));
+    return new KeyRole(
+        key, since, Optional.of(new Rollover(now.next(), now.switched(), now.seenAt(), longest)));
+  }
+
+  /// CancelGoesBack: this role on its way back to `old`. A key that was switched on is in caches,
+  /// so it is rolled like any other.
+  KeyRole backTo(SigningKey old, Instant now) {
+    return active().equals(old)
+        ? of(old, now)
+        : of(active(), now).with(old, true, Optional.empty());
   }
 
   KeyRole delayed(Duration by) {
@@ -48,10 +69,11 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
     return new KeyRole(
         same(key, others),
         since,
-        rollover.map(it -> new Rollover(same(it.next(), others), it.switched(), it.seenAt())));
+        rollover.map(it ->
+            new Rollover(same(it.next(), others), it.switched(), it.seenAt(), it.recordTtl())));
   }
 
-  private static SigningKey same(SigningKey key, List<SigningKey> others) {
+  static SigningKey same(SigningKey key, List<SigningKey> others) {
     return others.stream().filter(it -> it.dnskey().equals(key.dnskey())).findFirst().orElse(key);
   }
 }

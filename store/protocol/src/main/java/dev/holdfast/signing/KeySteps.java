@@ -2,15 +2,25 @@ package dev.holdfast.signing;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.AlgorithmRollover.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The timing rules: which step of a zone's signing may be taken when. Each rule has its name from
 /// `spec/tla/Signing.tla`.
-public record KeySteps(DomainName apex, Signing signing) {
+///
+/// @param unknownDsTtl what the TTL of the DS counts as, if nobody has seen or stated it
+public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) {
+
+  public KeySteps(DomainName apex, Signing signing) {
+    this(apex, signing, SigningPolicy.UNKNOWN_DS_TTL);
+  }
 
   /// What the leader has found out after the last step.
   ///
@@ -23,7 +33,91 @@ public record KeySteps(DomainName apex, Signing signing) {
     boolean isBusy =
         ((ksk || signing.hasOneKey()) && signing.ksk().rollover().isPresent())
             || ((!ksk || signing.hasOneKey()) && signing.zsk().rollover().isPresent());
-    return signing.stage().kind() == Stage.Kind.SIGNED && !isBusy;
+    return signing.stage().kind() == Stage.Kind.SIGNED
+        && !isBusy
+        && signing.algorithmRollover().isEmpty();
+  }
+
+  /// Lets new keys sign the records beside the old ones. [#mayRoll] must hold for both keys.
+  public Signing rollAlgorithm(SigningKey ksk, SigningKey zsk) {
+    return signing.with(
+        Optional.of(new AlgorithmRollover(ksk, zsk, Phase.SIGNING, Optional.empty())));
+  }
+
+  /// Shortens the roll-over of the key that signs the records, which must be under way.
+  ///
+  /// @param recordTtl the longest TTL that the zone's records have or had
+  public Signing hurry(Duration recordTtl) {
+    return signing.with(signing.zsk().hurried(recordTtl), signing.ksk());
+  }
+
+  /// Whether a shortened roll-over has to note the TTLs of the records, because its wait for the
+  /// old key's signatures has not begun.
+  public boolean needsRecordTtl() {
+    return signing
+        .zsk()
+        .rollover()
+        .filter(it -> it.recordTtl().isPresent() && it.switched() && it.seenAt().isEmpty())
+        .isPresent();
+  }
+
+  /// Turns back the roll-over of a key, or that of the algorithm.
+  ///
+  /// @return empty if there is none, or if its old key is withdrawn already
+  public Optional<Signing> cancel(boolean ksk, Instant now) {
+    if (signing.algorithmRollover().isPresent()) {
+      AlgorithmRollover second = signing.algorithmRollover().get();
+      return switch (second.phase()) {
+        case SIGNING -> Optional.of(signing.with(Optional.empty()));
+        case PUBLISHED -> Optional.of(signing.with(Optional.of(second.in(Phase.WITHDRAWN))));
+        case REPLACED -> Optional.of(exchanged(second, now));
+        case WITHDRAWN -> Optional.empty();
+      };
+    }
+    boolean ofKsk = ksk || signing.hasOneKey();
+    boolean ofZsk = !ksk || signing.hasOneKey();
+    KeyRole rolled = ofKsk ? signing.ksk() : signing.zsk();
+    return rolled
+        .rollover()
+        .map(_ ->
+            signing.with(
+                ofZsk ? signing.zsk().backTo(rolled.key(), now) : signing.zsk(),
+                ofKsk ? signing.ksk().backTo(rolled.key(), now) : signing.ksk()));
+  }
+
+  /// The signing with the two sets of keys in each other's place.
+  private Signing exchanged(AlgorithmRollover second, Instant now) {
+    AlgorithmRollover replaced =
+        new AlgorithmRollover(
+            signing.ksk().key(), signing.zsk().key(), Phase.REPLACED, Optional.empty());
+    return signing
+        .with(KeyRole.of(second.zsk(), now), KeyRole.of(second.ksk(), now))
+        .with(Optional.of(replaced));
+  }
+
+  /// Stores an operator's word that all servers of the parent have what the zone asks for.
+  public Signing confirm() {
+    List<Rdata> ds =
+        signing.stage().kind() == Stage.Kind.ENDING
+            ? List.of()
+            : signing.keysForParent().stream().map(key -> key.ds(apex)).toList();
+    return signing.with(new ParentView(ds, ds, 0, true));
+  }
+
+  /// Lets a shared zone publish one CDS set for both signers (RFC 8901, section 8), once the parent
+  /// has DS records for keys of that set and for no others. Until then, a parent that followed the
+  /// set could publish its first DS too early, or delete one that a signer needs.
+  public Signing withCommonCds() {
+    List<Dnskey> keys = signing.keysForParent();
+    Set<Integer> tags = keys.stream().map(Dnskey::tag).collect(Collectors.toSet());
+    boolean isSafe =
+        keys.size() > 1
+            && signing
+                .parent()
+                .filter(view -> keys.stream().anyMatch(key -> key.isTrusted(apex, view.atAll())))
+                .filter(view -> tags.containsAll(Dnskey.tagsIn(view.atSome())))
+                .isPresent();
+    return signing.with(signing.stage().withCommonCds(isSafe));
   }
 
   /// When the lifetime of a key ends; empty if it has none, or may not be replaced yet.
@@ -47,7 +141,11 @@ public record KeySteps(DomainName apex, Signing signing) {
   /// Notes what was seen, and takes the steps whose waits have ended.
   ///
   /// @return empty once the zone is no longer signed
-  public Optional<Signing> advance(Observation seen, Instant now) {
+  public Optional<Signing> advance(Observation reported, Instant now) {
+    Observation seen =
+        new Observation(
+            reported.everywhere(),
+            reported.parent().or(() -> signing.parent().filter(ParentView::confirmed)));
     KeySteps noted = noting(seen, now);
     Signing current = noted.signing;
     boolean parentAsked = seen.everywhere() && seen.parent().isPresent();
@@ -59,11 +157,27 @@ public record KeySteps(DomainName apex, Signing signing) {
           parentAsked && hasCome(noted.stageEnd(), now) ? Optional.empty() : Optional.of(current);
       case SIGNED ->
           Optional.of(
-              current.with(
-                  hasCome(noted.zskStep(), now) ? step(current.zsk(), now) : current.zsk(),
-                  hasCome(noted.kskStep(), now) && (parentAsked || !isSwitched(current.ksk()))
-                      ? step(current.ksk(), now)
-                      : current.ksk()));
+              current.algorithmRollover().isPresent()
+                  ? noted.stepAlgorithm(parentAsked, now)
+                  : current.with(
+                      hasCome(noted.zskStep(), now) ? step(current.zsk(), now) : current.zsk(),
+                      hasCome(noted.kskStep(), now) && (parentAsked || !isSwitched(current.ksk()))
+                          ? step(current.ksk(), now)
+                          : current.ksk()));
+    };
+  }
+
+  private Signing stepAlgorithm(boolean parentAsked, Instant now) {
+    AlgorithmRollover second = signing.algorithmRollover().orElseThrow();
+    if (!hasCome(algorithmStep(), now)) {
+      return signing;
+    }
+    return switch (second.phase()) {
+      case SIGNING -> signing.with(Optional.of(second.in(Phase.PUBLISHED)));
+      case PUBLISHED -> exchanged(second, now);
+      case REPLACED ->
+          parentAsked ? signing.with(Optional.of(second.in(Phase.WITHDRAWN))) : signing;
+      case WITHDRAWN -> signing.with(Optional.empty());
     };
   }
 
@@ -103,8 +217,18 @@ public record KeySteps(DomainName apex, Signing signing) {
             .with(staged)
             .with(
                 note(signing.zsk(), everywhere, seen, now),
-                note(signing.ksk(), isSwitched(signing.ksk()) ? hasNextDs : everywhere, seen, now));
-    return new KeySteps(apex, noted);
+                note(signing.ksk(), isSwitched(signing.ksk()) ? hasNextDs : everywhere, seen, now))
+            .with(
+                signing
+                    .algorithmRollover()
+                    .map(it ->
+                        it.with(
+                            since(
+                                it.seenAt(),
+                                it.phase() == Phase.REPLACED ? hasNextDs : everywhere,
+                                seen,
+                                now))));
+    return new KeySteps(apex, noted, unknownDsTtl);
   }
 
   private static KeyRole note(
@@ -137,7 +261,24 @@ public record KeySteps(DomainName apex, Signing signing) {
 
   /// KeyFirst, OldSignaturesEnd: when the next step of the zone-signing key may be taken.
   public Optional<Instant> zskStep() {
-    return step(signing.zsk(), signing.policy().longestTtlSeconds());
+    long longest = signing.policy().longestTtlSeconds();
+    Optional<Duration> noted = signing.zsk().rollover().flatMap(KeyRole.Rollover::recordTtl);
+    return step(signing.zsk(), Math.min(longest, noted.map(Duration::toSeconds).orElse(longest)));
+  }
+
+  /// AlgorithmSignsFirst, KeyFirst, OldDsEnds, AlgorithmSignsLast: when the next step of an
+  /// algorithm roll-over may be taken.
+  public Optional<Instant> algorithmStep() {
+    return signing
+        .algorithmRollover()
+        .flatMap(it ->
+            after(
+                it.seenAt(),
+                switch (it.phase()) {
+                  case SIGNING -> signing.policy().longestTtlSeconds();
+                  case PUBLISHED, WITHDRAWN -> signing.policy().keyTtlSeconds();
+                  case REPLACED -> parentTtl();
+                }));
   }
 
   /// KeyFirst, OldDsEnds: when the next step of the key that the parent knows may be taken.
@@ -151,11 +292,23 @@ public record KeySteps(DomainName apex, Signing signing) {
             after(it.seenAt(), it.switched() ? oldKeySeconds : signing.policy().keyTtlSeconds()));
   }
 
-  /// At least that of the CDS, on which a parent may still act.
+  /// Whether the TTL of the DS has been neither seen nor stated.
+  public boolean assumesDsTtl() {
+    return seenDsTtl() == 0 && signing.policy().dsTtl().isEmpty() && !unknownDsTtl.isZero();
+  }
+
+  private long seenDsTtl() {
+    return signing.parent().map(ParentView::ttlSeconds).orElse(0);
+  }
+
+  /// UnknownTtlIsLong. It is at least the TTL of the CDS, on which a parent may still act.
   private long parentTtl() {
-    long seen = signing.parent().map(ParentView::ttlSeconds).orElse(0);
+    Duration stated =
+        assumesDsTtl() ? unknownDsTtl : signing.policy().dsTtl().orElse(Duration.ZERO);
     return Math.clamp(
-        seen, signing.policy().keyTtlSeconds(), SigningPolicy.LONGEST_CACHED.toSeconds());
+        Math.max(seenDsTtl(), stated.toSeconds()),
+        signing.policy().keyTtlSeconds(),
+        SigningPolicy.LONGEST_CACHED.toSeconds());
   }
 
   private Optional<Instant> after(Optional<Instant> seenAt, long seconds) {
@@ -164,7 +317,9 @@ public record KeySteps(DomainName apex, Signing signing) {
 
   /// Whether the next step depends on what the parent publishes.
   public boolean needsParent() {
-    return signing.stage().kind() == Stage.Kind.ENDING || isSwitched(signing.ksk());
+    return signing.stage().kind() == Stage.Kind.ENDING
+        || isSwitched(signing.ksk())
+        || signing.algorithmRollover().filter(it -> it.phase() == Phase.REPLACED).isPresent();
   }
 
   /// Whether a step is under way that some server of the zone or its parent does not have yet.
@@ -174,16 +329,17 @@ public record KeySteps(DomainName apex, Signing signing) {
       case SHARED -> false;
       case SIGNED ->
           Stream.of(signing.zsk(), signing.ksk())
-              .flatMap(role -> role.rollover().stream())
-              .anyMatch(rollover -> rollover.seenAt().isEmpty());
+                  .flatMap(role -> role.rollover().stream())
+                  .anyMatch(rollover -> rollover.seenAt().isEmpty())
+              || signing.algorithmRollover().filter(it -> it.seenAt().isEmpty()).isPresent();
     };
   }
 
   /// Whether the parent has DS records, and none of them for a key that the zone publishes.
   public boolean isRejected() {
     List<Rdata> ds = signing.parent().map(ParentView::atSome).orElse(List.of());
-    return !ds.isEmpty()
-        && signing.ksk().keys().stream()
-            .noneMatch(key -> ds.stream().anyMatch(value -> key.dnskey().matches(apex, value)));
+    return !Dnskey.tagsIn(ds).isEmpty()
+        && signing.signers(RecordType.DNSKEY, true).stream()
+            .noneMatch(key -> key.dnskey().isTrusted(apex, ds));
   }
 }

@@ -10,11 +10,22 @@ import java.util.List;
 /// @param atSome those that any server has
 /// @param ttlSeconds the longest one. In a [Signing], the longest ever seen: a parent may lower it
 ///   while caches still hold the older records
-public record ParentView(List<Rdata> atAll, List<Rdata> atSome, int ttlSeconds) {
+/// @param confirmed whether an operator has stated this view. It then stands in for the parent's
+///   answers, until the parent answers or the zone asks it for something else
+public record ParentView(List<Rdata> atAll, List<Rdata> atSome, int ttlSeconds, boolean confirmed) {
 
   public ParentView {
     atAll = atAll.stream().distinct().sorted().toList();
     atSome = atSome.stream().distinct().sorted().toList();
+  }
+
+  /// What the parent's servers have answered.
+  public ParentView(List<Rdata> atAll, List<Rdata> atSome, int ttlSeconds) {
+    this(atAll, atSome, ttlSeconds, false);
+  }
+
+  ParentView unconfirmed() {
+    return new ParentView(atAll, atSome, ttlSeconds);
   }
 
   /// Whether all servers have a DS record of `key`.
@@ -23,6 +34,6 @@ public record ParentView(List<Rdata> atAll, List<Rdata> atSome, int ttlSeconds) 
   }
 
   ParentView after(ParentView earlier) {
-    return new ParentView(atAll, atSome, Math.max(ttlSeconds, earlier.ttlSeconds));
+    return new ParentView(atAll, atSome, Math.max(ttlSeconds, earlier.ttlSeconds), confirmed);
   }
 }

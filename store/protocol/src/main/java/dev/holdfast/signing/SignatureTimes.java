@@ -56,6 +56,11 @@ public record SignatureTimes(Duration validity, long period) {
     return start(period - GROUPS + 1).plus(validity);
   }
 
+  /// How long every signature is still valid when it is sent, as long as a leader renews them.
+  public Duration shortestLife() {
+    return validity.minusSeconds(GROUPS * periodSeconds(validity));
+  }
+
   /// When a node that gets no renewal stops answering: a fourteenth of the validity earlier, for
   /// resolvers whose clocks are ahead.
   public Instant lastAnswer() {

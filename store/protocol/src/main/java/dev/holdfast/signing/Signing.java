@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,7 +31,11 @@ public record Signing(
     long version,
     Instant countedAt,
     Optional<ParentView> parent,
-    String problem) {
+    String problem,
+    Optional<AlgorithmRollover> algorithmRollover) {
+
+  /// The type of a zone's digest (RFC 8976), which the nodes do not compute.
+  public static final RecordType ZONEMD = RecordType.of(63);
 
   /// The CDS and CDNSKEY that ask a parent to delete the DS (RFC 8078, section 4).
   private static final Rdata DELETE_DS = Rdata.of(new byte[] {0, 0, 0, 0, 0});
@@ -41,7 +46,8 @@ public record Signing(
   public static Signing begin(
       SigningPolicy policy, Stage stage, KeyRole zsk, KeyRole ksk, Instant time) {
     long period = SignatureTimes.at(policy.validity(), time).period();
-    return new Signing(policy, stage, zsk, ksk, period, 0, ksk.since(), Optional.empty(), "");
+    return new Signing(
+        policy, stage, zsk, ksk, period, 0, ksk.since(), Optional.empty(), "", Optional.empty());
   }
 
   public SignatureTimes times() {
@@ -55,13 +61,61 @@ public record Signing(
 
   /// Our keys, each once.
   public List<SigningKey> keys() {
-    return Stream.concat(ksk.keys().stream(), zsk.keys().stream()).distinct().toList();
+    return keysWith(algorithmRollover);
+  }
+
+  /// Those of our keys that are among the DNSKEY records.
+  public List<SigningKey> publishedKeys() {
+    return keysWith(algorithmRollover.filter(AlgorithmRollover::isPublished));
+  }
+
+  private List<SigningKey> keysWith(Optional<AlgorithmRollover> second) {
+    return Stream.of(ksk.keys(), zsk.keys(), second.map(AlgorithmRollover::keys).orElse(List.of()))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  /// The tag that one of our keys has in common with another key, if there is one.
+  public Optional<Integer> repeatedTag() {
+    return keys().stream()
+        .map(key -> key.dnskey().tag())
+        .filter(tag -> allKeys().filter(it -> it.tag() == tag).count() > 1)
+        .findFirst();
+  }
+
+  /// Our keys and those of another signer, each once.
+  public Stream<Dnskey> allKeys() {
+    return Stream.concat(keys().stream().map(SigningKey::dnskey), stage.otherKeys().stream())
+        .distinct();
   }
 
   /// The keys that sign a record set of `type` at the apex, or elsewhere. A parent checks CDS and
   /// CDNSKEY with the key that it knows (RFC 7344, section 4.1).
   public List<SigningKey> signers(RecordType type, boolean atApex) {
-    return atApex && isOfKeys(type) ? ksk.keys() : List.of(zsk.active());
+    boolean ofKeys = atApex && isOfKeys(type);
+    List<SigningKey> first = ofKeys ? ksk.keys() : List.of(zsk.active());
+    return algorithmRollover
+        .filter(second -> !ofKeys || second.isPublished())
+        .map(second ->
+            Stream.concat(first.stream(), Stream.of(ofKeys ? second.ksk() : second.zsk())).toList())
+        .orElse(first);
+  }
+
+  /// The key that signs the records once more, with the flags of a zone-signing key. A zone with
+  /// one key publishes it while it has further DNSKEY records, and signs the records with it too.
+  /// No resolver needs it, but Knot 3.2 then accepts only signatures of keys with those flags.
+  public Optional<Dnskey> twin() {
+    return hasOneKey() && (publishedKeys().size() > 1 || !stage.otherKeys().isEmpty())
+        ? Optional.of(zsk.active().dnskey().asZsk())
+        : Optional.empty();
+  }
+
+  /// The keys for which the parent needs DS records: ours, and in a shared zone the other signer's.
+  public List<Dnskey> keysForParent() {
+    Stream<Dnskey> others =
+        stage.otherKeys().stream().filter(key -> key.isKsk() && stage.kind() == Stage.Kind.SHARED);
+    return Stream.concat(Stream.of(ksk.active().dnskey()), others).toList();
   }
 
   /// Whether `type` is DNSKEY, CDS or CDNSKEY.
@@ -75,17 +129,23 @@ public record Signing(
   public List<RecordSet> recordSets(DomainName apex) {
     int ttl = policy.keyTtlSeconds();
     List<Rdata> published =
-        Stream.concat(keys().stream().map(SigningKey::dnskey), stage.otherKeys().stream())
+        Stream.of(
+                publishedKeys().stream().map(SigningKey::dnskey),
+                stage.otherKeys().stream(),
+                twin().stream())
+            .flatMap(keys -> keys)
             .map(Dnskey::rdata)
             .distinct()
             .toList();
     List<RecordSet> sets = new ArrayList<>(3);
     sets.add(new RecordSet(RecordType.DNSKEY, ttl, published));
-    boolean ends = stage.kind() == Stage.Kind.ENDING;
-    if (ends || stage.kind() == Stage.Kind.SIGNED) {
-      Dnskey known = ksk.active().dnskey();
-      sets.add(RecordSet.of(RecordType.CDS, ttl, ends ? DELETE_DS : known.ds(apex)));
-      sets.add(RecordSet.of(RecordType.CDNSKEY, ttl, ends ? DELETE_KEY : known.rdata()));
+    if (stage.kind() == Stage.Kind.ENDING) {
+      sets.add(RecordSet.of(RecordType.CDS, ttl, DELETE_DS));
+      sets.add(RecordSet.of(RecordType.CDNSKEY, ttl, DELETE_KEY));
+    } else if (stage.kind() == Stage.Kind.SIGNED || stage.commonCds()) {
+      List<Dnskey> known = keysForParent();
+      sets.add(new RecordSet(RecordType.CDS, ttl, known.stream().map(it -> it.ds(apex)).toList()));
+      sets.add(new RecordSet(RecordType.CDNSKEY, ttl, known.stream().map(Dnskey::rdata).toList()));
     }
     return sets;
   }
@@ -94,9 +154,16 @@ public record Signing(
   public boolean hasKeysOf(Signing other) {
     return stage.kind() == other.stage.kind()
         && stage.otherKeys().equals(other.stage.otherKeys())
+        && stage.commonCds() == other.stage.commonCds()
         && policy.nsec3() == other.policy.nsec3()
+        && policy.nxdomain() == other.policy.nxdomain()
+        && secondKeys().equals(other.secondKeys())
         && publishAlike(zsk, other.zsk)
         && publishAlike(ksk, other.ksk);
+  }
+
+  private Optional<Map.Entry<AlgorithmRollover.Phase, Dnskey>> secondKeys() {
+    return algorithmRollover.map(second -> Map.entry(second.phase(), second.ksk().dnskey()));
   }
 
   private static boolean publishAlike(KeyRole one, KeyRole other) {
@@ -114,35 +181,64 @@ public record Signing(
   }
 
   public Signing with(SigningPolicy changed) {
-    return new Signing(changed, stage, zsk, ksk, period, version, countedAt, parent, problem);
+    return new Signing(
+        changed, stage, zsk, ksk, period, version, countedAt, parent, problem, algorithmRollover);
   }
 
   public Signing with(Stage changed) {
-    return new Signing(policy, changed, zsk, ksk, period, version, countedAt, parent, problem);
+    return new Signing(
+        policy, changed, zsk, ksk, period, version, countedAt, parent, problem, algorithmRollover);
   }
 
   Signing with(KeyRole zoneKey, KeyRole parentKey) {
     return new Signing(
-        policy, stage, zoneKey, parentKey, period, version, countedAt, parent, problem);
+        policy,
+        stage,
+        zoneKey,
+        parentKey,
+        period,
+        version,
+        countedAt,
+        parent,
+        problem,
+        algorithmRollover);
   }
 
   Signing with(ParentView seen) {
     Optional<ParentView> view = Optional.of(parent.map(seen::after).orElse(seen));
-    return new Signing(policy, stage, zsk, ksk, period, version, countedAt, view, problem);
+    return new Signing(
+        policy, stage, zsk, ksk, period, version, countedAt, view, problem, algorithmRollover);
+  }
+
+  Signing with(Optional<AlgorithmRollover> second) {
+    return new Signing(
+        policy, stage, zsk, ksk, period, version, countedAt, parent, problem, second);
+  }
+
+  /// ConfirmationEnds: this without an operator's confirmation, if the zone asks its parent for
+  /// something else than it did in `before`.
+  public Signing after(Signing before) {
+    boolean asksTheSame =
+        stage.kind() == before.stage.kind()
+            && ksk.active().dnskey().equals(before.ksk.active().dnskey());
+    return asksTheSame ? this : parent.map(ParentView::unconfirmed).map(this::with).orElse(this);
   }
 
   public Signing withVersion(long revision) {
-    return new Signing(policy, stage, zsk, ksk, period, revision, countedAt, parent, problem);
+    return new Signing(
+        policy, stage, zsk, ksk, period, revision, countedAt, parent, problem, algorithmRollover);
   }
 
   public Signing withProblem(String text) {
-    return new Signing(policy, stage, zsk, ksk, period, version, countedAt, parent, text);
+    return new Signing(
+        policy, stage, zsk, ksk, period, version, countedAt, parent, text, algorithmRollover);
   }
 
   /// This with the signatures that are due at `time`.
   public Signing renewedAt(Instant time) {
     long due = times().renewedAt(time).period();
-    return new Signing(policy, stage, zsk, ksk, due, version, countedAt, parent, problem);
+    return new Signing(
+        policy, stage, zsk, ksk, due, version, countedAt, parent, problem, algorithmRollover);
   }
 
   /// SteadyTimeCounts: this with all waits longer by the time that the leader has not seen pass.
@@ -159,11 +255,13 @@ public record Signing(
         version,
         now,
         parent,
-        problem);
+        problem,
+        algorithmRollover.map(it -> it.with(it.seenAt().map(at -> at.plus(unseen)))));
   }
 
   /// This with the private parts of its keys taken from `others`, where they are.
   public Signing encryptedAs(List<SigningKey> others) {
-    return with(zsk.encryptedAs(others), ksk.encryptedAs(others));
+    return with(zsk.encryptedAs(others), ksk.encryptedAs(others))
+        .with(algorithmRollover.map(it -> it.encryptedAs(others)));
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.signing;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// How a zone is signed.
 ///
@@ -12,13 +13,20 @@ import java.util.List;
 /// @param kskLifetime the same for the key that the parent knows
 /// @param nsec3 whether secondaries get NSEC3 records instead of NSEC
 /// @param parentServers addresses with ports, which are asked for the DS; none to find them
+/// @param dsTtl the TTL of the parent's DS records, if an operator has stated it
+/// @param ignoresTargets whether the CDS may appear although outside targets, which get no
+///   signatures, hold names of the zone
+/// @param nxdomain whether all clients get NXDOMAIN for a name that does not exist
 public record SigningPolicy(
     Duration validity,
     Duration propagation,
     Duration zskLifetime,
     Duration kskLifetime,
     boolean nsec3,
-    List<String> parentServers) {
+    List<String> parentServers,
+    Optional<Duration> dsTtl,
+    boolean ignoresTargets,
+    boolean nxdomain) {
 
   public static final Duration SHORTEST_VALIDITY = Duration.ofMinutes(1);
   public static final Duration LONGEST_VALIDITY = Duration.ofDays(180);
@@ -28,6 +36,9 @@ public record SigningPolicy(
 
   /// No resolver keeps a record longer (RFC 8767, section 4).
   public static final Duration LONGEST_CACHED = Duration.ofDays(7);
+
+  /// What a DS record with an unknown TTL counts as. Registries use up to one day.
+  public static final Duration UNKNOWN_DS_TTL = Duration.ofDays(2);
 
   /// The key that the parent knows is rolled on request only: most parents need a person for that.
   public static final SigningPolicy DEFAULT =
@@ -50,6 +61,45 @@ public record SigningPolicy(
           "%d servers of the parent are more than %d"
               .formatted(parentServers.size(), MOST_PARENT_SERVERS));
     }
+  }
+
+  /// A policy with the settings that format 5 has.
+  public SigningPolicy(
+      Duration validity,
+      Duration propagation,
+      Duration zskLifetime,
+      Duration kskLifetime,
+      boolean nsec3,
+      List<String> parentServers) {
+    this(
+        validity,
+        propagation,
+        zskLifetime,
+        kskLifetime,
+        nsec3,
+        parentServers,
+        Optional.empty(),
+        false,
+        false);
+  }
+
+  /// Whether it has a setting that format 5 lacks.
+  public boolean needsFormatSix() {
+    return dsTtl.isPresent() || ignoresTargets || nxdomain;
+  }
+
+  /// This policy with the TTL that an operator states, if there is one.
+  public SigningPolicy stating(Optional<Duration> ttl) {
+    return new SigningPolicy(
+        validity,
+        propagation,
+        zskLifetime,
+        kskLifetime,
+        nsec3,
+        parentServers,
+        ttl.or(() -> dsTtl),
+        ignoresTargets,
+        nxdomain);
   }
 
   private static void check(String what, Duration value, Duration least, Duration most) {

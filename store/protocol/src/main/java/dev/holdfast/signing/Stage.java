@@ -11,12 +11,17 @@ import java.util.Optional;
 /// @param earlierTtl how long caches may hold what was answered before this stage began
 /// @param seenAt since when all servers have had this stage; for [Kind#ENDING], also none of the
 ///   parent's a DS
+/// @param commonCds whether a shared zone has a CDS for the key-signing keys of both signers
 public record Stage(
-    Kind kind, List<Dnskey> otherKeys, Duration earlierTtl, Optional<Instant> seenAt) {
+    Kind kind,
+    List<Dnskey> otherKeys,
+    Duration earlierTtl,
+    Optional<Instant> seenAt,
+    boolean commonCds) {
 
   public static final int MOST_OTHER_KEYS = 8;
 
-  static final Stage SIGNED = new Stage(Kind.SIGNED, List.of(), Duration.ZERO, Optional.empty());
+  static final Stage SIGNED = of(Kind.SIGNED, List.of(), Duration.ZERO);
 
   public enum Kind {
     /// Caches may still hold answers without our signatures, so the parent must wait with the DS.
@@ -24,7 +29,7 @@ public record Stage(
     /// The CDS names the key for the parent, and keys are rolled.
     SIGNED,
     /// Another signer answers for the zone too (RFC 8901). It would not know new keys, so none are
-    /// rolled, and it publishes the CDS.
+    /// rolled.
     SHARED,
     /// The CDS asks the parent to delete the DS (RFC 8078).
     ENDING
@@ -35,10 +40,15 @@ public record Stage(
   }
 
   public static Stage of(Kind kind, List<Dnskey> otherKeys, Duration earlierTtl) {
-    return new Stage(kind, otherKeys, earlierTtl, Optional.empty());
+    return new Stage(kind, otherKeys, earlierTtl, Optional.empty(), false);
   }
 
-  Stage with(Optional<Instant> seen) {
-    return new Stage(kind, otherKeys, earlierTtl, seen);
+  /// This stage with a wait that began at `seen`, or has not begun.
+  public Stage with(Optional<Instant> seen) {
+    return new Stage(kind, otherKeys, earlierTtl, seen, commonCds);
+  }
+
+  Stage withCommonCds(boolean published) {
+    return new Stage(kind, otherKeys, earlierTtl, seenAt, published);
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.zone;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -18,6 +19,10 @@ public record NameState(DomainName owner, Optional<Zone> zone, Optional<Endpoint
   /// What the name answers now; nothing where it is unknown, retired, or in no zone.
   public RecordSets contents() {
     return endpoint.isPresent() ? endpoint.get().live().contents() : RecordSets.NONE;
+  }
+
+  public Pools pools() {
+    return endpoint.isPresent() ? endpoint.get().pools() : Pools.NONE;
   }
 
   /// The generation that a change must exceed; 0 where no zone holds the name.

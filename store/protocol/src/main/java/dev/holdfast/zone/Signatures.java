@@ -1,10 +1,13 @@
 package dev.holdfast.zone;
 
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Signing;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The record sets that signing adds to a zone: signatures, and the chain that proves what does not
@@ -23,6 +26,30 @@ public final class Signatures {
   /// Whether `zone` was signed elsewhere.
   public static boolean areIn(Zone zone) {
     return zone.contents(zone.name()).has(RecordType.RRSIG);
+  }
+
+  /// Whether `zone`, which was signed elsewhere, has changed after it got its signatures. Every
+  /// change raises the serial, so the signature of the SOA no longer matches and the nodes answer
+  /// without signatures.
+  ///
+  /// The result is false where the history of the apex does not show the change. The search stops
+  /// at the first changed name, so it reads the whole zone only if the signatures are intact.
+  public static boolean areOutdatedIn(Zone zone) {
+    Endpoint apex = zone.endpoint(zone.name()).orElseThrow();
+    Live signed = apex.live();
+    Optional<RecordSet> signatures = signed.contents().find(RecordType.RRSIG);
+    return apex.previousOther()
+            .filter(earlier -> earlier.contents().find(RecordType.RRSIG).equals(signatures))
+            .isPresent()
+        || zone.endpoints().values().stream().anyMatch(other -> isLater(other.live(), signed));
+  }
+
+  /// The revision alone does not suffice. An import that keeps the serial can change other names
+  /// and leave the apex as it is, which then gets only the import's generation.
+  private static boolean isLater(Live live, Live apex) {
+    long changedUnder = live.change().generation();
+    return live.change().revision() > apex.change().revision()
+        && (changedUnder == 0 ? live.generation() : changedUnder) > apex.generation();
   }
 
   /// Whether `contents` hold something, and nothing but what signing adds.

@@ -4,6 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.guard.Spending;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.signing.Signing;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /// @param floorsBelow higher floors for names that belonged to a deleted zone within this one
 /// @param endpoints by owner name in canonical order, retired ones included
 /// @param answering how many of them hold something now
+/// @param spent what recent changes have taken from the budget of `max-endpoints-changed`
 public record Zone(
     DomainName name,
     Soa soa,
@@ -30,7 +32,9 @@ public record Zone(
     FloorsBelow floorsBelow,
     ZoneSettings settings,
     SortedTable<DomainName, Endpoint> endpoints,
-    int answering) {
+    int answering,
+    Spending spent,
+    Sweep sweep) {
 
   public static Zone create(DomainName name, Soa soa, long floor) {
     return create(name, soa, floor, FloorsBelow.NONE);
@@ -52,12 +56,31 @@ public record Zone(
       SortedTable<DomainName, Endpoint> endpoints) {
     long answering = endpoints.values().stream().filter(e -> !e.isRetired()).count();
     return new Zone(
-        name, soa, serial, floor, floorsBelow, settings, endpoints, Math.toIntExact(answering));
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        Math.toIntExact(answering),
+        Spending.NONE,
+        Sweep.NEVER);
   }
 
   /// Present if the nodes sign this zone.
   public Optional<Signing> signing() {
     return settings.signing();
+  }
+
+  /// Whether the zone has the guard `max-endpoints-changed`.
+  public boolean limitsChanges() {
+    return settings.guards().maxEndpointsChangedPercent().isPresent();
+  }
+
+  /// How many deleted names the zone remembers.
+  public int deleted() {
+    return endpoints.size() - answering;
   }
 
   public Optional<Endpoint> endpoint(DomainName owner) {
@@ -161,7 +184,16 @@ public record Zone(
       more += change.answering();
     }
     return new Zone(
-        name, soa, serial, floor, floorsBelow, settings, written(changes), answering + more);
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        written(changes),
+        answering + more,
+        spent,
+        sweep);
   }
 
   private SortedTable<DomainName, Endpoint> written(List<EndpointUpdate> changes) {
@@ -174,15 +206,40 @@ public record Zone(
   }
 
   public Zone with(ZoneSettings changed) {
-    return new Zone(name, soa, serial, floor, floorsBelow, changed, endpoints, answering);
+    return new Zone(
+        name, soa, serial, floor, floorsBelow, changed, endpoints, answering, spent, sweep);
+  }
+
+  public Zone with(Spending changed) {
+    return new Zone(
+        name, soa, serial, floor, floorsBelow, settings, endpoints, answering, changed, sweep);
+  }
+
+  public Zone with(Sweep changed) {
+    return new Zone(
+        name, soa, serial, floor, floorsBelow, settings, endpoints, answering, spent, changed);
+  }
+
+  /// This zone without some of its deleted names. Their fence falls back to the floor.
+  public Zone forgetting(List<DomainName> deleted) {
+    SortedTable<DomainName, Endpoint> left = endpoints;
+    for (DomainName owner : deleted) {
+      if (!left.get(owner).isRetired()) {
+        throw new IllegalStateException(owner + " answers, and cannot be forgotten");
+      }
+      left = left.minus(owner);
+    }
+    return new Zone(name, soa, serial, floor, floorsBelow, settings, left, answering, spent, sweep);
   }
 
   public Zone with(Serial changed) {
-    return new Zone(name, soa, changed, floor, floorsBelow, settings, endpoints, answering);
+    return new Zone(
+        name, soa, changed, floor, floorsBelow, settings, endpoints, answering, spent, sweep);
   }
 
   public Zone withSoa(Soa changed) {
-    return new Zone(name, changed, serial, floor, floorsBelow, settings, endpoints, answering);
+    return new Zone(
+        name, changed, serial, floor, floorsBelow, settings, endpoints, answering, spent, sweep);
   }
 
   /// This zone once another within it is deleted, whose names are its own again.
@@ -190,7 +247,16 @@ public record Zone(
   /// @param last the last generation drawn by then
   Zone without(DomainName apex, long last) {
     return new Zone(
-        name, soa, serial, floor, floorsBelow.with(apex, last), settings, endpoints, answering);
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow.with(apex, last),
+        settings,
+        endpoints,
+        answering,
+        spent,
+        sweep);
   }
 
   /// This zone with its serial moved forward: done once per accepted change, however many endpoints

@@ -64,6 +64,18 @@ class BackendHealthTest {
   }
 
   @Test
+  void aPlannerDoesNotVoteAgainstItselfWithAReportFromBeforeAnUpgrade() {
+    List<Backend> up = List.of(new Backend("web", "", List.of(POOL)));
+    apply("ada", new Command.ReportBackends("one", up));
+    report("ada", "one", "down", POOL);
+    assertThat(isDownFor("ada", "one")).isTrue();
+
+    apply("ben", new Command.ReportBackends("on", up));
+    assertThat(new BackendHealth(state, NOW).votes("web").results())
+        .containsOnlyKeys("on", "one (ada)");
+  }
+
+  @Test
   void aCallerHasOneVoteUnderAllItsNames() {
     report("ada", "one", "", POOL);
     report("ben", "x1", "down", POOL);

@@ -15,6 +15,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Network;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -63,6 +64,8 @@ class PermissionsTest {
               Command.Transact.class,
               Command.Freeze.class,
               Command.Unfreeze.class,
+              Command.Drain.class,
+              Command.Undrain.class,
               Command.SetGuards.class,
               Command.SetHistoryLimit.class,
               Command.GrantOverride.class,
@@ -103,14 +106,20 @@ class PermissionsTest {
     apply(new Command.GrantRole(new Grant(new Principal("root"), ADMIN, Scope.STORE)));
     apply(new Command.GrantRole(OF_ZONE));
     apply(new Command.EnableAccess());
-    commands = commands(sealed, open, override);
+    apply(drainOfZone());
+    commands = commands(sealed, open, override, store.state().revision());
+  }
+
+  private static Command drainOfZone() {
+    return new Command.Drain(
+        List.of(Network.of("192.0.2.0/24")), List.of(new Scope.OneZone(ZONE)), Optional.empty());
   }
 
   private void apply(Command command) {
     assertThat(store.apply("root", "", command)).isNotInstanceOf(Outcome.Refused.class);
   }
 
-  private static List<Command> commands(long sealed, long open, long override) {
+  private static List<Command> commands(long sealed, long open, long override, long drain) {
     return List.of(
         new Command.OpenPlan(),
         // Into a plan that does not exist: no role may change the plan of another caller.
@@ -143,6 +152,8 @@ class PermissionsTest {
         new Command.ForgetPlanner("planner-1"),
         new Command.Freeze(new Command.Held.Endpoints(List.of(INSIDE))),
         new Command.Unfreeze(new Command.Held.WholeZone(ZONE)),
+        drainOfZone(),
+        new Command.Undrain(drain),
         new Command.SetGuards(ZONE, Optional.of(INSIDE), GuardSettings.NONE),
         new Command.SetHistoryLimit(ZONE, 3),
         new Command.GrantOverride(

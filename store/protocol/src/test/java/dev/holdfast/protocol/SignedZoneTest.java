@@ -9,9 +9,12 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Serial;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A zone that was signed elsewhere is as it was signed, or not signed at all.
 class SignedZoneTest {
@@ -55,6 +58,49 @@ class SignedZoneTest {
 
     long override = store.grant(1, "signed-zone", "example.");
     assertThat(store.refusals(store.put("www.example.", a(2), override))).isEmpty();
+  }
+
+  @Test
+  void overrideOfThisGuardWaitsUntilAllMembersKnowIt() {
+    Command grant =
+        new Command.GrantOverride(
+            List.of("signed-zone"), List.of(DomainName.of("example.")), Duration.ofHours(1), 1);
+
+    assertThat(Formats.of(grant)).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"api.example.", "example."})
+  void zoneThatChangedAfterItWasSignedChangesFreelyUntilItIsSignedAgain(String changed) {
+    Command put = store.put("www.example.", a(2));
+    store.format(3);
+    assertThat(store.refusals(store.put(changed, a(3)))).isEmpty();
+    store.format(5);
+    assertThat(store.refusals(put)).containsExactly("signed-zone www.example.");
+
+    store.format(6);
+    assertThat(store.refusals(put)).isEmpty();
+
+    RecordSets www = signed(2, a(1));
+    assertThat(
+            load(
+                20,
+                signed(2, a(3)).with(unsigned().asList().getFirst()),
+                "www.example.",
+                www,
+                "api.example.",
+                www))
+        .isEmpty();
+    assertThat(store.refusals(put)).containsExactly("signed-zone www.example.");
+  }
+
+  @Test
+  void importThatLeavesTheApexAsItIsKeepsTheZoneProtected() {
+    assertThat(load(7, signed(1), "www.example.", signed(2, a(1, 2)))).isEmpty();
+    assertThat(store.refusals(store.put("www.example.", a(1, 2)))).isEmpty();
+
+    assertThat(store.refusals(store.put("www.example.", a(1, 3))))
+        .containsExactly("signed-zone www.example.");
   }
 
   @Test

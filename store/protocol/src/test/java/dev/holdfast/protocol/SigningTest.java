@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Rdata;
@@ -11,6 +12,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeySteps;
+import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.SignatureTimes;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
@@ -19,11 +21,15 @@ import dev.holdfast.signing.Stage;
 import dev.holdfast.signing.SteadyTime;
 import dev.holdfast.zone.Serial;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What signing does to the rest of the store. `SigningEqualityTest` has the timing of all steps.
@@ -35,6 +41,8 @@ class SigningTest {
   private static final SigningKey KSK = key(Dnskey.KSK, 1);
   private static final SigningKey ZSK = key(Dnskey.ZSK, 2);
   private static final Duration FIRST_WAIT = Duration.ofMinutes(65);
+  private static final ParentView NO_DS = new ParentView(List.of(), List.of(), 0);
+  private static final String BOGUS = "signed-zone " + CHILD;
 
   private final StoreFixture store = StoreFixture.withZone();
   private SteadyTime steady = SteadyTime.at(store.now());
@@ -269,6 +277,357 @@ class SigningTest {
         .isBetween(end.plusSeconds(60), end.plus(Duration.ofHours(6)));
   }
 
+  @Test
+  void aDsWhoseTtlNobodySawIsWaitedForTwoDaysUnlessItIsStated() {
+    signWithParentElsewhere();
+    change(new KeyChange.UnsignZone(APEX, false));
+    advance(NO_DS);
+    pass(Duration.ofHours(47));
+    advance(NO_DS);
+    assertThat(isSigned()).isTrue();
+
+    change(new KeyChange.UnsignZone(APEX, false, Optional.of(Duration.ofDays(1)), List.of()));
+    advance(NO_DS);
+
+    assertThat(isSigned()).isFalse();
+  }
+
+  @Test
+  void formatFiveKeepsItsShortWaitAndUnsignsUnchecked() {
+    store.format(Formats.SIGNING);
+    signWithParentElsewhere();
+    change(new KeyChange.UnsignZone(APEX, false));
+    advance(NO_DS);
+    pass(FIRST_WAIT);
+    advance(NO_DS);
+    assertThat(isSigned()).isFalse();
+
+    signAndWait();
+
+    assertThat(change(new KeyChange.UnsignZone(APEX, true))).isEmpty();
+    assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).isEmpty();
+  }
+
+  @Test
+  void whatFormatFiveCannotStoreNeedsFormatSix() {
+    Optional<Duration> ttl = Optional.of(Duration.ofDays(1));
+    SigningKey rsa = new SigningKey(Dnskey.of(Dnskey.KSK, 8, new byte[1]), KSK.privateKey());
+
+    assertThat(Formats.of(signing(KSK, ZSK, false))).isEqualTo(Formats.SIGNING);
+    assertThat(Formats.of(signing(rsa, rsa, false))).isEqualTo(Formats.RECONCILING);
+    assertThat(
+            List.of(
+                new KeyChange.SetSigning(
+                    APEX, SigningPolicy.DEFAULT.stating(ttl), Optional.empty()),
+                new KeyChange.RollKey(APEX, ZSK, true),
+                new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of(1L)),
+                new KeyChange.UnsignZone(APEX, false, ttl, List.of()),
+                new KeyChange.CancelRollover(APEX, true),
+                new KeyChange.ConfirmDs(APEX, OptionalInt.empty(), ttl),
+                new KeyChange.RollAlgorithm(APEX, KSK, ZSK),
+                new KeyChange.ExportKeys(APEX)))
+        .allMatch(it -> Formats.of(new Command.ChangeKeys(it)) == Formats.RECONCILING);
+  }
+
+  @Test
+  void noChangeOfASignedParentGivesAnUnsignedChildADs() {
+    signParent();
+    signAndWait();
+    change(new KeyChange.UnsignZone(APEX, false));
+    advance(NO_DS);
+    pass(FIRST_WAIT);
+    advance(NO_DS);
+    RecordSets delegation = store.contents(CUT).with(dsOf(KSK));
+    Command.Selection cut = new Command.Selection.Endpoints(List.of(DomainName.ofEndpoint(CUT)));
+
+    assertThat(
+            List.of(
+                new Command.RollBack(cut, new Command.Destination.Previous(), List.of(), false),
+                store.put(CHILD, dsOf(KSK)),
+                store.enact(store.plan(CUT, delegation), Command.Mode.ATOMIC)))
+        .allSatisfy(it -> assertThat(store.refusals(it)).containsExactly("signed-zone " + CUT));
+    long plan = store.plan(CUT, delegation, "www.example.", RecordSets.of(a(1)));
+    assertThat(store.refusals(store.enact(plan, Command.Mode.INDEPENDENT)))
+        .containsExactly("signed-zone " + CUT);
+
+    assertThat(ds()).isEmpty();
+    assertThat(store.contents("www.example.")).containsExactly(a(1));
+    long override = store.grant(1, "signed-zone", CHILD);
+    assertThat(store.refusals(store.put(CHILD, dsOf(KSK), override))).isEmpty();
+  }
+
+  @Test
+  void aChildThatIsSignedElsewhereKeepsTheKeyOfItsDs() {
+    signParent();
+    store.apply(store.put(CHILD, RecordSet.of(RecordType.DNSKEY, 60, KSK.dnskey().rdata())));
+    store.apply(store.put(CHILD, signature(RecordType.DNSKEY, KSK)));
+    assertThat(store.refusals(store.put(CHILD, dsOf(KSK)))).isEmpty();
+    long unsigned = store.plan(CHILD, store.contents(CHILD).without(RecordType.RRSIG));
+
+    assertThat(store.refusals(store.enact(unsigned, Command.Mode.ATOMIC))).containsExactly(BOGUS);
+    assertThat(store.refusals(signing(key(Dnskey.KSK, 7), ZSK, true))).containsExactly(BOGUS);
+
+    store.apply(store.put(CHILD, dsOf(KSK, key(Dnskey.KSK, 7))));
+    assertThat(store.refusals(signing(key(Dnskey.KSK, 7), ZSK, true))).isEmpty();
+  }
+
+  @Test
+  void neitherParentNorChildIsSignedUnderADsThatFitsNoKey() {
+    store.apply(store.put(CHILD, dsOf(key(Dnskey.KSK, 7))));
+
+    assertThat(signParent()).containsExactly(BOGUS);
+    assertThat(store.refusals(signing(KSK, ZSK, false))).containsExactly(BOGUS);
+
+    long override = store.grant(1, "signed-zone", CHILD);
+    assertThat(
+            change(
+                new KeyChange.SignZone(
+                    APEX,
+                    SigningPolicy.DEFAULT,
+                    KSK,
+                    ZSK,
+                    false,
+                    List.of(),
+                    store.now(),
+                    List.of(override))))
+        .isEmpty();
+    assertThat(store.state().overrides().get(override).usesLeft()).isZero();
+  }
+
+  @Test
+  void unsigningAtOnceRespectsFreezesAndEveryDsThatCachesMayHave() {
+    signAndWait();
+    KeyChange.UnsignZone now = new KeyChange.UnsignZone(APEX, true);
+    KeyChange overriding =
+        new KeyChange.UnsignZone(
+            APEX, true, Optional.empty(), List.of(store.grant(1, "signed-zone", CHILD)));
+    for (String zone : List.of(CHILD, "example.")) {
+      Command.Held held = new Command.Held.WholeZone(DomainName.of(zone));
+      store.apply(new Command.Freeze(held));
+      assertThat(change(overriding)).containsExactly("frozen " + CHILD);
+      store.apply(new Command.Unfreeze(held));
+    }
+    assertThat(change(now)).containsExactly(BOGUS);
+    change(new KeyChange.UnsignZone(APEX, false));
+    assertThat(ds()).isEmpty();
+
+    assertThat(change(now)).containsExactly(BOGUS);
+    assertThat(change(overriding)).isEmpty();
+    assertThat(isSigned()).isFalse();
+  }
+
+  @Test
+  void aZoneThatMovesOutLeavesTheDsOfItsNextSigner() {
+    SigningKey next = key(Dnskey.KSK, 7);
+    signParent();
+    signAndWait();
+    change(
+        new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of(next.dnskey()))));
+    store.apply(store.put(CHILD, dsOf(KSK, next)));
+    assertThat(change(new KeyChange.UnsignZone(APEX, false)))
+        .containsExactly("keys-in-use " + CHILD);
+
+    long override = store.grant(1, "signed-zone", CHILD);
+    assertThat(change(new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of(override))))
+        .isEmpty();
+
+    assertThat(ds()).containsExactly(next.dnskey().ds(APEX));
+  }
+
+  @Test
+  void aSharedZoneHasOneCdsSetForBothSignersAndIsNotLeftAloneWithoutItsDs() {
+    SigningKey other = key(Dnskey.KSK, 7);
+    store.apply(store.put(CHILD, RecordSet.of(RecordType.DNSKEY, 60, other.dnskey().rdata())));
+    store.apply(signing(KSK, ZSK, true));
+    advance(NO_DS);
+    assertThat(cds()).isEmpty();
+    advance(viewOf(other, key(Dnskey.KSK, 8)));
+    assertThat(cds()).isEmpty();
+
+    advance(viewOf(other));
+
+    assertThat(cds()).isEqualTo(dsOf(KSK, other).rdata());
+    KeyChange alone = new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(List.of()));
+    assertThat(change(alone)).containsExactly(BOGUS);
+    advance(viewOf(other, KSK));
+    assertThat(change(alone)).isEmpty();
+  }
+
+  @Test
+  void aFollowedZoneAsksForNoDsEvenIfTheLeaderLookedBetweenTwoFreezes() {
+    Command.Held zone = new Command.Held.WholeZone(APEX);
+    sign();
+    advance();
+    store.apply(new Command.Freeze(zone, Optional.of(ZoneFreeze.Purpose.FOLLOWING)));
+    pass(FIRST_WAIT);
+    advance();
+    store.apply(new Command.Unfreeze(zone));
+    advance();
+    assertThat(cds()).isEmpty();
+
+    pass(FIRST_WAIT);
+    advance();
+
+    assertThat(cds()).hasSize(1);
+  }
+
+  @Test
+  void noKeyHasTheTagOfAnother() {
+    SigningKey twin =
+        new SigningKey(Dnskey.of(Dnskey.ZSK, 15, new byte[] {1, 0, 1}), ZSK.privateKey());
+    assertThat(twin.dnskey().tag()).isEqualTo(ZSK.dnskey().tag());
+    List<Dnskey> others = List.of(twin.dnskey());
+
+    assertThat(
+            change(
+                new KeyChange.SignZone(
+                    APEX, SigningPolicy.DEFAULT, KSK, ZSK, true, others, store.now(), List.of())))
+        .hasSize(1);
+    signAndWait();
+    assertThat(change(new KeyChange.RollKey(APEX, twin))).hasSize(1);
+    assertThat(change(new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(others))))
+        .hasSize(1);
+  }
+
+  @Test
+  void aDsWithSha1CountsOnlyWithoutABetterOne() throws NoSuchAlgorithmException {
+    MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
+    sha1.update(APEX.toWire());
+    ByteBuffer octets =
+        ByteBuffer.allocate(24).putShort((short) KSK.dnskey().tag()).put((byte) 15).put((byte) 1);
+    Rdata old = Rdata.of(octets.put(sha1.digest(KSK.dnskey().rdata().toBytes())).array());
+    List<Rdata> mixed = List.of(old, key(Dnskey.KSK, 7).dnskey().ds(APEX));
+    sign();
+
+    advance(new ParentView(List.of(old), List.of(old), 60));
+    assertThat(new KeySteps(APEX, signing()).isRejected()).isFalse();
+    advance(new ParentView(mixed, mixed, 60));
+    assertThat(new KeySteps(APEX, signing()).isRejected()).isTrue();
+  }
+
+  @Test
+  void signingDeletesTheDigestOfTheZone() {
+    store.apply(store.put(CHILD, RecordSet.of(Signing.ZONEMD, 60, Rdata.of(new byte[54]))));
+
+    sign();
+
+    assertThat(store.contents(CHILD)).extracting(RecordSet::type).containsExactly(RecordType.NS);
+  }
+
+  @Test
+  void aConfirmationCountsOnlyForWhatTheZoneAsksOfItsParent() {
+    Optional<Duration> ttl = Optional.of(Duration.ofMinutes(1));
+    KeyChange gone = new KeyChange.ConfirmDs(APEX, OptionalInt.empty(), ttl);
+    signWithParentElsewhere();
+    assertThat(change(gone)).containsExactly("keys-in-use " + CHILD);
+    assertThat(change(new KeyChange.ConfirmDs(APEX, OptionalInt.of(ZSK.dnskey().tag()), ttl)))
+        .hasSize(1);
+    change(new KeyChange.UnsignZone(APEX, false));
+    change(gone);
+    change(new KeyChange.SetSigning(APEX, signing().policy(), Optional.empty()));
+    change(new KeyChange.UnsignZone(APEX, false));
+    waitOnce();
+    assertThat(isSigned()).isTrue();
+
+    change(gone);
+    waitOnce();
+
+    assertThat(isSigned()).isFalse();
+  }
+
+  @Test
+  void aCompromisedKeyStaysOnlyForTheTtlsThatItHasSigned() {
+    signAndWait();
+    change(new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 3), true));
+    store.apply(store.put("www." + CHILD, new RecordSet(RecordType.A, 7200, a(1).rdata())));
+    waitOnce();
+    waitOnce();
+    assertThat(signing().keys()).contains(ZSK);
+
+    waitOnce();
+
+    assertThat(signing().keys()).doesNotContain(ZSK);
+  }
+
+  @Test
+  void aCancelledRollOverGoesBackToTheOldKeyAndItsDs() {
+    SigningKey next = key(Dnskey.KSK, 3);
+    signAndWait();
+    assertThat(change(new KeyChange.CancelRollover(APEX, true))).hasSize(1);
+    change(new KeyChange.RollKey(APEX, next));
+    waitOnce();
+    assertThat(ds()).isEqualTo(dsOf(next).rdata());
+
+    change(new KeyChange.CancelRollover(APEX, true));
+
+    assertThat(ds()).isEqualTo(dsOf(KSK).rdata());
+    assertThat(signing().keys()).contains(next);
+    advance(viewOf(KSK));
+    pass(FIRST_WAIT);
+    advance(viewOf(KSK));
+    assertThat(signing().keys()).containsExactly(KSK, ZSK);
+  }
+
+  private void waitOnce() {
+    advance();
+    pass(FIRST_WAIT);
+    advance();
+  }
+
+  private List<String> signParent() {
+    return change(
+        new KeyChange.SignZone(
+            DomainName.of("example."),
+            SigningPolicy.DEFAULT,
+            KSK,
+            ZSK,
+            false,
+            List.of(),
+            store.now(),
+            List.of()));
+  }
+
+  private void signWithParentElsewhere() {
+    SigningPolicy policy =
+        new SigningPolicy(
+            Duration.ofDays(14),
+            Duration.ofMinutes(5),
+            Duration.ZERO,
+            Duration.ZERO,
+            false,
+            List.of("192.0.2.53:53"));
+    change(
+        new KeyChange.SignZone(APEX, policy, KSK, ZSK, false, List.of(), store.now(), List.of()));
+    waitOnce();
+  }
+
+  private boolean isSigned() {
+    return store.state().zones().find(APEX).orElseThrow().signing().isPresent();
+  }
+
+  private List<Rdata> cds() {
+    return RecordSets.of(signing().recordSets(APEX))
+        .find(RecordType.CDS)
+        .map(RecordSet::rdata)
+        .orElse(List.of());
+  }
+
+  private static RecordSet dsOf(SigningKey... keys) {
+    return new RecordSet(
+        RecordType.DS, 60, Stream.of(keys).map(key -> key.dnskey().ds(APEX)).toList());
+  }
+
+  private static ParentView viewOf(SigningKey... keys) {
+    return new ParentView(dsOf(keys).rdata(), dsOf(keys).rdata(), 60);
+  }
+
+  private void advance(ParentView parent) {
+    KeySteps.Observation seen = new KeySteps.Observation(true, Optional.of(parent));
+    change(
+        new KeyChange.AdvanceSigning(
+            APEX, store.now(), steady, signing().version(), seen, List.of(), ""));
+  }
+
   private void pass(Duration time) {
     store.pass(time);
     steady = steady.extendedTo(store.now(), time);
@@ -280,9 +639,7 @@ class SigningTest {
 
   private void signAndWait() {
     sign();
-    advance();
-    pass(FIRST_WAIT);
-    advance();
+    waitOnce();
   }
 
   private Command signing(SigningKey ksk, SigningKey zsk, boolean shared) {

@@ -1,7 +1,9 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -121,6 +123,28 @@ final class StoreFixture {
             open.contents().endpoints().size(),
             open.contents().recordSets()));
     return generation;
+  }
+
+  /// A sealed plan of a planner, or of a person if the source is `OTHER`.
+  long plan(PlanOrigin.Source source, List<Command.Desired> endpoints) {
+    Optional<PlanOrigin> origin =
+        Optional.of(new PlanOrigin(source, "planner-1", new FilesVersion(1, 1), false));
+    long generation = ((Outcome.PlanOpened) apply(new Command.OpenPlan(origin))).generation();
+    seal(generation, endpoints);
+    return generation;
+  }
+
+  void seal(long generation, List<Command.Desired> endpoints) {
+    var staged =
+        (Outcome.RecordSetsStaged) apply(new Command.StageRecordSets(generation, 0, endpoints));
+    apply(
+        new Command.SealPlan(generation, staged.digest(), staged.endpoints(), staged.recordSets()));
+  }
+
+  /// Enacts a plan at each of these endpoints independently.
+  Command slice(long generation, List<DomainName> owners) {
+    return new Command.EnactPlan(
+        generation, new Command.Scope.Named(owners), Command.Mode.INDEPENDENT, List.of());
   }
 
   Command enact(long generation, Command.Mode mode) {

@@ -72,6 +72,31 @@ class ZoneCutTest {
   }
 
   @Test
+  void dsThatFormatThreeStoredAtTheInnerApexIsDeletedAfterThatOfTheOuterZone() {
+    Command delete =
+        new Command.DeleteRecordSets(
+            List.of(
+                new Command.Deletion(DomainName.of("sub.example."), Optional.of(RecordType.DS))),
+            List.of(),
+            List.of());
+    store.format(3);
+    store.zone("sub.example.");
+    store.apply(store.put("sub.example.", DS));
+    store.format(5);
+    assertThat(store.apply(delete)).isEqualTo(new Outcome.RecordSetsDeleted(0, 0));
+
+    store.format(6);
+    store.apply(store.put("sub.example.@example.", OTHER_SERVERS));
+    store.apply(store.put("sub.example.", DS));
+    store.apply(delete);
+    assertThat(store.contents("sub.example.@example.").has(RecordType.DS)).isFalse();
+    assertThat(store.contents("sub.example.").has(RecordType.DS)).isTrue();
+
+    store.apply(delete);
+    assertThat(store.contents("sub.example.").has(RecordType.DS)).isFalse();
+  }
+
+  @Test
   void dsBelongsToTheZoneAboveTheCut() {
     store.zone("sub.example.");
     store.apply(store.put("sub.example.", DS));

@@ -6,8 +6,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stops a node that can no longer be trusted: its disk failed, or it could not apply a committed
-/// entry. Going on would mean answering from a wrong copy; the process supervisor starts it again.
+/// Stops a node that can no longer be trusted: its disk failed, or it could not apply an entry that
+/// the others have applied. Going on would mean answering from a wrong copy; the process supervisor
+/// starts it again.
 @FunctionalInterface
 public interface FatalErrorHandler {
 

@@ -7,6 +7,7 @@ import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.clock.StoreClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -58,6 +59,17 @@ public interface Replica extends AutoCloseable {
   /// The reason if this node's heap limits what the cluster accepts.
   default Optional<String> heapWarning() {
     return Optional.empty();
+  }
+
+  /// The log entry that this node cannot apply, if there is one. The node then stays at the state
+  /// before that entry, and has no leader.
+  default Optional<FailedEntry> failedEntry() {
+    return Optional.empty();
+  }
+
+  /// At the leader: the members that are behind and make no progress, and for how long.
+  default Map<String, Duration> stalledMembers() {
+    return Map.of();
   }
 
   /// How long the disk takes to sync the log: the 99th percentile of the last minutes.

@@ -97,7 +97,7 @@ class DamagedLogTest {
 
   @Test
   void aTornLastEntryIsCutOffAndACopyIsKept() throws IOException {
-    deleteAppliedMark();
+    deleteMarks();
     int end = end();
     overwrite(end - 10, new byte[10]);
 
@@ -107,7 +107,7 @@ class DamagedLogTest {
 
   @Test
   void aTruncatedLastEntryIsCutOff() throws IOException {
-    deleteAppliedMark();
+    deleteMarks();
     truncate(end() - 3);
 
     assertThat(answerAfterStart()).isEqualTo(WRITES - 2);
@@ -121,8 +121,16 @@ class DamagedLogTest {
   }
 
   @Test
+  void aFlippedBitInTheLastEntryIsRefused() throws IOException {
+    deleteMarks();
+    flip(end() - 10);
+
+    assertRefused("is broken, and all parts of it were written");
+  }
+
+  @Test
   void aFlippedBitInTheMiddleIsRefused() throws IOException {
-    deleteAppliedMark();
+    deleteMarks();
     flip(end() / 2);
 
     assertRefused("is broken, and whole ones follow it");
@@ -130,7 +138,7 @@ class DamagedLogTest {
 
   @Test
   void aFlippedBitInAnyEarlierEntryIsRefused() throws IOException {
-    deleteAppliedMark();
+    deleteMarks();
     int end = end();
     byte[] whole = Files.readAllBytes(log);
     int last = lastEntryAt(whole, end);
@@ -174,9 +182,10 @@ class DamagedLogTest {
         .hasMessageContaining("see 'A node that lost its data' in docs/operating.md");
   }
 
-  /// As a power cut may do: the mark is not synced to disk.
-  private void deleteAppliedMark() throws IOException {
+  /// Without the marks, only the content of the log shows whether an entry was acknowledged.
+  private void deleteMarks() throws IOException {
     Files.delete(folder.resolve("n1/applied"));
+    Files.delete(log.resolveSibling("synced"));
   }
 
   /// Where the entries end and the zeros begin.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.Request;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;
@@ -12,9 +13,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
@@ -40,20 +46,90 @@ class FailureTest {
   }
 
   @Test
-  void anEntryThatCannotBeAppliedStopsTheNode() {
+  void anEntryThatCannotBeAppliedIsNeverSkippedAndLeavesTheStateReadable() {
     cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.stop("n1");
     Instant endOfTime = Instant.MAX.minusSeconds(60);
     RatisReplica replica = cluster.start("n1", () -> endOfTime);
     cluster.leader();
-    long before = replica.applied().index();
+    Request broken = Story.keyed("broken", Story.put(Story.endpoint(1), 1));
 
-    replica.submit(Story.keyed("broken", Story.put(Story.endpoint(1), 1)));
+    assertThat(replica.submit(broken)).failsWithin(Cluster.TIMEOUT);
 
-    awaitHalt("n1: the log entry at index");
-    assertThat(replica.applied().index()).isLessThanOrEqualTo(before + 1);
-    assertThat(replica.applied().state().requests().bySequence()).isEmpty();
+    FailedEntry failed =
+        await()
+            .atMost(Cluster.TIMEOUT)
+            .until(replica::failedEntry, Optional::isPresent)
+            .orElseThrow();
+    assertThat(failed.command()).isEqualTo("PutRecordSets");
+    assertThat(failed.caller()).isEqualTo(broken.caller());
+    assertThat(replica.standing().leader()).isEmpty();
+    assertThat(replica.submit(broken))
+        .failsWithin(Cluster.TIMEOUT)
+        .withThrowableOfType(ExecutionException.class)
+        .withMessageContaining(failed.toString());
+
+    cluster.stop("n1");
+    RatisReplica again = cluster.start("n1");
+
+    assertThat(again.failedEntry().map(FailedEntry::index)).contains(failed.index());
+    assertThat(again.durable().index()).isEqualTo(failed.index() - 1);
+    assertThat(again.durable().state().zones().all()).hasSize(1);
+    assertThat(again.durable().state().requests().bySequence()).isEmpty();
+    assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
+  void theLeaderReportsAMemberThatIsOneEntryBehindAndMakesNoProgress() throws Exception {
+    cluster = Cluster.start(folder, Cluster.LARGE);
+    String stuck = "n3";
+    Duration never = Duration.ofHours(1);
+    cluster.stop(stuck);
+    cluster.start(
+        stuck,
+        it -> it.with(new ReplicaConfig.Timing(never, never.multipliedBy(2), Cluster.TIMEOUT)));
+    cluster.submit(Story.createZone(Story.ZONE));
+    cluster.settle();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (AutoCloseable _ = cluster.node(stuck).listen(_ -> released.join())) {
+      cluster.submit(Story.put(Story.endpoint(1), 1));
+
+      await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().equals(Set.of(stuck)));
+    } finally {
+      released.complete(null);
+    }
+    await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().isEmpty());
+  }
+
+  /// An entry that ends the leader's process must not reach the followers' state machines.
+  @Test
+  void followersApplyAnEntryOnlyAfterTheLeaderHas() throws Exception {
+    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster.submit(Story.createZone(Story.ZONE));
+    cluster.settle();
+    RatisReplica leader = cluster.node(cluster.leader());
+    RatisReplica follower = cluster.node(cluster.followers().getFirst());
+    long term = leader.standing().term();
+    long revision = leader.applied().state().revision();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (AutoCloseable _ = leader.listen(_ -> released.join())) {
+      leader.submit(Story.request(Story.put(Story.endpoint(1), 1)));
+
+      // Several heartbeats arrive in this time. A new leader would apply the entry by right.
+      await()
+          .during(Duration.ofSeconds(1))
+          .atMost(Cluster.TIMEOUT)
+          .until(() ->
+              follower.applied().state().revision() == revision
+                  || follower.standing().term() > term);
+    } finally {
+      released.complete(null);
+    }
+  }
+
+  private Set<String> stalledMembers() {
+    return cluster.node(cluster.leader()).stalledMembers().keySet();
   }
 
   @Test

@@ -21,10 +21,11 @@ final class Folders {
     }
   }
 
-  /// Copies the mark of the applied entry first. In the copy of a running node it would otherwise
-  /// name an entry that the copy of the log lacks.
+  /// Copies the marks of the applied and the synced entry first. In the copy of a running node they
+  /// would otherwise name an entry that the copy of the log lacks.
   static void copy(Path from, Path to) throws IOException {
-    Comparator<Path> markFirst = Comparator.comparing(file -> !file.endsWith("applied"));
+    Comparator<Path> markFirst =
+        Comparator.comparing(file -> !file.endsWith("applied") && !file.endsWith("synced"));
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).sorted(markFirst).toList()) {
         Path target = to.resolve(from.relativize(file));

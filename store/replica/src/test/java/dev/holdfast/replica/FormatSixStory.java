@@ -1,9 +1,13 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.Network;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Backend;
@@ -11,10 +15,16 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Reply;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /// The part of [FormatStory] for format 6 and later: a planner's plan, a change by hand after it,
@@ -32,14 +42,18 @@ final class FormatSixStory {
   }
 
   void run() {
+    submit.apply(new Command.Unfreeze(new Command.Held.WholeStore()));
     planAndEdit();
     reports();
     backends();
     overrideForEnactors();
+    drains();
+    budgetAndPools();
     submit.apply(
         new Command.Freeze(
             new Command.Held.WholeZone(DomainName.of("followed.example.")),
             Optional.of(ZoneFreeze.Purpose.FOLLOWING)));
+    submit.apply(new Command.Freeze(new Command.Held.WholeStore()));
   }
 
   private void planAndEdit() {
@@ -60,6 +74,68 @@ final class FormatSixStory {
         new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
     Command.Put edit = new Command.Put(EDITED, FormatStory.addresses(60, 81, 82, 83));
     submit.apply(new Command.PutRecordSets(List.of(edit), List.of(), List.of()));
+  }
+
+  private void drains() {
+    List<Network> site = List.of(Network.of("192.0.2.0/24"), Network.of("2001:db8::/32"));
+    List<Scope> names = List.of(new Scope.OneZone(FormatStory.ZONE), new Scope.Suffix(KEPT));
+    submit.apply(new Command.Drain(site, names, Optional.of(Duration.ofDays(366))));
+    Reply ended = submit.apply(new Command.Drain(site, List.of(Scope.STORE), Optional.empty()));
+    submit.apply(new Command.Undrain(((Outcome.Drained) ended.outcome()).drain()));
+  }
+
+  /// Leaves a zone that has spent some of its budget and has forgotten a name, an endpoint with
+  /// pools, and a plan with pools that waits.
+  private void budgetAndPools() {
+    DomainName zone = DomainName.of("budget.example.");
+    DomainName www = DomainName.of("www.budget.example.");
+    DomainName job = DomainName.of("job.budget.example.");
+    RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(KEPT.toWire()));
+    submit.apply(
+        new Command.CreateZone(
+            zone, new Soa(60, KEPT, KEPT, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
+    GuardSettings budget =
+        new GuardSettings(
+            OptionalInt.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            OptionalInt.of(50),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Duration.ofDays(7)));
+    submit.apply(new Command.SetGuards(zone, Optional.empty(), budget));
+    submit.apply(
+        new Command.EnactPlan(
+            pooled(www, 91), new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
+    RecordSet text = RecordSet.of(RecordType.TXT, 60, Rdata.of(new byte[] {1, 'x'}));
+    submit.apply(
+        new Command.PutRecordSets(List.of(new Command.Put(job, text)), List.of(), List.of()));
+    submit.apply(
+        new Command.DeleteRecordSets(
+            List.of(new Command.Deletion(job, Optional.empty())), List.of(), List.of()));
+    submit.apply(new Command.CleanUp(1_000, Duration.ofDays(7), Optional.of(Duration.ZERO)));
+    submit.apply(
+        new Command.EnactPlan(
+            pooled(www, 93), new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  private long pooled(DomainName owner, int primary) {
+    long plan = ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan()).outcome()).generation();
+    RecordSet first = FormatStory.addresses(60, primary);
+    Pools pools =
+        new Pools(
+            List.of(
+                new Pools.Pool(RecordType.A, 60, first.rdata()),
+                new Pools.Pool(RecordType.A, 60, FormatStory.addresses(60, primary + 1).rdata())));
+    List<Command.Desired> endpoints =
+        List.of(new Command.Desired(owner, RecordSets.of(first), pools));
+    var staged =
+        (Outcome.RecordSetsStaged)
+            submit.apply(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
+    submit.apply(
+        new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
+    return plan;
   }
 
   private void backends() {

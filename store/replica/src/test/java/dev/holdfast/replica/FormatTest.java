@@ -116,8 +116,10 @@ class FormatTest {
           Arrays.stream(Command.class.getPermittedSubclasses())
               .map(Class::getSimpleName)
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
-              .filter(
-                  name -> format >= 6 || !Set.of("ReportPlanner", "ForgetPlanner").contains(name))
+              .filter(name ->
+                  format >= 6
+                      || !Set.of("ReportPlanner", "ForgetPlanner", "Drain", "Undrain")
+                          .contains(name))
               .collect(Collectors.toSet());
     };
   }

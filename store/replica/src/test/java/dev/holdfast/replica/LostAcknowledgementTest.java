@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A connection breaks after the only follower has stored an entry, and before the leader knows.
+/// A connection breaks after a follower has stored an entry, and before the leader knows.
 @Tag("thorough")
 class LostAcknowledgementTest {
 
@@ -61,6 +62,38 @@ class LostAcknowledgementTest {
         assertThat(change).succeedsWithin(Cluster.TIMEOUT);
         assertThat(leader.standing().committedIndex()).isEqualTo(before + 1);
         assertThat(leader.standing().term()).isEqualTo(term);
+        assertThat(cluster.halts).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aFollowerCanTakeTheLeadAfterAnotherOneHasCommittedTheEntry() throws Exception {
+    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, List.of())) {
+      Cluster.NODES.forEach(cluster::memberNeverStarted);
+      cluster.start("n2", config -> config.with(NEVER_A_CANDIDATE));
+      cluster.start("n3", config -> config.with(NEVER_A_CANDIDATE));
+      try (Relay relay = new Relay(cluster.config("n2").address().getPort())) {
+        List<Member> members =
+            List.of(cluster.member("n1"), Member.at("n2", relay.address()), cluster.member("n3"));
+        Replica leader = cluster.start("n1", config -> config.with(PATIENT).with(members));
+        await().atMost(Cluster.TIMEOUT).until(() -> leader.standing().committedIndex() > 0);
+        cluster.settle();
+
+        relay.dropReplies();
+        long index = cluster.submit(Story.createZone(DomainName.of(LABEL + ".example."))).index();
+        await().atMost(Cluster.TIMEOUT).until(() -> hasLogged(cluster.folder("n2")));
+        relay.breakConnections();
+        Cluster.awaitApplied(cluster.node("n2"), index);
+
+        await()
+            .atMost(Cluster.TIMEOUT)
+            .until(() ->
+                leader.members().progress().stream()
+                    .allMatch(it -> it.heard() && it.matchIndex() == index));
+        assertThat(leader.members().transfer(Optional.of("n2"), Cluster.TIMEOUT))
+            .succeedsWithin(Cluster.TIMEOUT)
+            .isEqualTo("n2");
         assertThat(cluster.halts).isEmpty();
       }
     }

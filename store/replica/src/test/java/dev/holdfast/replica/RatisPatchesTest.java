@@ -164,6 +164,8 @@ class RatisPatchesTest {
     assertThat(RaftServerConfigKeys.Log.appendEntriesComposeEnabled(used)).isFalse();
     assertThat(RaftServerConfigKeys.Log.unsafeFlushEnabled(used)).isFalse();
     assertThat(RaftServerConfigKeys.Log.asyncFlushEnabled(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Log.StateMachineData.sync(used)).isFalse();
+    assertThat(RaftServerConfigKeys.Log.forceSyncNum(used)).isEqualTo(128);
     assertThat(RaftServerConfigKeys.Log.corruptionPolicy(used))
         .isEqualTo(RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     assertThat(RaftServerConfigKeys.Log.Appender.installSnapshotEnabled(used)).isFalse();

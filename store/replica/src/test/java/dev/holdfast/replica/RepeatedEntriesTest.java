@@ -7,22 +7,27 @@ import dev.holdfast.replica.node.RatisReplica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node with a slow disk gets an entry, and gets it again over a new connection before it is
-/// synced.
+/// A follower acknowledges and commits only entries that are the leader's and are on its disk. The
+/// test plays the leaders, over real connections.
 class RepeatedEntriesTest {
 
   private static final ReplicaConfig.Timing NO_ELECTION =
@@ -81,10 +86,10 @@ class RepeatedEntriesTest {
 
   /// The log is synced under this lock.
   private Object disk() throws ReflectiveOperationException {
-    StateMachine machine = node.division().getStateMachine();
-    var field = machine.getClass().getDeclaredField("folderSync");
+    StateMachine.DataApi hooks = node.division().getStateMachine().data();
+    var field = hooks.getClass().getDeclaredField("folderSync");
     field.setAccessible(true);
-    return field.get(machine);
+    return field.get(hooks);
   }
 
   @Test
@@ -110,5 +115,138 @@ class RepeatedEntriesTest {
     assertThat(acknowledged())
         .extracting(AppendEntriesReplyProto::getResult)
         .containsOnly(AppendResult.SUCCESS);
+  }
+
+  private RaftLog log() {
+    return node.division().getRaftLog();
+  }
+
+  /// Sends a heartbeat, and returns the reply. The node has then processed all earlier messages of
+  /// this connection.
+  private AppendEntriesReplyProto ask(
+      StreamObserver<AppendEntriesRequestProto> connection, AppendEntriesRequestProto heartbeat) {
+    replies.removeIf(AppendEntriesReplyProto::getIsHearbeat);
+    connection.onNext(heartbeat);
+    return await()
+        .atMost(Cluster.TIMEOUT)
+        .until(
+            () -> replies.stream().filter(AppendEntriesReplyProto::getIsHearbeat).findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  @Test
+  void neitherAcknowledgesNorCommitsAReplacedEntryBeforeItIsSynced() throws Exception {
+    SimulatedLeader old = new SimulatedLeader("n2", 1, node.division());
+    SimulatedLeader next = new SimulatedLeader("n3", 2, node.division());
+    assertThat(old.append(0, 0, 1, -1)).isEqualTo(AppendResult.SUCCESS);
+    CompletableFuture<Void> diskReturns = new CompletableFuture<>();
+
+    try {
+      holdUpTheLogWriter(old.entries(1, 2, 2, -1).getEntries(0), diskReturns);
+      StreamObserver<AppendEntriesRequestProto> first = connect();
+      first.onNext(next.entries(1, 1, 1, -1));
+      ask(first, next.entries(0, 0, -1, -1));
+      StreamObserver<AppendEntriesRequestProto> second = connect();
+      second.onNext(next.entries(1, 1, 1, -1));
+
+      assertThat(ask(second, next.entries(2, 2, 1, 1)).getFollowerCommit()).isZero();
+      assertThat(log().getLastCommittedIndex()).isZero();
+      await()
+          .during(Duration.ofMillis(500))
+          .atMost(Cluster.TIMEOUT)
+          .until(() -> acknowledged().isEmpty());
+    } finally {
+      diskReturns.complete(null);
+    }
+
+    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 2);
+    assertThat(acknowledged())
+        .extracting(AppendEntriesReplyProto::getResult)
+        .containsOnly(AppendResult.SUCCESS);
+    assertThat(ask(connect(), next.entries(2, 2, 1, 1)).getFollowerCommit()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aNewLeaderDoesNotCountItsOwnDiskWhileATruncationIsQueued() throws Exception {
+    RatisReplica voter = cluster.start("n3", config -> config.with(NO_ELECTION));
+    new SimulatedLeader("n2", 1, voter.division()).append(0, 0, 0, -1);
+    SimulatedLeader old = new SimulatedLeader("n2", 1, node.division());
+    SimulatedLeader next = new SimulatedLeader("n2", 2, node.division());
+    old.append(0, 0, 1, -1);
+    CompletableFuture<Void> diskReturns = new CompletableFuture<>();
+
+    try {
+      holdUpTheLogWriter(old.entries(1, 2, 2, -1).getEntries(0), diskReturns);
+      StreamObserver<AppendEntriesRequestProto> connection = connect();
+      connection.onNext(next.entries(1, 1, 1, -1));
+      ask(connection, next.entries(0, 0, -1, -1));
+      next.handOver(1);
+
+      await()
+          .atMost(Cluster.TIMEOUT)
+          .until(() ->
+              node.members().progress().stream()
+                  .anyMatch(it -> it.id().equals("n3") && it.heard()));
+      await()
+          .during(Duration.ofSeconds(2))
+          .atMost(Cluster.TIMEOUT)
+          .until(() -> log().getLastCommittedIndex() < 1);
+    } finally {
+      diskReturns.complete(null);
+    }
+
+    Cluster.awaitApplied(node, 2);
+  }
+
+  /// The log writer completes the future of an entry on its own thread, so an action of that future
+  /// blocks it. The lock keeps the future incomplete until the action is added.
+  private void holdUpTheLogWriter(LogEntryProto entry, CompletableFuture<Void> until)
+      throws ReflectiveOperationException {
+    CompletableFuture<Void> held = new CompletableFuture<>();
+    synchronized (disk()) {
+      log()
+          .appendEntry(entry)
+          .thenRun(() -> {
+            held.complete(null);
+            until.join();
+          });
+    }
+    assertThat(held).succeedsWithin(Cluster.TIMEOUT);
+  }
+
+  /// The first leader of a new cluster was lost when it alone had entry 0. While entries are in
+  /// flight, the heartbeats of the next leader name no previous entry.
+  @Test
+  void replacesAFirstEntryThatWasNeverCommitted() throws Exception {
+    assertThat(new SimulatedLeader("n2", 1, node.division()).append(0, 0, 0, -1))
+        .isEqualTo(AppendResult.SUCCESS);
+    SimulatedLeader next = new SimulatedLeader("n3", 2, node.division());
+    StreamObserver<AppendEntriesRequestProto> connection = connect();
+
+    ask(connection, next.entries(0, 0, -1, 0));
+    assertThat(log().getLastCommittedIndex()).isEqualTo(-1);
+    connection.onNext(next.entries(0, 0, 1, 1));
+
+    Cluster.awaitApplied(node, 1);
+    assertThat(log().getTermIndex(0).getTerm()).isEqualTo(2);
+  }
+
+  @Test
+  void commitsNoEntryBehindThoseThatBeginTheLeadersLog() throws Exception {
+    SimulatedLeader old = new SimulatedLeader("n2", 1, node.division());
+    assertThat(old.append(0, 0, 1, -1)).isEqualTo(AppendResult.SUCCESS);
+
+    // The next leader has the same entry 0, and has committed another entry 1.
+    connect()
+        .onNext(
+            new SimulatedLeader("n3", 2, node.division())
+                .entries(0, 0, -1, 1).toBuilder()
+                    .addEntries(old.entries(0, 0, 0, -1).getEntries(0))
+                    .build());
+
+    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 1);
+    assertThat(log().getLastCommittedIndex()).isZero();
   }
 }

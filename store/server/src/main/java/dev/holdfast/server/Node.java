@@ -10,6 +10,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
+import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.AccessInterceptor;
@@ -195,7 +196,8 @@ public final class Node implements AutoCloseable {
     NodeReadiness readiness =
         new NodeReadiness(
                 replica::standing, services::upToDate, replica::durable, config, System::nanoTime)
-            .heeding(keys::check);
+            .heeding(keys::check)
+            .heeding(() -> replica.failedEntry().map(FailedEntry::toString).stream().toList());
     HealthReporter health = new HealthReporter(readiness);
     Authentication authentication = authentication(nodeTls, replica);
     Optional<DnsServerTls> dnsTls = dnsTls(nodeTls, authentication);

@@ -42,7 +42,7 @@ public final class NodeReadiness {
   private long lookedNanos;
   private Duration leaderless = Duration.ZERO;
 
-  private Supplier<List<String>> others = List::of;
+  private final List<Supplier<List<String>>> others = new ArrayList<>();
   private volatile boolean answersDns;
   private volatile List<String> obstacles = List.of("the node is starting");
 
@@ -84,7 +84,7 @@ public final class NodeReadiness {
 
   /// Adds a further source of reasons why the node is not ready.
   NodeReadiness heeding(Supplier<List<String>> more) {
-    others = more;
+    others.add(more);
     return this;
   }
 
@@ -110,7 +110,7 @@ public final class NodeReadiness {
     }
     lookedNanos = at;
     answersDns = mayAnswerDns(now, led, found);
-    found.addAll(others.get());
+    others.forEach(source -> found.addAll(source.get()));
     obstacles = List.copyOf(found);
   }
 

@@ -14,6 +14,7 @@ import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
 import java.util.List;
@@ -187,14 +188,21 @@ class DiffPlanTest {
                 address("live.example.", "192.0.2.9"),
                 address("same.example.", "192.0.2.1"));
 
-    DiffPlanResponse response = diff(DiffPlanRequest.newBuilder());
+    assertThat(lines(diff(DiffPlanRequest.newBuilder())))
+        .containsExactly(
+            "changed.example. refused changes max-endpoints-changed",
+            "emptied.example. refused changes never-empty max-endpoints-changed",
+            "live.example. refused changes max-endpoints-changed",
+            "same.example. enacted");
+    DiffPlanResponse response =
+        diff(DiffPlanRequest.newBuilder().setMode(EnactMode.ENACT_MODE_ATOMIC));
 
     assertThat(response.getChangeRefusalsList())
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.getRule()).isEqualTo("max-endpoints-changed");
           assertThat(refusal.getSubject()).isEqualTo("example.");
-          assertThat(refusal.getFigure()).isEqualTo("2 of 5");
+          assertThat(refusal.getFigure()).isEqualTo("3 of 5");
         });
     assertThat(lines(response))
         .containsExactly(
@@ -206,6 +214,26 @@ class DiffPlanTest {
     assertThat(Failures.of(Failure.Refused.class, () -> one.planner().enactAll(plan)).refusals())
         .extracting(Refusal::getRule)
         .contains("max-endpoints-changed");
+  }
+
+  @Test
+  void listsAnEndpointThatOnlyGetsWiderPools() {
+    PlannedPool pool =
+        PlannedPool.newBuilder()
+            .setType("A")
+            .setTtlSeconds(60)
+            .addValues("192.0.2.1")
+            .addValues("192.0.2.9")
+            .build();
+    plan =
+        one.planner()
+            .seal(
+                address("same.example.", "192.0.2.1").toBuilder().addPools(pool).build(),
+                address("changed.example.", "192.0.2.1"));
+
+    assertThat(diff(DiffPlanRequest.newBuilder().setChangesOnly(true)).getEndpointsList())
+        .singleElement()
+        .matches(it -> it.getChangesPools() && !it.getChangesContent());
   }
 
   @Test

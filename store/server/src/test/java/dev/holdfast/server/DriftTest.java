@@ -18,6 +18,7 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.State;
+import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -178,7 +179,7 @@ class DriftTest {
   }
 
   @Test
-  void aGuardOfTheWholeZoneRefusesTheSliceAndIsNotQuotedInOtherZones() {
+  void theGuardOfAZoneIsTheCauseOnlyInThatZone() {
     new Planner(one.node(), "test.").importZone();
     GuardServiceGrpc.newBlockingStub(one.node().channel())
         .setGuards(
@@ -194,15 +195,25 @@ class DriftTest {
 
     assertThat(list("").getEntriesList())
         .extracting(DriftEntry::getRule)
-        .hasSize(3)
-        .containsOnly("max-endpoints-changed");
-    assertThat(list("example.").getEntries(0).getDetail()).contains("example.");
-    assertThat(list("test.").getEntriesList())
+        .containsExactly("max-endpoints-changed", "max-endpoints-changed", "");
+    assertThat(list("example.").getEntries(0).getDetail()).contains("zone example.");
+  }
+
+  @Test
+  void aPlanOverTheBudgetIsListedWithTheTimeAtWhichItGoesOn() {
+    TestRequests.setGuards(
+        one.node(),
+        GuardSettings.newBuilder()
+            .setMaxEndpointsChangedPercent(10)
+            .setMaxEndpointsChangedWindow(Times.message(Duration.ofHours(1))));
+    one.planner().enactAll(one.planner().seal(address("a.example.", "192.0.2.7")));
+    planned(address("b.example.", "192.0.2.2"));
+
+    assertThat(list("").getEntriesList())
         .singleElement()
         .extracting(DriftEntry::getDetail)
         .asString()
-        .contains("another zone")
-        .doesNotContain("example.");
+        .containsPattern("budget .* until .*\\d\\d:\\d\\d UTC");
   }
 
   @Test

@@ -70,6 +70,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("ZoneService/ExportZone", Role.READER, Where.ZONE, "name: 'example.'"),
         of("SigningService/SignZone", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
         of("SigningService/RollKey", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/CancelRollover", Role.OPERATOR, Where.ZONE, "zone: 'example.'"),
+        of("SigningService/ConfirmDs", Role.OPERATOR, Where.ZONE, "zone: 'example.' gone: true"),
         of("SigningService/GetSigning", Role.READER, Where.ZONE, "zone: 'example.'"),
         of("SigningService/ExportKeys", Role.ADMIN, Where.ZONE, "zone: 'example.'"),
         of(
@@ -139,6 +141,15 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             "header { reason: 'test' } endpoints: 'api.example.'"),
         of("FreezeService/Unfreeze", Role.OPERATOR, Where.ZONE, "endpoints: 'api.example.'"),
         of("FreezeService/ListFreezes", Role.READER, Where.STORE, ""),
+        of(
+            "DrainService/Drain",
+            Role.OPERATOR,
+            Where.ZONE,
+            "header { reason: 'test' } networks: '192.0.2.77' scopes { zone: 'example.' }"),
+        of("DrainService/Undrain", Role.OPERATOR, Where.ANYWHERE, "id: 999999"),
+        of("DrainService/ListDrains", Role.READER, Where.ANYWHERE, ""),
+        of("DrainService/WatchDrains", Role.READER, Where.ANYWHERE, ""),
+        of("DrainService/SurveyDrain", Role.READER, Where.ANYWHERE, "networks: '192.0.2.77'"),
         of("GuardService/SetGuards", Role.OPERATOR, Where.ZONE, "zone: 'example.' settings {}"),
         of("GuardService/GetGuards", Role.READER, Where.ZONE, "name: 'api.example.'"),
         of("GuardService/ListGuards", Role.READER, Where.ZONE, "zone: 'example.'"),
@@ -205,19 +216,31 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
         of("AccessService/DisableAccess", Role.ADMIN, Where.STORE, ""));
   }
 
+  private static final String OWN_SCOPES = "any scope; only what concerns that scope is returned";
+
   /// What the role must cover where the request of the test cannot show it.
   private static final Map<String, String> OVER =
-      Map.of(
-          "RecordSetService/ListRecordSets", "the zone or suffix asked for, otherwise the store",
-          "RecordSetService/WatchRecordSets", "the zone or suffix asked for, otherwise the store",
-          "FreezeService/ListFreezes", "the name asked for, otherwise the store",
-          "FreezeService/Freeze", "the names, the zone or the store",
-          "FreezeService/Unfreeze", "the names, the zone or the store",
-          "AccessService/GrantRole", "the scope of the role",
-          "AccessService/RevokeRole", "the scope of the role",
-          "PlanService/AbandonPlan", "all names of the plan",
-          "OverrideService/RevokeOverride", "the names of the override",
-          "OutcomeService/GetOutcome", "any scope for your own requests, otherwise the store");
+      Map.ofEntries(
+          Map.entry(
+              "RecordSetService/ListRecordSets",
+              "the zone or suffix asked for, otherwise the store"),
+          Map.entry(
+              "RecordSetService/WatchRecordSets",
+              "the zone or suffix asked for, otherwise the store"),
+          Map.entry("FreezeService/ListFreezes", "the name asked for, otherwise the store"),
+          Map.entry("FreezeService/Freeze", "the names, the zone or the store"),
+          Map.entry("FreezeService/Unfreeze", "the names, the zone or the store"),
+          Map.entry("AccessService/GrantRole", "the scope of the role"),
+          Map.entry("AccessService/RevokeRole", "the scope of the role"),
+          Map.entry("PlanService/AbandonPlan", "all names of the plan"),
+          Map.entry("OverrideService/RevokeOverride", "the names of the override"),
+          Map.entry(
+              "OutcomeService/GetOutcome", "any scope for your own requests, otherwise the store"),
+          Map.entry("DrainService/Drain", "the scopes of the drain"),
+          Map.entry("DrainService/Undrain", "the scopes of the drain"),
+          Map.entry("DrainService/ListDrains", OWN_SCOPES),
+          Map.entry("DrainService/WatchDrains", OWN_SCOPES),
+          Map.entry("DrainService/SurveyDrain", OWN_SCOPES));
 
   /// The rows of `docs/reference/roles.md`: one for all calls that need the same.
   static Stream<String> rows() {

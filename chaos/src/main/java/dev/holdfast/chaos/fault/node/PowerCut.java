@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Kills nodes and removes everything that was not synced.
+/// Kills nodes and removes data that was not synced. Of the log's unsynced sectors, any may stay.
 public record PowerCut(NodeSelection victims) implements Fault {
 
   private static final int LOOK_MILLIS = 1500;
@@ -48,7 +48,7 @@ public record PowerCut(NodeSelection victims) implements Fault {
     nodes.parallelStream().forEach(NodeProcess::kill);
     long lost = 0;
     for (WriteCache cache : caches) {
-      lost += cache.lose();
+      lost += cache.lose(chance);
     }
     return Optional.of(
         new ActiveFault(

@@ -1,20 +1,23 @@
 package dev.holdfast.chaos.simulation.actor;
 
+import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Network;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// An operator who gets in the planners' way: changes their names by hand, rolls them back,
-/// abandons their plans, and sets and lifts freezes and guards.
+/// abandons their plans, and sets and lifts freezes, guards and drains.
 final class EditorProgram implements Process.Program {
   @Override
   public void run(Process me) {
@@ -33,7 +36,7 @@ final class EditorProgram implements Process.Program {
 
   private static void act(Client client, SeededRandom chance) {
     DomainName owner = chance.pick(SimulatedNames.RECONCILED_NAMES);
-    switch (chance.below(12)) {
+    switch (chance.below(14)) {
       case 0, 1, 2 -> put(client, owner, chance);
       case 3 ->
           client.call(
@@ -54,6 +57,8 @@ final class EditorProgram implements Process.Program {
       case 6, 7 -> abandon(client, chance);
       case 8, 9 -> client.call(new Command.Freeze(chance.pick(held())), "looking into it");
       case 10 -> setGuards(client, OperatorProgram.guards(chance));
+      case 11 -> drain(client, chance);
+      case 12 -> undrain(client, chance);
       default -> lift(client);
     }
   }
@@ -84,6 +89,27 @@ final class EditorProgram implements Process.Program {
             .toList();
     if (!plans.isEmpty()) {
       client.call(new Command.AbandonPlan(chance.pick(plans).generation()), "it looks wrong");
+    }
+  }
+
+  /// Drains a backend in the planners' zone, or for a short time in a zone that is not theirs.
+  private static void drain(Client client, SeededRandom chance) {
+    List<Network> backend =
+        List.of(Network.of("127.9.0.%d/32".formatted(1 + chance.below(PlanSources.FAILING))));
+    client.call(
+        chance.happens(0.7)
+            ? new Command.Drain(backend, List.of(PlanSources.RECONCILED), Optional.empty())
+            : new Command.Drain(
+                backend,
+                List.of(new Scope.Suffix(SimulatedNames.DIRECT)),
+                Optional.of(Duration.ofSeconds(chance.between(1, 120)))),
+        "maintenance");
+  }
+
+  private static void undrain(Client client, SeededRandom chance) {
+    List<Long> drains = List.copyOf(client.read().drains().byId().keySet());
+    if (!drains.isEmpty()) {
+      client.call(new Command.Undrain(chance.pick(drains)), "maintenance is over");
     }
   }
 

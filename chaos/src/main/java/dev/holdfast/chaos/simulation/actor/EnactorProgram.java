@@ -21,8 +21,7 @@ final class EnactorProgram implements Process.Program {
         EnactorOptions.DEFAULT
             .withAtomic(habits.isAtomic())
             .withSliceSize(habits.sliceSize())
-            .withKeepPlans(habits.keepPlans())
-            .withSplit(habits.splits());
+            .withKeepPlans(habits.keepPlans());
     EnactorPass pass =
         new EnactorPass(
             new SimulatedPlans(new Client(me), OPEN_OLDER_THAN), options, step -> pace(me, step));

@@ -38,6 +38,11 @@ final class OperatorProgram implements Process.Program {
         List.of(SimulatedNames.PLANNED, SimulatedNames.DIRECT, SimulatedNames.SPARE)) {
       create(me, client, zone);
     }
+    try {
+      setGuards(client, me.chance());
+    } catch (UnreachableException trouble) {
+      me.log(() -> "leaves the zone without guards: no node answered");
+    }
   }
 
   /// Creates a zone, however long that takes.
@@ -54,18 +59,16 @@ final class OperatorProgram implements Process.Program {
 
   private static void act(Process me, Client client) {
     SeededRandom chance = me.chance();
-    switch (chance.below(13)) {
+    switch (chance.below(15)) {
       case 0, 1 -> freeze(me, client);
       case 2, 3 -> rollBack(client, chance);
-      case 4, 11 ->
-          client.call(
-              new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards(chance)), "");
-      case 5 -> retire(client, chance);
+      case 4, 11 -> setGuards(client, chance);
+      case 5, 13, 14 -> retire(client, chance);
       case 6, 7 -> remakeSpare(client, chance);
       case 12 -> importZone(client, chance);
       case 8 ->
           client.call(new Command.SetHistoryLimit(SimulatedNames.PLANNED, chance.below(4)), "");
-      case 9 -> client.call(new Command.CleanUp(1, Duration.ofSeconds(20)), "tidying");
+      case 9 -> cleanUp(client);
       default -> fillSpare(client, chance);
     }
   }
@@ -99,6 +102,11 @@ final class OperatorProgram implements Process.Program {
     }
   }
 
+  private static void setGuards(Client client, SeededRandom chance) {
+    client.call(
+        new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards(chance)), "");
+  }
+
   static GuardSettings guards(SeededRandom chance) {
     GuardSettings none = GuardSettings.NONE;
     Optional<VelocityLimit> velocity =
@@ -106,27 +114,39 @@ final class OperatorProgram implements Process.Program {
             ? Optional.of(
                 new VelocityLimit(30 + chance.below(70), Duration.ofSeconds(chance.between(5, 60))))
             : Optional.empty();
+    boolean limitsChanges = chance.happens(0.5);
     GuardSettings settings =
         new GuardSettings(
             chance.happens(0.3) ? OptionalInt.of(1 + chance.below(2)) : OptionalInt.empty(),
             chance.happens(0.3) ? OptionalInt.of(50 + chance.below(50)) : OptionalInt.empty(),
             velocity,
-            chance.happens(0.3) ? OptionalInt.of(20 + chance.below(80)) : OptionalInt.empty(),
+            limitsChanges ? OptionalInt.of(20 + chance.below(80)) : OptionalInt.empty(),
             none.ttlRange(),
             none.bothFamilies(),
-            none.allowedNetworks());
+            none.allowedNetworks(),
+            limitsChanges && chance.happens(0.5)
+                ? Optional.of(Duration.ofSeconds(chance.between(5, 60)))
+                : Optional.empty());
     return chance.happens(0.4) ? none : settings;
   }
 
-  /// Retires a name, which needs an override.
+  /// Cleans up, and forgets all deleted names that nothing needs.
+  private static void cleanUp(Client client) {
+    client.call(
+        new Command.CleanUp(1, Duration.ofSeconds(20), Optional.of(Duration.ZERO)), "tidying");
+  }
+
+  /// Retires a name, which needs an override. Late plans may have that name.
   private static void retire(Client client, SeededRandom chance) {
-    DomainName owner = chance.pick(SimulatedNames.DIRECT_NAMES);
+    DomainName owner =
+        chance.pick(chance.happens(0.5) ? SimulatedNames.DIRECT_NAMES : SimulatedNames.ofPlans());
     override(client, "never-empty", owner)
         .ifPresent(id ->
             client.call(
                 new Command.DeleteRecordSets(
                     List.of(new Command.Deletion(owner, Optional.empty())), List.of(), List.of(id)),
                 "retired"));
+    cleanUp(client);
   }
 
   private static void remakeSpare(Client client, SeededRandom chance) {

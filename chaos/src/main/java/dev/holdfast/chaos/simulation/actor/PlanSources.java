@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.actor;
 
+import dev.holdfast.access.Scope;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.agents.planfile.PlanFolder;
@@ -8,6 +9,9 @@ import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -28,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The plan files of the reconciled zone and the health of its backends. Each planner gets new
 /// files after a delay of its own. The judge learns each wish from here, and not from the planner's
@@ -36,10 +41,15 @@ public final class PlanSources {
   /// The names of the planners; some runs have only the first.
   static final List<String> PLANNERS = List.of("planner-1", "planner-2");
 
-  /// Only backends with a smaller number fail, so that half of each pool is always healthy.
+  /// Only backends with a smaller number fail or are drained, so that half of each pool is always
+  /// healthy.
   static final int FAILING = 2;
 
   static final int TTL_SECONDS = 60;
+
+  /// The scope of the drains that the planners have to apply.
+  static final Scope RECONCILED = new Scope.Suffix(SimulatedNames.RECONCILED);
+
   private static final long LONGEST_DELAY_MICROS = 8_000_000;
 
   /// The entry of one name: four addresses, two of which depend on `variant`, and a text. There are
@@ -59,7 +69,7 @@ public final class PlanSources {
       List<Rdata> addresses =
           backends().stream()
               .filter(backend -> !(isPool && down.contains(backend)))
-              .map(backend -> Rdata.of(new byte[] {127, 9, 0, (byte) (backend + 1)}))
+              .map(PlanSources::address)
               .toList();
       Rdata digit = Rdata.of(new byte[] {1, (byte) ('0' + text)});
       return RecordSets.of(
@@ -95,6 +105,7 @@ public final class PlanSources {
   private final Map<DomainName, Integer> changedIn = new HashMap<>();
   private final Map<String, Integer> delivered = new HashMap<>();
   private final Set<Integer> down = new HashSet<>();
+  private Set<Integer> drained = Set.of();
   private boolean isFinal;
 
   public PlanSources(Timeline timeline, ProcessBehaviour habits, SeededRandom chance, Tally tally) {
@@ -168,6 +179,27 @@ public final class PlanSources {
     updateWishes();
   }
 
+  /// Follows the drains of the store. Only those of the reconciled zone count, and they have no
+  /// end.
+  public void carriedOut(State before, Request request, Step step) {
+    if (before.drains() == step.state().drains()) {
+      return;
+    }
+    drained =
+        IntStream.range(0, FAILING)
+            .filter(backend ->
+                step.state().drains().byId().values().stream()
+                    .anyMatch(drain ->
+                        drain.scopes().contains(RECONCILED) && drain.holds(address(backend))))
+            .boxed()
+            .collect(Collectors.toSet());
+    updateWishes();
+  }
+
+  private static Rdata address(int backend) {
+    return Rdata.of(new byte[] {127, 9, 0, (byte) (backend + 1)});
+  }
+
   Set<Integer> down() {
     return Set.copyOf(down);
   }
@@ -178,10 +210,12 @@ public final class PlanSources {
   }
 
   private void updateWishes() {
+    Set<Integer> out = new HashSet<>(down);
+    out.addAll(drained);
     for (DomainName owner : SimulatedNames.RECONCILED_NAMES) {
       List<Optional<RecordSets>> byFiles =
           versions.stream()
-              .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(down)))
+              .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(out)))
               .toList();
       judge.wishes(owner, byFiles, changedIn.get(owner));
     }

@@ -12,7 +12,6 @@ public final class ProcessBehaviour {
   private final boolean atomic;
   private final int sliceSize;
   private final int keepPlans;
-  private final boolean split;
 
   public ProcessBehaviour(SeededRandom chance) {
     this.thinkMicros = chance.between(200_000, 4_000_000);
@@ -21,7 +20,6 @@ public final class ProcessBehaviour {
     this.atomic = chance.happens(0.3);
     this.sliceSize = 1 + chance.below(4);
     this.keepPlans = 1 + chance.below(3);
-    this.split = chance.happens(0.3);
   }
 
   /// The longest pause of a process between two actions.
@@ -49,9 +47,5 @@ public final class ProcessBehaviour {
 
   int keepPlans() {
     return keepPlans;
-  }
-
-  boolean splits() {
-    return split && !atomic;
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.actor;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
@@ -13,13 +14,11 @@ import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -28,6 +27,7 @@ final class SimulatedPlannerStore implements PlannerStore {
   private final Process me;
   private final Client client;
   private final Runnable beforeCall;
+  private boolean storesPools;
 
   /// The names that are watched, with the revision of their last change that has been reported.
   private final Map<DomainName, Long> watched = new HashMap<>();
@@ -64,6 +64,7 @@ final class SimulatedPlannerStore implements PlannerStore {
   public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
     State state = read();
     Instant now = me.environment().timeline().now();
+    storesPools |= state.isReconciling();
     return owners.stream()
         .collect(Collectors.toMap(owner -> owner, EndpointStatus.reader(state, now)));
   }
@@ -78,10 +79,24 @@ final class SimulatedPlannerStore implements PlannerStore {
   }
 
   @Override
-  public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
-    List<Command.Desired> desired = new ArrayList<>();
-    contents.forEach((owner, sets) -> desired.add(new Command.Desired(owner, sets)));
-    me.log(() -> "writes plan %d: %s".formatted(generation, contents));
+  public boolean storesPools() {
+    return storesPools;
+  }
+
+  @Override
+  public List<Drain> drains() {
+    return read().drains().inForce(me.environment().timeline().now());
+  }
+
+  /// There is no watch, so the planner polls.
+  @Override
+  public boolean haveDrainsChanged() {
+    return true;
+  }
+
+  @Override
+  public void seal(long generation, List<Command.Desired> desired, String reason) {
+    me.log(() -> "writes plan %d: %s".formatted(generation, desired));
     beforeCall.run();
     if (!SubmitterProgram.submit(client, generation, desired, me.chance())) {
       throw new NotAcceptedException("plan %d was refused".formatted(generation), false);

@@ -18,6 +18,7 @@ import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -150,9 +151,12 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
     return new EnactmentOutcome.Refused(reasons, reasons.size(), revision);
   }
 
+  /// The product's enactor leaves deleted names to the store, which forgets them only in large
+  /// zones. Here each clean-up forgets all that nothing needs.
   @Override
   public CleanUpResponse cleanUp(int keepNewest) {
-    Reply reply = client.call(new Command.CleanUp(keepNewest, openOlderThan), "after a pass");
+    Command cleanUp = new Command.CleanUp(keepNewest, openOlderThan, Optional.of(Duration.ZERO));
+    Reply reply = client.call(cleanUp, "after a pass");
     return reply.outcome() instanceof Outcome.CleanedUp cleaned
         ? CleanUpResponse.newBuilder().addAllCleanedGenerations(cleaned.cleaned()).build()
         : CleanUpResponse.getDefaultInstance();

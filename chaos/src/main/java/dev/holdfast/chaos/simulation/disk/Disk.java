@@ -230,13 +230,18 @@ public final class Disk {
     syncedMark = base;
   }
 
-  /// Keeps what a power cut leaves: the synced part of the log, and some of the rest.
+  /// Keeps the synced part of the log, and any sectors of the rest. The log then ends where the
+  /// node's next start would cut it off.
   public void cutPower(SeededRandom chance) {
-    long left = chance.between(synced, last());
-    drop((int) (left - base), log.size());
-    synced = last();
+    long whole = chance.between(synced, last());
     mark = chance.between(syncedMark, mark);
     syncedMark = mark;
+    if (whole < last()) {
+      SeededRandom sectors = chance.fork("sectors after entry %d of %d".formatted(whole, last()));
+      long kept = InterruptedWrite.lastKept(after(synced, log.size()), whole + 1, mark, sectors);
+      drop((int) (kept - base), log.size());
+    }
+    synced = last();
   }
 
   /// The process ended but the machine runs, so all written data reaches the disk.

@@ -239,7 +239,7 @@ public final class AsWantedOrListed implements CommandListener {
       case REMOVAL_LIMITED -> !next.equals(name.wish.get()) && hasGuards(live);
       case NOT_PROPOSED -> refused.contains(planner);
       // In the end all planners have the same valid files, and results for all backends.
-      case NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR -> false;
+      case NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
     };
   }
 

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.State;
 import dev.holdfast.protocol.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.Zone;
 import java.time.Instant;
 
 /// Clean-up changes no answer, and deletes no plan that a target claims or holds, or that is still
@@ -22,7 +23,7 @@ final class CleanUpCannotHurt implements Promise {
       return;
     }
     if (before.zones() != step.state().zones()) {
-      throw new BreachException("clean-up cannot hurt", "clean-up changed a zone");
+      before.zones().all().forEach(zone -> judgeForgetting(zone, step.state()));
     }
     for (long generation : cleaned.cleaned()) {
       Plan plan = before.plans().find(generation).orElseThrow();
@@ -35,6 +36,22 @@ final class CleanUpCannotHurt implements Promise {
       throw new BreachException(
           "clean-up cannot hurt",
           "clean-up left %d sealed plans, asked to keep %d".formatted(left, command.keepNewest()));
+    }
+  }
+
+  /// The only change that clean-up may make to a zone is to forget deleted names.
+  private static void judgeForgetting(Zone was, State after) {
+    Zone is = after.zones().find(was.name()).orElseThrow();
+    was.endpoints()
+        .differences(
+            is.endpoints(),
+            (owner, then, now) -> {
+              if (now.isPresent() || !then.orElseThrow().isRetired()) {
+                throw new BreachException("clean-up cannot hurt", "clean-up changed " + owner);
+              }
+            });
+    if (!is.serial().equals(was.serial()) || is.floor() != was.floor()) {
+      throw new BreachException("clean-up cannot hurt", "clean-up changed zone " + was.name());
     }
   }
 

@@ -9,8 +9,8 @@ import dev.holdfast.zone.Zone;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The live generation of a name only grows, even if its zone is deleted in between, and its
-/// contents change only with the generation.
+/// The live generation of a name only grows, even if the name is forgotten or its zone is deleted
+/// in between, and its contents change only with the generation.
 final class ForwardOnly implements Promise {
 
   private final Map<DomainName, Endpoint> newest = new HashMap<>();

@@ -7,7 +7,8 @@ import dev.holdfast.protocol.State;
 import dev.holdfast.protocol.Step;
 import dev.holdfast.zone.Zone;
 
-/// Frozen names and zones do not change.
+/// Frozen names and zones do not change. The store may forget a deleted name, which changes no
+/// answer.
 final class FreezesHold implements Promise {
 
   @Override
@@ -30,8 +31,8 @@ final class FreezesHold implements Promise {
                     .zones()
                     .find(zone.name())
                     .flatMap(now -> now.endpoint(owner))
-                    .filter(now -> now.live().equals(endpoint.live()))
-                    .isPresent();
+                    .map(now -> now.live().equals(endpoint.live()))
+                    .orElse(endpoint.isRetired());
             if (frozen && !same) {
               throw new BreachException(
                   "freezes hold",

@@ -64,6 +64,7 @@ public final class ReferenceReplica implements ClusterListener {
             new WholePlans(),
             new FreezesHold(),
             new VelocityHolds(),
+            new ZoneGuardHolds(tally),
             new LimitsHold(),
             new RollBacksUndo(),
             new ZonesApart(),

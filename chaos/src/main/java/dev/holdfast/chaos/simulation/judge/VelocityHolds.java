@@ -9,9 +9,11 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,49 +22,60 @@ import java.util.Optional;
 import java.util.Set;
 
 /// With `velocity` set, no window of stamped time removes more addresses of a name than permitted,
-/// except by a roll-back or where an only address is replaced. Counting begins when guards were
-/// last set, so the count is never higher than the guard's own. No override is used here.
+/// except by a roll-back or where an only address is replaced. Each address that a fail-over adds
+/// takes back one of the latest removals. Counting begins when guards were last set, so the count
+/// is never higher than the guard's own. No override is used here.
 final class VelocityHolds implements Promise {
 
-  private record Loss(Instant at, int addresses) {}
-
-  private final Map<DomainName, List<Loss>> losses = new HashMap<>();
+  /// The time of each removed address, by name.
+  private final Map<DomainName, List<Instant>> losses = new HashMap<>();
 
   @Override
   public void judge(State before, Request request, Step step) {
     if (request.command() instanceof Command.SetGuards) {
       losses.clear();
     } else if (before.zones() != step.state().zones()) {
-      boolean isFree = request.command() instanceof Command.RollBack;
-      before.zones().all().forEach(zone -> judge(zone, step.state(), isFree));
+      for (Zone zone : before.zones().all()) {
+        Optional<VelocityLimit> limit = zone.settings().guards().velocity();
+        if (limit.isPresent()) {
+          for (DomainName owner : zone.endpoints().keySet()) {
+            judge(before, request.command(), before.zones().at(owner), step.state(), limit.get());
+          }
+        }
+      }
     }
   }
 
-  private void judge(Zone zone, State after, boolean isFree) {
-    Optional<Zone> now = after.zones().find(zone.name());
-    if (zone.settings().guards().velocity().isPresent() && now.isPresent()) {
-      VelocityLimit limit = zone.settings().guards().velocity().get();
-      zone.endpoints()
-          .forEach((owner, endpoint) -> {
-            Set<Rdata> held = addresses(endpoint.live().contents());
-            Set<Rdata> gone = new HashSet<>(held);
-            Set<Rdata> next = addresses(now.get().contents(owner));
-            gone.removeAll(next);
-            if (!gone.isEmpty()) {
-              boolean isReplaced = held.size() == 1 && !next.isEmpty();
-              judge(owner, held.size(), gone.size(), limit, after.clock(), isFree || isReplaced);
-            }
-          });
+  private void judge(
+      State before, Command command, NameState name, State after, VelocityLimit limit) {
+    NameState next = after.zones().at(name.owner());
+    if (next.endpoint().isEmpty()) {
+      losses.remove(name.owner());
+      return;
+    }
+    Set<Rdata> held = addresses(name.contents());
+    Set<Rdata> kept = addresses(next.contents());
+    boolean isFree = command instanceof Command.RollBack || (held.size() == 1 && !kept.isEmpty());
+    if (FailOvers.is(before, command, name, next.contents())) {
+      List<Instant> known = losses.getOrDefault(name.owner(), List.of());
+      for (Rdata address : kept) {
+        if (held.add(address) && !known.isEmpty()) {
+          known.removeLast();
+        }
+      }
+    }
+    int gone = (int) held.stream().filter(address -> !kept.contains(address)).count();
+    if (gone > 0) {
+      judge(name.owner(), held.size(), gone, limit, after.clock(), isFree);
     }
   }
 
   private void judge(
       DomainName owner, int held, int gone, VelocityLimit limit, Instant now, boolean isFree) {
-    List<Loss> known = losses.computeIfAbsent(owner, _ -> new ArrayList<>());
+    List<Instant> known = losses.computeIfAbsent(owner, _ -> new ArrayList<>());
     Instant start = now.minus(limit.window());
-    int lately =
-        known.stream().filter(it -> it.at().isAfter(start)).mapToInt(Loss::addresses).sum();
-    known.add(new Loss(now, gone));
+    int lately = (int) known.stream().filter(start::isBefore).count();
+    known.addAll(Collections.nCopies(gone, now));
     if (!isFree && 100L * (gone + lately) > (long) limit.percent() * (held + lately)) {
       throw new BreachException(
           "velocity holds",

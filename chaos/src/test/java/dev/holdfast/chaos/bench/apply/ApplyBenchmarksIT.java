@@ -2,6 +2,8 @@ package dev.holdfast.chaos.bench.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,13 @@ class ApplyBenchmarksIT {
     RunResult result = new Runner(once).runSingle();
 
     assertThat(result.getPrimaryResult().getScore()).isPositive();
+  }
+
+  @Test
+  void theStoreDoesNotGrowWithTheNumberOfDeletedNames() throws IOException {
+    List<Deletions.Row> rows = Deletions.measure(200_000);
+
+    assertThat(rows.getLast().octets()).isLessThan(rows.get(1).octets() * 11 / 10);
   }
 
   @Test

@@ -107,7 +107,7 @@ final class LoadedStore {
     apply(new Command.CreateZone(APEX, soa, Serial.FIRST, apex));
   }
 
-  private Outcome apply(Command command) {
+  Outcome apply(Command command) {
     Step step = Protocol.apply(state, decoded(command), STAMP);
     if (step.reply().outcome() instanceof Outcome.Refused refused) {
       throw new IllegalStateException("refused while the store was filled: " + refused);
@@ -148,7 +148,7 @@ final class LoadedStore {
     return below("endpoint-%07d".formatted(endpoint));
   }
 
-  private static DomainName below(String label) {
+  static DomainName below(String label) {
     return DomainName.of(label + "." + APEX);
   }
 }

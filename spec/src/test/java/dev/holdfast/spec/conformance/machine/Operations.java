@@ -25,8 +25,14 @@ final class Operations {
   static Set<SpecCommand> all(Bounds bounds) {
     Set<SpecCommand> all = new HashSet<>();
     switch (bounds.concern()) {
-      case PLANS -> addTransactions(bounds, all);
-      case CLAIMS -> bounds.targets().forEach(target -> addOfTarget(target, bounds, all));
+      case PLANS -> {
+        addTransactions(bounds, all);
+        addForgetting(bounds, all);
+      }
+      case CLAIMS -> {
+        bounds.targets().forEach(target -> addOfTarget(target, bounds, all));
+        addForgetting(bounds, all);
+      }
       case FREEZE -> addFreezes(bounds, all);
       case GUARDS -> {
         for (String subject : endpointsAndZone(bounds)) {
@@ -35,12 +41,18 @@ final class Operations {
           }
         }
       }
-      case HISTORY ->
-          IntStream.rangeClosed(0, bounds.history())
-              .forEach(limit -> all.add(SpecCommand.of("SetHistoryLimit", limit)));
+      case HISTORY -> {
+        IntStream.rangeClosed(1, bounds.history())
+            .forEach(limit -> all.add(SpecCommand.of("SetHistoryLimit", limit)));
+        all.add(SpecCommand.of("SetHistoryLimitToZero"));
+      }
       case OVERRIDES -> addOverrides(bounds, all);
     }
     return all;
+  }
+
+  private static void addForgetting(Bounds bounds, Set<SpecCommand> all) {
+    bounds.keeps().forEach(keep -> all.add(SpecCommand.of("CleanUpDeleted", keep)));
   }
 
   private static void addTransactions(Bounds bounds, Set<SpecCommand> all) {
@@ -157,6 +169,7 @@ final class Operations {
           new Command.SetGuards(
               Numbers.APEX, endpoint(command.name(0)), settings(command.number(1)));
       case "SetHistoryLimit" -> new Command.SetHistoryLimit(Numbers.APEX, command.number(0));
+      case "SetHistoryLimitToZero" -> new Command.SetHistoryLimit(Numbers.APEX, 0);
       case "GrantOverride", "GrantForEnactors" ->
           new Command.GrantOverride(
               InitialState.RULES,

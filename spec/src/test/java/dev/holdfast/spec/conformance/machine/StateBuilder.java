@@ -58,7 +58,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.access(),
         start.requests(),
         start.audit(),
-        start.planners());
+        start.planners(),
+        start.drains());
   }
 
   private Zone zone() {

@@ -70,6 +70,7 @@ final class TimePassing {
         state.access(),
         state.requests(),
         state.audit(),
-        state.planners());
+        state.planners(),
+        state.drains());
   }
 }

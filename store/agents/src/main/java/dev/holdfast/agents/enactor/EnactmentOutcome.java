@@ -17,23 +17,14 @@ public sealed interface EnactmentOutcome {
   /// @param revision the store's revision at the decision, or 0 if a node refused the call before
   ///   it entered the log
   record Refused(List<Refusal> refusals, int totalCount, long revision)
-      implements EnactmentOutcome {}
+      implements EnactmentOutcome {
 
-  /// Whether the call was refused only because it changes too many endpoints, so that a smaller one
-  /// might pass.
-  default boolean isTooManyEndpoints() {
-    return this instanceof Refused refused
-        && refused.refusals().stream().allMatch(one -> one.getRule().equals(TOO_MANY));
-  }
-
-  /// The zones whose limit on changed endpoints the call exceeds.
-  default List<String> zonesOverLimit() {
-    return this instanceof Refused refused
-        ? refused.refusals().stream()
-            .filter(one -> one.getRule().equals(TOO_MANY))
-            .map(Refusal::getSubject)
-            .toList()
-        : List.of();
+    /// Whether the same call may pass later although nothing in the store has changed.
+    boolean endsWithTime() {
+      return refusals.stream()
+          .allMatch(one ->
+              one.getCause().equals("over-budget") || one.getCause().equals("removed-too-fast"));
+    }
   }
 
   /// Whether it was refused because something newer is live at one of its endpoints.
@@ -41,7 +32,4 @@ public sealed interface EnactmentOutcome {
     return this instanceof Refused refused
         && refused.refusals().stream().anyMatch(one -> one.getRule().equals(Rule.STALE_GENERATION));
   }
-
-  /// The guard that limits how many of a zone's endpoints one change may touch.
-  String TOO_MANY = "max-endpoints-changed";
 }

@@ -10,13 +10,10 @@ import java.time.Duration;
 /// @param sliceSize how many endpoints one call writes, unless the enactor is atomic
 /// @param keepPlans how many of the newest sealed plans clean-up keeps, even if they are not in use
 /// @param recheck how often the enactor checks for remaining work while no event arrives
-/// @param split whether a slice that changes too many of its zone's endpoints is retried in halves,
-///   down to single endpoints. Otherwise it waits for an override
-public record EnactorOptions(
-    boolean atomic, int sliceSize, int keepPlans, Duration recheck, boolean split) {
+public record EnactorOptions(boolean atomic, int sliceSize, int keepPlans, Duration recheck) {
 
   public static final EnactorOptions DEFAULT =
-      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30), false);
+      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30));
 
   public EnactorOptions {
     if (sliceSize < 1 || sliceSize > Limits.NAMES_PER_CALL) {
@@ -27,31 +24,24 @@ public record EnactorOptions(
       throw new IllegalArgumentException(
           "the number of plans to keep must be at least 1, not " + keepPlans);
     }
-    if (atomic && split) {
-      throw new IllegalArgumentException("an atomic enactor cannot split slices");
-    }
     if (!recheck.isPositive()) {
       throw new IllegalArgumentException("the recheck interval must be positive");
     }
   }
 
   public EnactorOptions withAtomic(boolean changed) {
-    return new EnactorOptions(changed, sliceSize, keepPlans, recheck, split);
+    return new EnactorOptions(changed, sliceSize, keepPlans, recheck);
   }
 
   public EnactorOptions withSliceSize(int changed) {
-    return new EnactorOptions(atomic, changed, keepPlans, recheck, split);
+    return new EnactorOptions(atomic, changed, keepPlans, recheck);
   }
 
   public EnactorOptions withKeepPlans(int changed) {
-    return new EnactorOptions(atomic, sliceSize, changed, recheck, split);
+    return new EnactorOptions(atomic, sliceSize, changed, recheck);
   }
 
   public EnactorOptions withRecheck(Duration changed) {
-    return new EnactorOptions(atomic, sliceSize, keepPlans, changed, split);
-  }
-
-  public EnactorOptions withSplit(boolean changed) {
-    return new EnactorOptions(atomic, sliceSize, keepPlans, recheck, changed);
+    return new EnactorOptions(atomic, sliceSize, keepPlans, changed);
   }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.agents.enactor;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.ThrottledException;
-import dev.holdfast.record.DomainName;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
@@ -14,14 +14,11 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -281,16 +278,8 @@ public final class EnactorPass {
       }
     }
     hook.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
-    EnactmentOutcome outcome = plans.enact(generation, names);
-    if (plan.separate(names, outcome.zonesOverLimit())) {
-      return;
-    }
-    if (options.split() && outcome.isTooManyEndpoints() && names.size() > 1) {
-      plan.split();
-    } else {
-      conclude(generation, plan.slice(), names, outcome, planLog);
-      plan.finish();
-    }
+    conclude(generation, plan.slice(), names, plans.enact(generation, names), planLog);
+    plan.finish();
   }
 
   /// @return false if one of the endpoints was replaced after it was read, so that the plan has to
@@ -337,7 +326,9 @@ public final class EnactorPass {
       }
       case EnactmentOutcome.Refused refused -> {
         planLog.add(refused, endpoints.size());
-        refusals.note(generation, endpoints, refused.revision());
+        if (!refused.endsWithTime()) {
+          refusals.note(generation, endpoints, refused.revision());
+        }
       }
     }
   }
@@ -405,7 +396,9 @@ public final class EnactorPass {
 
     void logSummary() {
       refusalsByRule.forEach((rule, count) -> {
-        if (count > LoggedRefusals.LINES_PER_RULE && !rulesBefore.contains(rule)) {
+        if (count > LoggedRefusals.LINES_PER_RULE
+            && !rulesBefore.contains(rule)
+            && !rule.equals(MaxEndpointsChanged.RULE)) {
           log.warn(
               "Plan {}: {} more refusals by {}.",
               generation,
@@ -446,7 +439,14 @@ public final class EnactorPass {
           subjects
               .computeIfAbsent(generation, _ -> new HashMap<>())
               .computeIfAbsent(refusal.getRule(), _ -> new HashSet<>());
-      return logged.size() < LINES_PER_RULE && logged.add(refusal.getSubject());
+      return logged.size() < LINES_PER_RULE && logged.add(place(refusal));
+    }
+
+    /// The limit of a zone refuses all its names for one reason, which needs only one line.
+    private static String place(Refusal refusal) {
+      return refusal.getRule().equals(MaxEndpointsChanged.RULE)
+          ? refusal.getFieldsOrDefault("name", refusal.getSubject())
+          : refusal.getSubject();
     }
 
     /// Forgets all plans but these.
@@ -470,8 +470,7 @@ public final class EnactorPass {
       }
     }
 
-    /// Whether this write was refused at this revision. A refusal that expires with time needs no
-    /// special case: the endpoints that become due then form a different write.
+    /// Whether this write was refused at this revision.
     boolean isStillRefused(long generation, List<String> endpoints, long revision) {
       return revisions.getOrDefault(new Write(generation, endpoints), -1L) == revision;
     }
@@ -552,44 +551,6 @@ public final class EnactorPass {
     /// Whether some slices were left to other enactors.
     boolean hasSkipped() {
       return skipped;
-    }
-
-    /// Replaces the next slice by one for each of `zones` and one for the other endpoints, which is
-    /// written first. The guard of a zone then holds up no other zone.
-    ///
-    /// @param endpoints what is left to write of the next slice
-    /// @return false if that would be a single slice, and nothing was changed
-    boolean separate(List<String> endpoints, List<String> zones) {
-      if (zones.isEmpty()) {
-        return false;
-      }
-      Set<DomainName> apexes = zones.stream().map(DomainName::of).collect(Collectors.toSet());
-      Map<Optional<DomainName>, List<String>> parts = new LinkedHashMap<>();
-      parts.put(Optional.empty(), new ArrayList<>());
-      for (String endpoint : endpoints) {
-        Optional<DomainName> zone = Optional.of(DomainName.ofEndpoint(endpoint).plain());
-        while (zone.isPresent() && !apexes.contains(zone.get())) {
-          zone = zone.get().parent();
-        }
-        parts.computeIfAbsent(zone, _ -> new ArrayList<>()).add(endpoint);
-      }
-      List<List<String>> slices = parts.values().stream().filter(part -> !part.isEmpty()).toList();
-      if (slices.size() < 2) {
-        return false;
-      }
-      remaining.removeFirst();
-      slices.reversed().forEach(remaining::addFirst);
-      return true;
-    }
-
-    /// Cuts all remaining slices anew, to half the size of the next one.
-    void split() {
-      int size = Math.max(1, next().size() / 2);
-      List<String> all = remaining.stream().flatMap(Collection::stream).toList();
-      remaining.clear();
-      for (int from = 0; from < all.size(); from += size) {
-        remaining.add(all.subList(from, Math.min(all.size(), from + size)));
-      }
     }
 
     long newest() {

@@ -1,7 +1,6 @@
 package dev.holdfast.agents.folder;
 
-import dev.holdfast.agents.planfile.PlanFolder;
-import dev.holdfast.agents.planfile.SplitZone;
+import dev.holdfast.agents.planfile.PlanLayout;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
@@ -13,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the places of the zones in the planner's folder, by their names alone. A place is a plan
-/// file or the folder of a split zone. The planner's path may itself be one place.
-final class TopFolder {
+/// Finds the places of the zones in one folder, by their names alone. A place is a plan file or the
+/// folder of a split zone. The planner's path may itself be one place.
+final class TopFolder implements AutoCloseable {
 
   record Place(DomainName zone, Path path) {}
 
@@ -47,25 +46,27 @@ final class TopFolder {
   }
 
   private final Path path;
+  private final PlanLayout layout;
   private final Surroundings around;
   private final Listing listing;
 
-  /// Each entry, with its place if it is one.
-  private final Map<Path, Optional<Place>> known = new HashMap<>();
+  /// Each entry, with a place for each zone that is read from it.
+  private final Map<Path, List<Place>> known = new HashMap<>();
 
   /// The stamp of `path` while it is a place itself.
   private FileStamp single = FileStamp.MISSING;
 
   private boolean hasFailed;
 
-  TopFolder(Path path, Surroundings around, Runnable onEvent) {
+  TopFolder(Path path, PlanLayout layout, Surroundings around, Runnable onEvent) {
+    this.layout = layout;
     this.path = path;
     this.around = around;
     this.listing =
         new Listing(
             path,
             around,
-            entry -> !SplitZone.isNamedAsOne(path) && PlanFolder.isNamedAsPlanFile(entry),
+            entry -> !layout.isNamedAsSplitZone(path) && layout.isNamedAsPlanFile(entry),
             onEvent);
   }
 
@@ -80,7 +81,7 @@ final class TopFolder {
     try {
       return switch (stamp.kind()) {
         case FILE -> single(stamp, isScan);
-        case FOLDER -> SplitZone.isNamedAsOne(path) ? single(stamp, isScan) : entries(isScan);
+        case FOLDER -> layout.isNamedAsSplitZone(path) ? single(stamp, isScan) : entries(isScan);
         case MISSING, BROKEN_LINK, UNUSABLE -> Found.failure(path, stamp.problem());
       };
     } catch (IOException e) {
@@ -91,13 +92,13 @@ final class TopFolder {
   }
 
   private Found single(FileStamp stamp, boolean isScan) {
-    if (stamp.kind() == FileStamp.Kind.FILE && !PlanFolder.isNamedAsPlanFile(path)) {
+    if (stamp.kind() == FileStamp.Kind.FILE && !layout.isNamedAsPlanFile(path)) {
       return Found.failure(
           path, "a plan file is named after its zone: eu.example.yaml or eu.example.zone");
     }
     // The listing of a split zone belongs to its WatchedZone, and a file has none.
     listing.close();
-    List<Place> place = List.of(new Place(PlanFolder.zoneOf(path).orElseThrow(), path));
+    List<Place> place = places(path);
     boolean hasChanged = hasFailed || !stamp.equals(single);
     if (!stamp.isSameFile(single)) {
       around.events().watch(path.getParent());
@@ -126,20 +127,23 @@ final class TopFolder {
     List<String> misnamed = new ArrayList<>();
     for (Path entry : touched) {
       if (listing.entries().contains(entry)) {
-        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).ifPresent(changed::add);
+        known.computeIfAbsent(entry, _ -> place(entry, others, misnamed)).forEach(changed::add);
       } else if (known.containsKey(entry)) {
-        known.remove(entry).ifPresent(changed::add);
+        known.remove(entry).forEach(changed::add);
       }
     }
-    List<Place> all =
-        isScan ? known.values().stream().flatMap(Optional::stream).toList() : List.of();
+    List<Place> all = isScan ? known.values().stream().flatMap(List::stream).toList() : List.of();
     return new Found(
         Optional.empty(), changed, listing.replaced(), all, others, misnamed, known.size());
   }
 
-  private static Optional<Place> place(Path entry, List<Path> others, List<String> misnamed) {
+  private List<Place> places(Path entry) {
+    return layout.zonesOf(entry).stream().map(zone -> new Place(zone, entry)).toList();
+  }
+
+  private List<Place> place(Path entry, List<Path> others, List<String> misnamed) {
     try {
-      Optional<Place> place = PlanFolder.zoneOf(entry).map(zone -> new Place(zone, entry));
+      List<Place> place = places(entry);
       if (place.isEmpty()) {
         others.add(entry);
       }
@@ -148,7 +152,12 @@ final class TopFolder {
       misnamed.add(
           "%s is ignored, because its name is not that of a zone: %s"
               .formatted(entry, e.getMessage()));
-      return Optional.empty();
+      return List.of();
     }
+  }
+
+  @Override
+  public void close() {
+    listing.close();
   }
 }

@@ -1,7 +1,9 @@
 package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.planfile.CombinedZones;
+import dev.holdfast.agents.planfile.PlanLayout;
 import dev.holdfast.agents.planfile.PlanProblem;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
@@ -30,8 +32,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The current contents of a folder of plan files, of a split zone's folder, or of a single file.
-/// One thread calls [#look]; other threads access the file system for it.
+/// The current contents of a folder of plan files, of a split zone's folder, of a single file, or
+/// of the files that a configuration of octoDNS names. One thread calls [#look]; other threads
+/// access the file system for it.
 public final class WatchedFolder implements AutoCloseable {
 
   /// How long a look waits for the checks that it has started.
@@ -53,7 +56,7 @@ public final class WatchedFolder implements AutoCloseable {
 
   private final Path folder;
   private final Surroundings around;
-  private final TopFolder top;
+  private final WatchedSource source;
   private final Wakeup wakeup = new Wakeup();
   private final Readers readers = new Readers();
   private final ExecutorService lister =
@@ -83,9 +86,10 @@ public final class WatchedFolder implements AutoCloseable {
   private double scanBudget;
   private Instant scannedAt;
 
-  private Optional<CompletableFuture<TopFolder.Found>> listing = Optional.empty();
+  private Optional<CompletableFuture<WatchedSource.Listed>> listing = Optional.empty();
   private Instant listingSince;
   private Optional<String> problem = Optional.empty();
+  private PlanLayout layout;
   private boolean isListed;
   private int entries;
   private int files;
@@ -114,9 +118,9 @@ public final class WatchedFolder implements AutoCloseable {
   }
 
   /// @param settle how long a file that was written in place must stay unchanged
-  public WatchedFolder(Path folder, Duration settle) {
+  public WatchedFolder(PlanSource plans, Duration settle) {
     this(
-        folder,
+        plans,
         new Surroundings(
             settle,
             InstantSource.system(),
@@ -124,10 +128,10 @@ public final class WatchedFolder implements AutoCloseable {
             FileStamp::of));
   }
 
-  WatchedFolder(Path folder, Surroundings around) {
-    this.folder = folder.toAbsolutePath();
+  WatchedFolder(PlanSource plans, Surroundings around) {
+    this.folder = plans.path().toAbsolutePath();
     this.around = around;
-    this.top = new TopFolder(this.folder, around, wakeup::signal);
+    this.source = new WatchedSource(plans.absolute(), around, wakeup::signal);
     this.scannedAt = around.clock().instant();
   }
 
@@ -188,9 +192,9 @@ public final class WatchedFolder implements AutoCloseable {
       return;
     }
     boolean isScan = isSmall() || toScan.isEmpty() && scanBudget >= 0;
-    CompletableFuture<TopFolder.Found> started =
-        CompletableFuture.supplyAsync(() -> top.check(isScan), lister)
-            .exceptionally(cause -> TopFolder.Found.failure(folder, defect(folder, cause)));
+    CompletableFuture<WatchedSource.Listed> started =
+        CompletableFuture.supplyAsync(() -> source.check(isScan), lister)
+            .exceptionally(cause -> source.failure(folder + ": " + defect(folder, cause)));
     listing = Optional.of(started);
     listingSince = around.clock().instant();
     try {
@@ -202,11 +206,15 @@ public final class WatchedFolder implements AutoCloseable {
     }
   }
 
-  private void takeListing(TopFolder.Found found) {
+  private void takeListing(WatchedSource.Listed listed) {
+    TopFolder.Found found = listed.found();
     listing = Optional.empty();
     problem = found.problem();
     if (problem.isPresent()) {
       return;
+    }
+    if (listed.layout() != layout) {
+      changeLayout(listed.layout());
     }
     isListed = true;
     entries = found.entries();
@@ -237,6 +245,20 @@ public final class WatchedFolder implements AutoCloseable {
     }
   }
 
+  /// Begins all zones anew, without any places. Each zone keeps its contents until it has been read
+  /// by the new layout, or until a check finds that it has no files there.
+  private void changeLayout(PlanLayout next) {
+    layout = next;
+    toScan.clear();
+    running.clear();
+    for (Zone zone : zones.values()) {
+      zone.check = Optional.empty();
+      zone.watched.close();
+      zone.watched = watch(new TopFolder.Place(zone.name, folder));
+      due.add(zone.name);
+    }
+  }
+
   private Zone zone(TopFolder.Place place) {
     return zones.computeIfAbsent(
         place.zone(),
@@ -253,6 +275,7 @@ public final class WatchedFolder implements AutoCloseable {
     return new WatchedZone(
         place.zone(),
         place.path(),
+        layout,
         around,
         () -> {
           due.add(place.zone());
@@ -476,7 +499,7 @@ public final class WatchedFolder implements AutoCloseable {
   private FolderContents.Zone describe(Zone zone) {
     List<String> problems = zone.overdue.map(List::of).orElse(zone.state.problems());
     if (problems.isEmpty()) {
-      problems = combined.conflict(zone.name).stream().toList();
+      problems = combined.conflict(zone.name).stream().map(PlanProblem::toString).toList();
     }
     boolean isRead = combined.isRead(zone.name);
     if (!problems.equals(zone.logged)) {

@@ -1,6 +1,8 @@
 package dev.holdfast.agents.folder;
 
 import dev.holdfast.agents.planfile.InvalidPlanException;
+import dev.holdfast.agents.planfile.PlanLayout;
+import dev.holdfast.agents.planfile.PlanProblem;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planfile.SplitZone;
 import dev.holdfast.agents.planfile.ZoneReader;
@@ -70,6 +72,7 @@ final class WatchedZone implements AutoCloseable {
   record Checked(State state, Optional<Duration> again, int files) {}
 
   private final DomainName zone;
+  private final PlanLayout layout;
   private final Surroundings around;
   private final Runnable onEvent;
   private final FileEvents.Listener listener;
@@ -84,6 +87,7 @@ final class WatchedZone implements AutoCloseable {
   private final Completeness completeness;
   private final SortedSet<Path> planFiles = new TreeSet<>();
   private final SortedMap<Path, String> unusable = new TreeMap<>();
+  private final Set<Path> skipped = new HashSet<>();
   private ZoneReader reader;
 
   /// The files that the reader has not read in their present form.
@@ -97,13 +101,15 @@ final class WatchedZone implements AutoCloseable {
   private Duration retryPause = FIRST_RETRY;
 
   /// @param onEvent runs when [#check] has something to do
-  WatchedZone(DomainName zone, Path place, Surroundings around, Runnable onEvent) {
+  WatchedZone(
+      DomainName zone, Path place, PlanLayout layout, Surroundings around, Runnable onEvent) {
+    this.layout = layout;
     this.zone = zone;
     this.around = around;
     this.onEvent = onEvent;
     this.accessed = place;
     this.completeness = new Completeness(around);
-    this.reader = new ZoneReader(zone);
+    this.reader = new ZoneReader(zone, layout);
     this.listener =
         (file, _) -> {
           noticed.add(file);
@@ -113,7 +119,7 @@ final class WatchedZone implements AutoCloseable {
 
   /// The next check looks at this place, and at all other files of the zone if `isScan`.
   void notice(Path place, boolean isScan) {
-    if (places.add(place) && !SplitZone.isNamedAsOne(place)) {
+    if (places.add(place) && !layout.isNamedAsSplitZone(place)) {
       around.events().listen(place, listener);
     }
     noticed.add(place);
@@ -161,7 +167,7 @@ final class WatchedZone implements AutoCloseable {
       suspects.addAll(includes);
     }
     for (Path place : places) {
-      if (SplitZone.isNamedAsOne(place)) {
+      if (layout.isNamedAsSplitZone(place)) {
         suspects.remove(place);
         suspects.addAll(list(place, isScan));
       }
@@ -172,11 +178,12 @@ final class WatchedZone implements AutoCloseable {
   private Set<Path> list(Path folder, boolean isScan) {
     Listing listing =
         folders.computeIfAbsent(
-            folder, _ -> new Listing(folder, around, SplitZone::isNamedAsYaml, onEvent));
+            folder, _ -> new Listing(folder, around, SplitZone::isRead, onEvent));
     accessed = folder;
     unusable.remove(folder);
     try {
       Set<Path> touched = listing.update(isScan);
+      touched.forEach(file -> logIfSkipped(file, listing));
       FileStamp.Kind kind = listing.stamp().kind();
       if (kind == FileStamp.Kind.UNUSABLE || kind == FileStamp.Kind.BROKEN_LINK) {
         unusable.put(folder, listing.stamp().problem());
@@ -188,9 +195,17 @@ final class WatchedZone implements AutoCloseable {
     }
   }
 
+  private void logIfSkipped(Path file, Listing listing) {
+    Optional<PlanProblem> remark = SplitZone.remarkIfSkipped(file);
+    if (!listing.entries().contains(file)) {
+      skipped.remove(file);
+    } else if (remark.isPresent() && skipped.add(file)) {
+      FolderLog.warn(List.of(remark.get()));
+    }
+  }
+
   private boolean isPlanFile(Path file) {
-    return places.contains(file)
-        || folders.containsKey(file.getParent()) && SplitZone.isNamedAsYaml(file);
+    return places.contains(file) || folders.containsKey(file.getParent()) && SplitZone.isRead(file);
   }
 
   /// Takes in the present stamp of a file.
@@ -201,9 +216,8 @@ final class WatchedZone implements AutoCloseable {
     }
     accessed = file;
     FileStamp stamp = around.stamp(file);
-    // Emacs locks a file with a hidden link to nothing, which has the file's extension.
-    boolean isHidden = file.getFileName().toString().startsWith(".");
-    if (stamp.kind() == FileStamp.Kind.FOLDER || isHidden && stamp.kind() != FileStamp.Kind.FILE) {
+    if (stamp.kind() == FileStamp.Kind.FOLDER) {
+
       stamp = FileStamp.MISSING;
     }
     if (completeness.update(file, stamp)) {
@@ -224,7 +238,7 @@ final class WatchedZone implements AutoCloseable {
 
   private void read(Runnable onLongRead) throws InterruptedException {
     if (planFiles.isEmpty()) {
-      reader = new ZoneReader(zone);
+      reader = new ZoneReader(zone, layout);
       changed.clear();
       keepIncludes(Set.of());
       finish(Optional.empty(), List.of(), Duration.ZERO);

@@ -4,6 +4,7 @@ import dev.holdfast.agents.health.HealthChecks.Result;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.Limits;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
 import dev.holdfast.v1.BackendReport;
@@ -79,12 +80,22 @@ final class CheckedBackends {
     }
   }
 
-  private record Agreed(boolean isDown, int weight) {
-    static final Agreed UP = new Agreed(false, 0);
-    static final Agreed DOWN = new Agreed(true, 0);
+  /// @param addresses see [HealthResults#addresses]
+  private record Agreed(boolean isDown, int weight, Optional<List<Rdata>> addresses) {
+    static final Agreed UP = new Agreed(false, 0, Optional.empty());
+    static final Agreed DOWN = new Agreed(true, 0, Optional.empty());
 
     static Agreed of(boolean isDown, int weight) {
-      return weight > 0 ? new Agreed(isDown, weight) : isDown ? DOWN : UP;
+      return weight > 0 ? new Agreed(isDown, weight, Optional.empty()) : isDown ? DOWN : UP;
+    }
+
+    /// The weight of a lookup is a checksum of its addresses, and the store returns that of the
+    /// first planner by name that has one. So only planners with the addresses of that planner
+    /// publish.
+    Agreed with(Optional<Result> own) {
+      Optional<List<Rdata>> found =
+          own.filter(it -> it.weight() == weight).flatMap(Result::addresses);
+      return found.equals(addresses) ? this : new Agreed(isDown, weight, found);
     }
   }
 
@@ -103,6 +114,11 @@ final class CheckedBackends {
     public OptionalInt weight(HealthCheck check) {
       int weight = byName.getOrDefault(ReportedHealth.name(check), Agreed.UP).weight();
       return weight > 0 ? OptionalInt.of(weight) : OptionalInt.empty();
+    }
+
+    @Override
+    public Optional<List<Rdata>> addresses(HealthCheck lookup) {
+      return byName.getOrDefault(ReportedHealth.name(lookup), Agreed.UP).addresses();
     }
   }
 
@@ -181,7 +197,12 @@ final class CheckedBackends {
       for (PooledRecordSet set : sets) {
         for (Pool pool : set.pools()) {
           if (has(pool, backend.check)) {
-            String name = set.owner() + " " + set.lastResort().type() + " " + pool.name();
+            String name =
+                set.owner()
+                    + " "
+                    + (AliasRecord.is(set) ? "ALIAS" : set.lastResort().type())
+                    + " "
+                    + pool.name();
             names.add(shortened(name, Limits.POOL_NAME));
           }
         }
@@ -238,6 +259,8 @@ final class CheckedBackends {
     }
     if (isAlone) {
       agreeWithOwn(backend);
+    } else if (agreed.containsKey(backend.name)) {
+      setAgreed(backend, agreed.get(backend.name));
     }
   }
 
@@ -417,6 +440,11 @@ final class CheckedBackends {
     } else {
       outvoted.add(backend.name);
     }
+    setAgreed(backend, result);
+  }
+
+  private void setAgreed(Backend backend, Agreed votes) {
+    Agreed result = votes.with(backend.own);
     if (!result.equals(agreed.get(backend.name))) {
       agreed = agreed.plus(backend.name, result);
       changedOwners.addAll(backend.users.keySet());

@@ -1,13 +1,28 @@
 package dev.holdfast.agents.health;
 
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 
 /// What is checked at a backend. Equal checks of several names are one.
-public record HealthCheck(InetAddress address, Options options) {
+public record HealthCheck(Target target, Options options) {
+
+  /// The backend, as the plan files give it.
+  public sealed interface Target {
+    record Address(InetAddress address) implements Target {}
+
+    /// The target of a CNAME. Planners may find different addresses for it, so they vote on the
+    /// name.
+    record Name(DomainName name) implements Target {}
+
+    /// The addresses of one family at the target of an ALIAS. Nothing connects to them.
+    record Lookup(DomainName name, RecordType type) implements Target {}
+  }
 
   /// How a backend is checked.
   public enum Protocol {
@@ -20,7 +35,9 @@ public record HealthCheck(InetAddress address, Options options) {
     /// `grpc.health.v1.Health/Check` must return SERVING.
     GRPC,
     /// As GRPC, over TLS with a valid certificate for the host.
-    GRPCS
+    GRPCS,
+    /// The lookup of an ALIAS must succeed.
+    DNS
   }
 
   /// How often a backend is checked, and how many equal results in a row change its health.
@@ -41,7 +58,8 @@ public record HealthCheck(InetAddress address, Options options) {
 
   /// The options of a record's checks, which are the same for all its addresses.
   ///
-  /// @param host the name in the Host header and in TLS; empty where there is neither
+  /// @param host the name in the Host header and in TLS; empty where there is neither, or if it is
+  ///   [#HOST_OF_BACKEND]
   /// @param path of the URL; with gRPC the name of the service; empty with TCP
   /// @param capacity where backends report their weights, if they do
   public record Options(
@@ -52,13 +70,64 @@ public record HealthCheck(InetAddress address, Options options) {
       Schedule schedule,
       Optional<Capacity> capacity) {
 
+    /// Stands for the address or name of each backend.
+    public static final String HOST_OF_BACKEND = "";
+
+    static final Options OF_LOOKUPS =
+        new Options(
+            Protocol.DNS,
+            0,
+            "",
+            "",
+            new Schedule(Optional.empty(), 1, Schedule.FALL),
+            Optional.empty());
+
     Options(Protocol protocol, int port, String host, String path) {
       this(protocol, port, host, path, Schedule.STANDARD, Optional.empty());
     }
 
     HealthCheck at(Rdata address) {
-      return new HealthCheck(inetAddress(address), this);
+      return new HealthCheck(inetAddress(address), isForBackend() ? withHost(host(address)) : this);
     }
+
+    HealthCheck at(DomainName name) {
+      String host = name.toString().replaceFirst("\\.$", "");
+      return new HealthCheck(new Target.Name(name), isForBackend() ? withHost(host) : this);
+    }
+
+    private boolean isForBackend() {
+      return host.equals(HOST_OF_BACKEND) && (protocol != Protocol.TCP || capacity.isPresent());
+    }
+
+    private static String host(Rdata address) {
+      return address.length() == V4_OCTETS
+          ? RdataText.print(RecordType.A, address)
+          : "[" + RdataText.print(RecordType.AAAA, address) + "]";
+    }
+
+    private Options withHost(String own) {
+      return new Options(
+          protocol,
+          port,
+          own,
+          path,
+          schedule,
+          capacity.map(it -> new Capacity(it.isSecure(), own, it.port(), it.path(), it.pointer())));
+    }
+  }
+
+  private static final int V4_OCTETS = 4;
+
+  public HealthCheck(InetAddress address, Options options) {
+    this(new Target.Address(address), options);
+  }
+
+  /// @throws IllegalStateException if the backend is a name, which has to be resolved first
+  public InetAddress address() {
+    if (target instanceof Target.Address(InetAddress address)) {
+      return address;
+    }
+    throw new IllegalStateException(this + " is not the check of an address");
   }
 
   private static InetAddress inetAddress(Rdata address) {
@@ -73,7 +142,7 @@ public record HealthCheck(InetAddress address, Options options) {
   /// [#toString] so often that their time counts.
   @Override
   public int hashCode() {
-    return 31 * (31 * address.hashCode() + options.host().hashCode())
+    return 31 * (31 * target.hashCode() + options.host().hashCode())
         + options.path().hashCode()
         + options.port();
   }
@@ -81,18 +150,26 @@ public record HealthCheck(InetAddress address, Options options) {
   /// `HTTPS 192.0.2.1 port 443, www.example/_dns`. Different checks have different texts.
   @Override
   public String toString() {
-    String target =
+    return switch (target) {
+      case Target.Address(InetAddress address) -> text(address.getHostAddress());
+      case Target.Name(DomainName name) -> text(name.toString());
+      case Target.Lookup(DomainName name, RecordType type) -> "lookup of " + name + " " + type;
+    };
+  }
+
+  private String text(String backend) {
+    String request =
         switch (options.protocol()) {
-          case TCP -> "";
+          case TCP, DNS -> "";
           case HTTP, HTTPS -> ", " + options.host() + options.path();
           case GRPC, GRPCS -> ", " + options.host() + ", service '" + options.path() + "'";
         };
     return options.protocol()
         + " "
-        + address.getHostAddress()
+        + backend
         + " port "
         + options.port()
-        + target
+        + request
         + (options.schedule().equals(Schedule.STANDARD) ? "" : ", " + options.schedule())
         + options.capacity().map(source -> ", " + source).orElse("");
   }

@@ -2,11 +2,16 @@ package dev.holdfast.agents.health;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.agents.health.BackendState.Health;
+import dev.holdfast.agents.health.HealthCheck.Target;
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +53,12 @@ public final class HealthChecks implements AutoCloseable {
   /// How long [#trouble] shows a fault after its last occurrence.
   private static final Duration TROUBLE_LASTS = Duration.ofSeconds(30);
 
+  /// The longest time for a lookup with all its resolvers and CNAMEs.
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
+
+  /// The most addresses of one family that the check of a name connects to.
+  private static final int MOST_OF_NAME = 8;
+
   private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
 
   private final Duration interval;
@@ -63,6 +73,7 @@ public final class HealthChecks implements AutoCloseable {
   private final LogBudget wentDown = new LogBudget(log, "went down");
   private final LogBudget keptWeight = new LogBudget(log, "keep their weights");
   private volatile Consumer<HealthCheck> listener = _ -> {};
+  private volatile TargetResolver resolver = TargetResolver.NONE;
 
   private final Map<HealthCheck, Backend> backends = new HashMap<>();
   private long added;
@@ -72,8 +83,14 @@ public final class HealthChecks implements AutoCloseable {
   /// This planner's own result for a backend.
   ///
   /// @param problem why the backend went down; empty while it is up
-  /// @param weight 0 if the backend has reported none
-  record Result(String problem, int weight) {
+  /// @param weight 0 if the backend has reported none; of a lookup, the checksum of its addresses
+  /// @param addresses that a lookup has found
+  record Result(String problem, int weight, Optional<List<Rdata>> addresses) {
+
+    Result(String problem, int weight) {
+      this(problem, weight, Optional.empty());
+    }
+
     boolean isDown() {
       return !problem.isEmpty();
     }
@@ -85,6 +102,10 @@ public final class HealthChecks implements AutoCloseable {
     final CheckTimes times;
     final BackendState state;
     final BackendWeight weight = new BackendWeight();
+
+    /// Present if the check is the lookup of an ALIAS.
+    final Optional<RecentAnswers> answers;
+
     String source = "Backend";
     String problem = "";
 
@@ -96,13 +117,20 @@ public final class HealthChecks implements AutoCloseable {
       this.check = check;
       this.number = number;
       this.times = times;
+      this.answers =
+          check.target() instanceof Target.Lookup
+              ? Optional.of(new RecentAnswers())
+              : Optional.empty();
       this.state = new BackendState(schedule.rise(), schedule.fall());
     }
 
     Optional<Result> result() {
-      return state.health() == Health.UNKNOWN
-          ? Optional.empty()
-          : Optional.of(new Result(problem, weight.weight().orElse(0)));
+      if (state.health() == Health.UNKNOWN) {
+        return Optional.empty();
+      }
+      Optional<List<Rdata>> found = answers.flatMap(RecentAnswers::addresses);
+      int reported = found.map(RecentAnswers::checksum).orElse(weight.weight().orElse(0));
+      return Optional.of(new Result(problem, reported, found));
     }
   }
 
@@ -198,6 +226,11 @@ public final class HealthChecks implements AutoCloseable {
     this.listener = listener;
   }
 
+  /// Sets how the targets of CNAMEs and of ALIAS records are resolved.
+  public void resolveWith(TargetResolver resolver) {
+    this.resolver = resolver;
+  }
+
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
   /// that are spread over the interval.
   synchronized void start(List<HealthCheck> checks) {
@@ -281,7 +314,11 @@ public final class HealthChecks implements AutoCloseable {
   private synchronized void queue(Backend backend, long lastNanos) {
     if (backends.get(backend.check) == backend) {
       long now = System.nanoTime();
-      backend.dueNanos = now + backend.times.untilNext(lastNanos, now).toNanos();
+      Duration wait =
+          backend.answers.isPresent()
+              ? backend.answers.get().untilNext(interval)
+              : backend.times.untilNext(lastNanos, now);
+      backend.dueNanos = now + wait.toNanos();
       (backend.state.health() == Health.UP ? healthy : others).add(backend);
     }
   }
@@ -291,11 +328,14 @@ public final class HealthChecks implements AutoCloseable {
     HealthCheck check = backend.check;
     Optional<String> failure = Optional.empty();
     OptionalInt weight = OptionalInt.empty();
+    Optional<TargetResolver.Answer> answer = Optional.empty();
     try {
-      await(() -> {
-        probe.run(check);
-        return true;
-      });
+      switch (check.target()) {
+        case Target.Address _ -> await(probing(check), timeout);
+        case Target.Name(DomainName name) -> checkName(name, check.options());
+        case Target.Lookup(DomainName name, RecordType type) ->
+            answer = Optional.of(await(() -> resolver.forAlias(name, type), LOOKUP_TIMEOUT));
+      }
       if (check.options().capacity().isPresent()) {
         weight = readWeight(backend, check.options().capacity().get());
       }
@@ -305,16 +345,65 @@ public final class HealthChecks implements AutoCloseable {
                   + " limit of open files")
               .formatted(lacking.getMessage()));
       return;
+    } catch (UnresolvedException unresolved) {
+      noteTrouble(
+          "%s is not checked and keeps its state, because its name cannot be resolved: %s"
+              .formatted(named(backend), unresolved.getMessage()));
+      return;
     } catch (IOException failed) {
       failure = Optional.of(failed.getMessage());
     }
-    if (add(backend, failure, weight)) {
+    if (add(backend, failure, weight, answer)) {
       listener.accept(check);
     }
   }
 
+  /// A resolver that fails must not count against the backends, or all pools would go down
+  /// together.
+  private static final class UnresolvedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    UnresolvedException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /// Returns if any address of the name is healthy, as clients then reach it.
+  private void checkName(DomainName name, HealthCheck.Options options)
+      throws IOException, UnresolvedException, InterruptedException {
+    List<Callable<Boolean>> probes = new ArrayList<>();
+    Optional<IOException> unresolved = Optional.empty();
+    for (RecordType type : AliasRecord.FAMILIES) {
+      try {
+        await(() -> resolver.resolve(name, type), LOOKUP_TIMEOUT).addresses().stream()
+            .limit(MOST_OF_NAME)
+            .forEach(address -> probes.add(probing(options.at(address))));
+      } catch (IOException failed) {
+        unresolved = Optional.of(failed);
+      }
+    }
+    if (probes.isEmpty() && unresolved.isPresent()) {
+      throw new UnresolvedException(unresolved.get());
+    }
+    if (probes.isEmpty()) {
+      throw new IOException(name + " has no address");
+    }
+    awaitAny(probes, timeout);
+  }
+
+  private Callable<Boolean> probing(HealthCheck check) {
+    return () -> {
+      probe.run(check);
+      return true;
+    };
+  }
+
   /// @return whether the result of the backend has changed
-  private synchronized boolean add(Backend backend, Optional<String> failure, OptionalInt weight) {
+  private synchronized boolean add(
+      Backend backend,
+      Optional<String> failure,
+      OptionalInt weight,
+      Optional<TargetResolver.Answer> answer) {
     if (backends.get(backend.check) != backend) {
       return false;
     }
@@ -334,13 +423,16 @@ public final class HealthChecks implements AutoCloseable {
         log.info("{} is up", named(backend));
       }
     }
+    backend.answers.ifPresent(recent ->
+        answer.ifPresentOrElse(
+            recent::add, () -> recent.addFailure(backend.state.health() == Health.DOWN)));
     return !backend.result().equals(before);
   }
 
   /// Empty without a usable weight; the last one stays then.
   private OptionalInt readWeight(Backend backend, Capacity capacity) throws InterruptedException {
     try {
-      return OptionalInt.of(await(() -> probe.weight(backend.check, capacity)));
+      return OptionalInt.of(await(() -> probe.weight(backend.check, capacity), timeout));
     } catch (IOException unusable) {
       keepWeight(backend, unusable.getMessage());
       return OptionalInt.empty();
@@ -353,18 +445,21 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  private <T> T await(Callable<T> work) throws IOException, InterruptedException {
-    Future<T> answer = threads.submit(work);
+  private <T> T await(Callable<T> work, Duration longest) throws IOException, InterruptedException {
+    return awaitAny(List.of(work), longest);
+  }
+
+  /// Returns the first result, and interrupts the rest of the work.
+  private <T> T awaitAny(List<Callable<T>> work, Duration longest)
+      throws IOException, InterruptedException {
     try {
-      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return threads.invokeAny(work, longest.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
-      throw new IOException("no answer within %d ms".formatted(timeout.toMillis()), late);
+      throw new IOException("no answer within %d ms".formatted(longest.toMillis()), late);
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof Probe.NoSocketException lacking
           ? lacking
           : new IOException(String.valueOf(failed.getCause().getMessage()), failed);
-    } finally {
-      answer.cancel(true);
     }
   }
 

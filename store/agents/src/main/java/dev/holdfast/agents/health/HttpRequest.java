@@ -13,6 +13,7 @@ record HttpRequest(String host, String path) {
 
   private static final int MAX_LINE = 4096;
   private static final int MAX_HEADERS = 100;
+  private static final int MAX_INTERIM = 10;
   private static final int MAX_BODY = 65_536;
   private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}( .*)?");
 
@@ -27,11 +28,7 @@ record HttpRequest(String host, String path) {
   /// connection.
   String body(Socket socket) throws IOException {
     InputStream in = send(socket, "HTTP/1.0");
-    for (int headers = 0; !line(in).isEmpty(); headers++) {
-      if (headers == MAX_HEADERS) {
-        throw new IOException("the answer has more than %d headers".formatted(MAX_HEADERS));
-      }
-    }
+    skipHeaders(in);
     byte[] body = in.readNBytes(MAX_BODY + 1);
     if (body.length > MAX_BODY) {
       throw new IOException("the answer is longer than %d octets".formatted(MAX_BODY));
@@ -45,16 +42,37 @@ record HttpRequest(String host, String path) {
             .formatted(path, version, host);
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     InputStream in = new BufferedInputStream(socket.getInputStream(), MAX_LINE);
-    String status = line(in);
-    if (!STATUS_LINE.matcher(status).matches()) {
-      throw new IOException("the answer is not HTTP");
+    String code = status(in);
+    // A client must read past interim responses (RFC 9110, section 15.2). No HTTP follows a 101.
+    for (int interim = 0; code.startsWith("1") && !code.startsWith("101"); interim++) {
+      if (interim == MAX_INTERIM) {
+        throw new IOException("more than %d interim responses".formatted(MAX_INTERIM));
+      }
+      skipHeaders(in);
+      code = status(in);
     }
-    String code = status.substring("HTTP/1.1 ".length());
     if (!code.startsWith("2")) {
       throw new IOException(
           "status " + code + (code.startsWith("3") ? "; redirects are not followed" : ""));
     }
     return in;
+  }
+
+  /// The status code, with the text that follows it.
+  private static String status(InputStream in) throws IOException {
+    String status = line(in);
+    if (!STATUS_LINE.matcher(status).matches()) {
+      throw new IOException("the answer is not HTTP");
+    }
+    return status.substring("HTTP/1.1 ".length());
+  }
+
+  private static void skipHeaders(InputStream in) throws IOException {
+    for (int headers = 0; !line(in).isEmpty(); headers++) {
+      if (headers == MAX_HEADERS) {
+        throw new IOException("the answer has more than %d headers".formatted(MAX_HEADERS));
+      }
+    }
   }
 
   private static String line(InputStream in) throws IOException {

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.health;
 
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -7,8 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/// Addresses that serve the same purpose.
+/// Addresses that serve the same purpose, or the one target of a CNAME.
 public record Pool(String name, List<Member> members) {
 
   /// Whether an address is published.
@@ -21,11 +23,21 @@ public record Pool(String name, List<Member> members) {
     OBEY
   }
 
+  /// @param address the value to publish; in the pool of a CNAME it is a name
   /// @param weight its share of the answers, from 1 on
   public record Member(Rdata address, int weight, Status status, HealthCheck check) {
 
     public static Member of(Rdata address, int weight, Status status, HealthCheck.Options options) {
       return new Member(address, weight, status, options.at(address));
+    }
+
+    public static Member ofName(Rdata name, Status status, HealthCheck.Options options) {
+      return new Member(name, 1, status, options.at(DomainName.fromWire(name.toBytes())));
+    }
+
+    /// A member whose status is not [Status#OBEY], so that its check never runs.
+    public static Member unchecked(Rdata value, int weight, Status status) {
+      return new Member(value, weight, status, HealthCheck.Options.OF_LOOKUPS.at(DomainName.ROOT));
     }
 
     private Member withWeight(Map<HealthCheck, Integer> weights) {
@@ -43,6 +55,18 @@ public record Pool(String name, List<Member> members) {
 
   Pool withWeights(Map<HealthCheck, Integer> weights) {
     return new Pool(name, members.stream().map(member -> member.withWeight(weights)).toList());
+  }
+
+  /// This pool as if the members with these addresses had the status [Status#DOWN].
+  Pool without(Predicate<Rdata> isDrained) {
+    return new Pool(
+        name,
+        members.stream()
+            .map(it ->
+                isDrained.test(it.address)
+                    ? new Member(it.address, it.weight, Status.DOWN, it.check)
+                    : it)
+            .toList());
   }
 
   /// The members that may be published at all.

@@ -1,13 +1,18 @@
 package dev.holdfast.agents.health;
 
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A record set whose addresses come from the first pool that has a healthy one.
 ///
@@ -55,6 +60,37 @@ public record PooledRecordSet(
         .collect(Collectors.toSet());
   }
 
+  /// Whether it may publish an address that `test` accepts.
+  public boolean hasAddress(Predicate<Rdata> test) {
+    return lastResort.type().isAddress()
+        && (lastResort.rdata().stream().anyMatch(test)
+            || pools.stream()
+                .flatMap(pool -> pool.members().stream())
+                .anyMatch(
+                    member -> member.status() != Pool.Status.DOWN && test.test(member.address())));
+  }
+
+  /// The pools of one name as the store keeps them. An ALIAS has none.
+  public static Pools stored(List<PooledRecordSet> sets) {
+    if (sets.isEmpty()) {
+      return Pools.NONE;
+    }
+    return new Pools(
+        sets.stream()
+            .filter(set -> !AliasRecord.is(set))
+            .sorted(Comparator.comparing(set -> set.lastResort().type()))
+            .flatMap(PooledRecordSet::storedPools)
+            .toList());
+  }
+
+  private Stream<Pools.Pool> storedPools() {
+    return Stream.concat(
+            pools.stream().map(pool -> pool.usable().stream().map(Pool.Member::address).toList()),
+            Stream.of(lastResort.rdata()))
+        .filter(values -> !values.isEmpty())
+        .map(values -> new Pools.Pool(lastResort.type(), lastResort.ttlSeconds(), values));
+  }
+
   /// The same with the weights that backends report.
   public PooledRecordSet withWeights(Map<HealthCheck, Integer> weights) {
     List<Pool> weighted = pools.stream().map(pool -> pool.withWeights(weights)).toList();
@@ -68,6 +104,64 @@ public record PooledRecordSet(
         .findFirst()
         .map(pool -> recordSet(pool, pool.usable()))
         .orElse(lastResort);
+  }
+
+  /// What to publish while the backends of these checks are down and some addresses are drained.
+  /// Those count as members with the status [Pool.Status#DOWN], and not as failed checks, which a
+  /// policy could publish again. A drain that would leave the record set without an address is
+  /// ignored.
+  public Selection select(Set<HealthCheck> down, Predicate<Rdata> isDrained) {
+    if (!hasAddress(isDrained)) {
+      return select(down);
+    }
+    Optional<RecordSet> own = without(lastResort, isDrained);
+    PooledRecordSet rest = without(isDrained);
+    if (rest.usable().isEmpty() && own.isPresent()) {
+      return selection(
+          new Change.Publish(own.get()), "its pools are drained, so its own values are published");
+    }
+    Selection left =
+        new PooledRecordSet(source, owner, own.orElseGet(rest::whole), rest.pools, policy)
+            .select(down);
+    if (!rest.usable().isEmpty() && !(left.change() instanceof Change.Delete)) {
+      return left;
+    }
+    Selection undrained = select(down);
+    return undrained.change() instanceof Change.Delete
+        ? undrained
+        : selection(undrained.change(), "a drain would leave no address, so it is ignored");
+  }
+
+  /// What to publish for [Change.Keep]: the live set, without its drained addresses if there are
+  /// others to publish.
+  public RecordSet kept(Optional<RecordSet> live, Predicate<Rdata> isDrained) {
+    if (!hasAddress(isDrained) || without(isDrained).usable().isEmpty()) {
+      return live.orElseGet(this::whole);
+    }
+    return live.flatMap(set -> without(set, isDrained)).orElseGet(without(isDrained)::whole);
+  }
+
+  private PooledRecordSet without(Predicate<Rdata> isDrained) {
+    List<Pool> left = pools.stream().map(pool -> pool.without(isDrained)).toList();
+    return new PooledRecordSet(source, owner, lastResort, left, policy);
+  }
+
+  /// Empty if no address would remain that is in any answer.
+  private static Optional<RecordSet> without(RecordSet set, Predicate<Rdata> isDrained) {
+    List<Integer> left =
+        IntStream.range(0, set.rdata().size())
+            .filter(i -> !isDrained.test(set.rdata().get(i)))
+            .boxed()
+            .toList();
+    if (left.stream().noneMatch(set::isAnswerable)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new RecordSet(
+            set.type(),
+            set.ttlSeconds(),
+            left.stream().map(set.rdata()::get).toList(),
+            set.isWeighted() ? left.stream().map(set.weights()::get).toList() : List.of()));
   }
 
   /// What to publish while the backends of these checks are down.

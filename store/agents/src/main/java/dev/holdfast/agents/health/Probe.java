@@ -72,6 +72,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
       }
       case GRPC -> callGrpc(check, InsecureChannelCredentials.create());
       case GRPCS -> callGrpc(check, grpcTls.get());
+      case DNS -> throw new IllegalArgumentException(check + " connects to no backend");
     }
   }
 

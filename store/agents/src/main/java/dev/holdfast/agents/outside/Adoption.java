@@ -12,6 +12,7 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,27 +92,48 @@ public final class Adoption {
   public TargetPass.Summary adopt() {
     target.requireFence(zone);
     TargetZone held = target.read(zone);
-    if (!held.isAdopted()) {
-      writeApex(held);
-    }
+    int first = held.isAdopted() ? 0 : writeApex(held);
     TargetPass.Summary rest = TargetPass.ofAdoption(client, target, zone).run();
-    return new TargetPass.Summary(rest.written() + (held.isAdopted() ? 0 : 1), rest.notices());
+    return new TargetPass.Summary(first + rest.written(), rest.notices());
   }
 
-  private void writeApex(TargetZone held) {
-    Difference apex =
-        Difference.between(held, store.readAfter(held)).stream()
-            .filter(difference -> difference.owner().equals(zone))
-            .findFirst()
-            .orElseThrow();
-    for (Refusal refusal :
-        TargetGuard.ofPerson(client, store).refusals(held, List.of(apex)).values()) {
-      throw TargetException.refused(target.toString(), zone, refusal.getMessage());
+  /// Writes the apex together with its [MailHosts], and returns how many endpoints it has written.
+  private int writeApex(TargetZone held) {
+    List<Difference> first = apexAndMailHosts(Difference.between(held, store.readAfter(held)));
+    Map<DomainName, Refusal> refusals = TargetGuard.ofPerson(client, store).refusals(held, first);
+    if (refusals.containsKey(zone)) {
+      throw TargetException.refused(target.toString(), zone, refusals.get(zone).getMessage());
     }
-    Target.Result result = target.write(zone, List.of(apex.change()));
-    for (String cause : result.refused().values()) {
-      throw TargetException.refused(target.toString(), zone, cause);
+    Target.Result result =
+        target.write(
+            zone,
+            first.stream()
+                .filter(difference -> !refusals.containsKey(difference.owner()))
+                .map(Difference::change)
+                .toList());
+    if (result.refused().containsKey(zone)) {
+      throw TargetException.refused(target.toString(), zone, result.refused().get(zone));
     }
+    return result.written().size();
+  }
+
+  /// A mail host may have MX records that name further hosts.
+  private List<Difference> apexAndMailHosts(List<Difference> all) {
+    List<Difference> found = new ArrayList<>();
+    found.add(all.stream().filter(one -> one.owner().equals(zone)).findFirst().orElseThrow());
+    for (int i = 0; i < found.size(); i++) {
+      for (DomainName host : MailHosts.of(found.get(i).change(), zone)) {
+        for (Difference other : all) {
+          if (MailHosts.covers(other.owner(), host)
+              && other.kind() != Difference.Kind.AHEAD
+              && !other.store().contents().isEmpty()
+              && !found.contains(other)) {
+            found.add(other);
+          }
+        }
+      }
+    }
+    return found;
   }
 
   /// Removes all markers; the records stay.

@@ -39,6 +39,10 @@ record Difference(DomainName owner, Kind kind, Endpoint target, Endpoint store) 
     for (DomainName owner : owners) {
       Endpoint held = target.at(owner);
       Endpoint live = target.writable(owner, store.at(owner));
+      if (live.generation() == 0 && held.contents().isEmpty()) {
+        // The store has forgotten this deleted name, and only its marker is left at the target.
+        continue;
+      }
       if (held.generation() != live.generation() || !held.contents().equals(live.contents())) {
         differences.add(new Difference(owner, kind(held, live), held, live));
       }

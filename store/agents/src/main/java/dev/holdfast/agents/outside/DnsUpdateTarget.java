@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -243,14 +244,41 @@ public final class DnsUpdateTarget implements Target {
       this.markers = markers;
     }
 
+    /// Writes the changes that name [MailHosts] after all others have been answered. A mail host
+    /// may have MX records itself, so refused ones are sent again as long as others get through.
     Target.Result write(List<TargetChange> changes) {
+      Map<Boolean, List<TargetChange>> parts =
+          changes.stream().collect(Collectors.partitioningBy(this::waitsForMailHosts));
+      writeAll(parts.get(false));
+      List<TargetChange> mail = parts.get(true);
+      for (int before = Integer.MAX_VALUE; mail.size() < before && !overtaken; ) {
+        before = mail.size();
+        mail.forEach(change -> refused.remove(change.owner()));
+        writeAll(mail);
+        mail = mail.stream().filter(change -> refused.containsKey(change.owner())).toList();
+      }
+      if (overtaken) {
+        // Their hosts may be among the changes that were not written.
+        mail.forEach(change -> refused.remove(change.owner()));
+      }
+      return new Target.Result(written, overtaken, refused);
+    }
+
+    /// The first message of an adoption must contain the apex, and a DNAME must be removed before
+    /// names are added below it. These changes keep their place.
+    private boolean waitsForMailHosts(TargetChange change) {
+      return markers.isPresent()
+          && !change.held().contents().has(RecordType.DNAME)
+          && !MailHosts.of(change, markers.zone()).isEmpty();
+    }
+
+    private void writeAll(List<TargetChange> changes) {
       waiting.addAll(UpdateMessage.batches(markers, changes, refused));
       while (!underWay.isEmpty() || (!waiting.isEmpty() && !overtaken)) {
         if (overtaken || waiting.isEmpty() || underWay.size() == UNDER_WAY || !sendNext()) {
           finish(underWay.remove());
         }
       }
-      return new Target.Result(written, overtaken, refused);
     }
 
     /// Sends the next batch, or divides it if it is too long.
@@ -297,7 +325,8 @@ public final class DnsUpdateTarget implements Target {
           divide(batch);
         } else {
           TargetChange change = batch.getFirst();
-          refused.put(change.owner(), RefusedRecords.cause(change, refusal.cause()));
+          refused.put(
+              change.owner(), RefusedRecords.cause(change, markers.zone(), refusal.cause()));
         }
       }
     }
@@ -328,9 +357,20 @@ public final class DnsUpdateTarget implements Target {
     private RefusedRecords() {}
 
     /// @param answer the meaning of the server's answer
-    static String cause(TargetChange change, String answer) {
+    static String cause(TargetChange change, DomainName zone, String answer) {
       RecordSets next = change.contents().orElse(RecordSets.NONE);
-      return tooMany(next).or(() -> noHost(change.owner(), next)).orElse(answer);
+      return tooMany(next)
+          .or(() -> noHost(change.owner(), next))
+          .orElse(answer + mailHint(change, zone));
+    }
+
+    private static String mailHint(TargetChange change, DomainName zone) {
+      List<DomainName> hosts = MailHosts.of(change, zone);
+      return hosts.isEmpty()
+          ? ""
+          : " BIND also refuses MX records unless each of their hosts in the zone has an address and no CNAME: check %s"
+              .formatted(
+                  hosts.stream().map(DomainName::toString).collect(Collectors.joining(", ")));
     }
 
     private static Optional<String> tooMany(RecordSets next) {

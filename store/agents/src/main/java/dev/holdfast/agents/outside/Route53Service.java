@@ -18,37 +18,54 @@ final class Route53Service {
 
   private final String target;
   private final Route53Client client;
-  private final RequestRate rate;
+
+  // Amazon's limits for a whole account, from "Throttling for Amazon Route 53 API requests".
+  private final RequestRate requestRate;
+  private final RequestRate changeRate;
 
   /// @param target its name in messages
-  Route53Service(String target, Route53Client client, RequestRate rate) {
+  Route53Service(String target, Route53Client client, RequestRate.Clock clock) {
     this.target = target;
     this.client = client;
-    this.rate = rate;
+    this.requestRate = new RequestRate(50, 10, 0.2, clock);
+    this.changeRate = new RequestRate(1_500, 100, 10, clock);
   }
 
   /// @throws TargetException if the service refuses, or is still busy after some tries
   <T> T call(DomainName zone, Function<Route53Client, T> request) {
-    return call(zone, TRIES, request);
+    return call(zone, TRIES, 0, request);
+  }
+
+  /// As [#call], for a request that creates or deletes `changes` record sets.
+  <T> T change(DomainName zone, int changes, Function<Route53Client, T> request) {
+    return call(zone, TRIES, changes, request);
   }
 
   /// As [#call], without a second try.
   <T> T callOnce(DomainName zone, Function<Route53Client, T> request) {
-    return call(zone, 1, request);
+    return call(zone, 1, 0, request);
   }
 
-  private <T> T call(DomainName zone, int tries, Function<Route53Client, T> request) {
+  private <T> T call(DomainName zone, int tries, int changes, Function<Route53Client, T> request) {
     for (int attempt = 1; ; attempt++) {
       try {
-        rate.take();
+        changeRate.take(changes);
+        requestRate.take(1);
         T response = request.apply(client);
-        rate.succeeded();
+        requestRate.succeeded();
+        if (changes > 0) {
+          changeRate.succeeded();
+        }
         return response;
       } catch (Route53Exception refusal) {
         if (!isBusy(refusal)) {
           throw TargetException.refused(target, zone, reason(refusal), refusal);
         }
-        rate.refused();
+        requestRate.refused();
+        // The response does not show which of the two limits was exceeded.
+        if (changes > 0 && refusal.isThrottlingException()) {
+          changeRate.refused();
+        }
         if (attempt == tries) {
           throw TargetException.unreachable(
               target, zone, "%d tries were refused: %s".formatted(tries, reason(refusal)));

@@ -17,8 +17,8 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 /// the new ones; Route 53 carries out all of it or nothing.
 public final class Route53Target implements Target {
 
-  /// Route 53's limit for one account, which all its programs share.
-  private static final double REQUESTS_PER_SECOND = 5;
+  /// The changes of record sets in one turn. At the rate that Route 53 allows, they take 2 s.
+  private static final int CHANGES_A_TURN = 200;
 
   /// How many markers one request deletes. Each has up to 1 000 characters, plus quotes.
   private static final int MARKERS_A_REQUEST = 25;
@@ -39,8 +39,7 @@ public final class Route53Target implements Target {
       String name, Route53Client client, Map<DomainName, String> ids, RequestRate.Clock clock) {
     this.name = name;
     this.clock = clock;
-    this.service =
-        new Route53Service(toString(), client, new RequestRate(REQUESTS_PER_SECOND, clock));
+    this.service = new Route53Service(toString(), client, clock);
     this.hosted = new HostedZones(toString(), service, ids);
   }
 
@@ -117,6 +116,21 @@ public final class Route53Target implements Target {
       zones.remove(zone);
     }
     return result;
+  }
+
+  @Override
+  public boolean limitsChanges() {
+    return true;
+  }
+
+  @Override
+  public List<TargetChange> turn(DomainName zone, List<TargetChange> changes) {
+    Route53Zone read = zones.get(zone);
+    int count = 0;
+    for (int cost = 0; count < changes.size() && cost < CHANGES_A_TURN; count++) {
+      cost += Math.max(1, read.changes(changes.get(count)).size());
+    }
+    return changes.subList(0, count);
   }
 
   private Route53Write write(Route53Zone zone) {

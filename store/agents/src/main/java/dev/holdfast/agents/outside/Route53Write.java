@@ -143,8 +143,9 @@ final class Route53Write {
     try {
       return Optional.of(
           service
-              .call(
+              .change(
                   name,
+                  changes.size(),
                   client ->
                       client.changeResourceRecordSets(request ->
                           request

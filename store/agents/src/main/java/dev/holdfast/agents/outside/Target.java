@@ -34,6 +34,17 @@ public interface Target {
   /// that was read.
   Result write(DomainName zone, List<TargetChange> changes);
 
+  /// Whether the target limits the changes a second. An enactor then writes in short turns, so that
+  /// a fail-over does not wait for a large plan.
+  default boolean limitsChanges() {
+    return false;
+  }
+
+  /// The first of `changes`, as many as the target accepts within a few seconds, and at least one.
+  default List<TargetChange> turn(DomainName zone, List<TargetChange> changes) {
+    return changes;
+  }
+
   /// Removes all markers and leaves the records. No enactor writes to the zone afterwards.
   ///
   /// @param held the zone with its markers

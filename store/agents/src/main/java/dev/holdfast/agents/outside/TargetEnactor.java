@@ -12,6 +12,7 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.WatchRecordSetsResponse;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class TargetEnactor {
   private final Map<DomainName, TargetPass> passes = new TreeMap<>();
   private final Duration recheck;
   private final Backoff backoff = new Backoff();
+  private final Backlog backlog = new Backlog();
   private final Map<DomainName, Set<String>> logged = new HashMap<>();
 
   /// @param repair whether records that were changed by hand are put back
@@ -110,19 +112,46 @@ public final class TargetEnactor {
           due.remove(zone);
         }
       }
+      boolean turnWritten = writeTurn(due);
       if (due.zones().isEmpty()) {
         backoff.reset();
       }
-      boolean underWay = reportServed();
-      long untilCheck = Math.max(1, nextCheck - System.nanoTime());
-      long wait =
-          due.zones().isEmpty() ? untilCheck : Math.min(untilCheck, backoff.next().toNanos());
-      collect(
-          watch, Duration.ofNanos(underWay ? Math.min(wait, POLL_INTERVAL.toNanos()) : wait), due);
+      long wait = Math.max(1, nextCheck - System.nanoTime());
+      if (reportServed()) {
+        wait = Math.min(wait, POLL_INTERVAL.toNanos());
+      }
+      if (turnWritten) {
+        wait = PAUSE.toNanos();
+      } else if (!due.zones().isEmpty()) {
+        wait = Math.min(wait, backoff.next().toNanos());
+      }
+      collect(watch, Duration.ofNanos(wait), due);
       if (System.nanoTime() >= nextCheck) {
         due.addAll();
         nextCheck = System.nanoTime() + recheck.toNanos();
       }
+    }
+  }
+
+  /// Writes one turn of the changes that wait for a target with limits, if there are any.
+  ///
+  /// @return whether it has written a turn, so that more changes may wait
+  private boolean writeTurn(DueChanges due) throws InterruptedException {
+    Map<DomainName, Collection<TargetChange>> waiting = new TreeMap<>();
+    passes.forEach((zone, pass) -> waiting.put(zone, pass.waiting()));
+    if (waiting.values().stream().allMatch(Collection::isEmpty)) {
+      return false;
+    }
+    Backlog.Turn turn = backlog.next(waiting);
+    DomainName zone = turn.zone();
+    try {
+      log(zone, passes.get(zone).writeTurn(turn.changes()), logged.getOrDefault(zone, Set.of()));
+      return true;
+    } catch (TargetException | HoldfastException trouble) {
+      Interruption.check();
+      log.warn("{} It will be tried again.", trouble.getMessage());
+      due.addWhole(zone);
+      return false;
     }
   }
 
@@ -144,11 +173,11 @@ public final class TargetEnactor {
       throws InterruptedException {
     TargetPass pass = passes.get(zone);
     try {
-      if (changed.isPresent()) {
-        log(zone, pass.run(changed.get()), logged.getOrDefault(zone, Set.of()));
-      } else {
-        log(zone, pass.run(), Set.of());
-      }
+      TargetPass.Summary summary =
+          target.limitsChanges()
+              ? pass.queue(changed)
+              : changed.map(pass::run).orElseGet(pass::run);
+      log(zone, summary, changed.isPresent() ? logged.getOrDefault(zone, Set.of()) : Set.of());
       return true;
     } catch (TargetException | HoldfastException trouble) {
       Interruption.check();
@@ -204,6 +233,10 @@ public final class TargetEnactor {
 
     void addAll() {
       whole.addAll(zones.values());
+    }
+
+    void addWhole(DomainName zone) {
+      whole.add(zone);
     }
 
     /// @return whether there was a change in one of the zones

@@ -43,18 +43,27 @@ final class TargetGuard {
   private final GuardLimits limits;
 
   private final boolean isEnactor;
+  private final Map<DomainName, RecordSets> seenLive;
 
   /// The guard of a command that a person runs, which uses any override.
   static TargetGuard ofPerson(HoldfastClient client, StoreReader store) {
-    return new TargetGuard(client, store, false);
+    return new TargetGuard(client, store, false, Map.of());
   }
 
   /// The guard of an enactor, which uses only the overrides that were granted for enactors.
-  static TargetGuard ofEnactor(HoldfastClient client, StoreReader store) {
-    return new TargetGuard(client, store, true);
+  ///
+  /// @param seenLive by owner, records that the enactor has seen live in the store
+  static TargetGuard ofEnactor(
+      HoldfastClient client, StoreReader store, Map<DomainName, RecordSets> seenLive) {
+    return new TargetGuard(client, store, true, seenLive);
   }
 
-  private TargetGuard(HoldfastClient client, StoreReader store, boolean isEnactor) {
+  private TargetGuard(
+      HoldfastClient client,
+      StoreReader store,
+      boolean isEnactor,
+      Map<DomainName, RecordSets> seenLive) {
+    this.seenLive = seenLive;
     this.isEnactor = isEnactor;
     this.client = client;
     this.store = store;
@@ -177,6 +186,9 @@ final class TargetGuard {
   /// the guards to each step from there to the current records.
   private boolean wasLive(Difference difference) {
     DomainName owner = difference.owner();
+    if (difference.target().contents().equals(seenLive.get(owner))) {
+      return true;
+    }
     GetHistoryRequest request = GetHistoryRequest.newBuilder().setName(owner.toString()).build();
     return client.recordSets().history(request).getContentsList().stream()
         .anyMatch(earlier -> store.contents(owner, earlier).equals(difference.target().contents()));

@@ -2,9 +2,14 @@ package dev.holdfast.agents.outside;
 
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Refusal;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,9 @@ public final class TargetPass {
   /// After this many rounds the whole zone is read again, in case the local copy is wrong.
   private static final int ROUNDS_WITH_COPY = 2;
 
+  private static final String STILL_DIFFERS =
+      "The zone still differs after %d tries.".formatted(ROUNDS);
+
   private final Target target;
   private final DomainName zone;
   private final boolean repair;
@@ -31,7 +39,16 @@ public final class TargetPass {
   private final TargetReports reports;
   private final SettledGenerations settled = new SettledGenerations(System::nanoTime);
   private final RefusedChanges refused = new RefusedChanges(System::nanoTime);
+  private final Map<DomainName, TargetChange> waiting = new LinkedHashMap<>();
+
+  /// The records on which target and store last agreed, by owner. With them, the guards let a large
+  /// fail-over pass without a call for each name's history, and also in a zone that keeps none.
+  private final Map<DomainName, RecordSets> seenLive = new HashMap<>();
+
   private Optional<TargetZone> copy = Optional.empty();
+
+  /// How many turns in a row another writer has overtaken.
+  private int overtakenTurns;
 
   /// @param repair whether records that were changed by hand are put back; otherwise they stay
   ///   until the endpoint gets its next generation
@@ -87,33 +104,105 @@ public final class TargetPass {
     SortedMap<DomainName, String> impossible = new TreeMap<>();
     int written = 0;
     for (int round = 0; round < ROUNDS; round++) {
-      TargetZone held = read(round);
-      if (changed.isEmpty()) {
-        reports.report(
-            target.answersAtOnce()
-                ? TargetReports.generations(held)
-                : settled.of(held, target.underWay(zone)));
-      }
-      List<TargetChange> changes = changes(held, changed, notices);
-      impossible.putAll(refused.of(changes));
-      changes.removeIf(change -> impossible.containsKey(change.owner()));
+      List<TargetChange> changes = compare(round, changed, notices, impossible);
       if (changes.isEmpty()) {
         return summary(written, notices, impossible);
       }
-      reports.claim(changes);
-      Target.Result result = target.write(zone, changes);
-      if (target.answersAtOnce()) {
-        reports.report(result.written(), Optional.empty());
-      }
-      refused.add(changes, result.refused());
+      Target.Result result = write(changes);
       impossible.putAll(result.refused());
       written += result.written().size();
       if (!result.overtaken()) {
         return summary(written, notices, impossible);
       }
     }
-    notices.add("The zone still differs after %d tries.".formatted(ROUNDS));
+    notices.add(STILL_DIFFERS);
     return summary(written, notices, impossible);
+  }
+
+  /// Returns the changes that are to be written, and claims their plans.
+  private List<TargetChange> compare(
+      int round,
+      Optional<Map<DomainName, LiveEndpoint>> changed,
+      Set<String> notices,
+      SortedMap<DomainName, String> impossible) {
+    TargetZone held = read(round);
+    if (changed.isEmpty()) {
+      reports.report(
+          target.answersAtOnce()
+              ? TargetReports.generations(held)
+              : settled.of(held, target.underWay(zone)));
+    }
+    List<TargetChange> changes = changes(held, changed, notices);
+    impossible.putAll(refused.of(changes));
+    changes.removeIf(change -> impossible.containsKey(change.owner()));
+    if (!changes.isEmpty()) {
+      reports.claim(changes);
+    }
+    return changes;
+  }
+
+  private Target.Result write(List<TargetChange> changes) {
+    Target.Result result = target.write(zone, changes);
+    if (target.answersAtOnce()) {
+      reports.report(result.written(), Optional.empty());
+    }
+    refused.add(changes, result.refused());
+    result.written().forEach(one -> one.contents().ifPresent(next -> agreed(one.owner(), next)));
+    return result;
+  }
+
+  private void agreed(DomainName owner, RecordSets contents) {
+    if (contents.isEmpty()) {
+      seenLive.remove(owner);
+    } else {
+      seenLive.put(owner, contents);
+    }
+  }
+
+  /// Compares like [#run()], but leaves the changes in [#waiting] instead of writing them.
+  ///
+  /// @param changed the endpoints to compare; empty for the whole zone
+  Summary queue(Optional<Map<DomainName, LiveEndpoint>> changed) {
+    if (changed.isEmpty()) {
+      copy = Optional.empty();
+      waiting.clear();
+    } else {
+      changed.get().keySet().forEach(waiting::remove);
+    }
+    Set<String> notices = new LinkedHashSet<>();
+    SortedMap<DomainName, String> impossible = new TreeMap<>();
+    compare(0, changed, notices, impossible).forEach(change -> waiting.put(change.owner(), change));
+    return summary(0, notices, impossible);
+  }
+
+  Collection<TargetChange> waiting() {
+    return Collections.unmodifiableCollection(waiting.values());
+  }
+
+  /// Writes as many of these waiting changes as fit into one turn. If another writer was faster,
+  /// the zone is compared again.
+  ///
+  /// After an exception, no changes wait any more, and the caller has to queue the whole zone.
+  Summary writeTurn(List<TargetChange> preferred) {
+    List<TargetChange> turn = target.turn(zone, preferred);
+    Target.Result result;
+    try {
+      result = write(turn);
+    } catch (RuntimeException failure) {
+      waiting.clear();
+      throw failure;
+    }
+    turn.forEach(change -> waiting.remove(change.owner()));
+    Set<String> notices = new LinkedHashSet<>();
+    overtakenTurns = result.overtaken() ? overtakenTurns + 1 : 0;
+    if (overtakenTurns == ROUNDS) {
+      overtakenTurns = 0;
+      waiting.clear();
+      notices.add(STILL_DIFFERS);
+    } else if (result.overtaken()) {
+      notices.addAll(queue(Optional.empty()).notices());
+    }
+    return summary(result.written().size(), notices, new TreeMap<>(result.refused()));
   }
 
   /// Reports the changes that have reached all name servers meanwhile.
@@ -169,10 +258,18 @@ public final class TargetPass {
     TargetZone live =
         changed.map(sent -> store.readAfter(held, sent)).orElseGet(() -> store.readAfter(held));
     notices.addAll(held.unwritable(live));
+    live.endpoints()
+        .forEach((owner, one) -> {
+          if (one.contents().equals(held.at(owner).contents())) {
+            agreed(owner, one.contents());
+          }
+        });
     List<Difference> differences =
         Difference.between(changed.map(Map::keySet).map(held::only).orElse(held), live);
     TargetGuard guard =
-        isAdoption ? TargetGuard.ofPerson(client, store) : TargetGuard.ofEnactor(client, store);
+        isAdoption
+            ? TargetGuard.ofPerson(client, store)
+            : TargetGuard.ofEnactor(client, store, seenLive);
     Map<DomainName, Refusal> refusals = guard.refusals(held, differences);
     List<TargetChange> changes = new ArrayList<>();
     for (Difference difference : differences) {

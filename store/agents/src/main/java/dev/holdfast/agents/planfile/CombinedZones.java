@@ -1,30 +1,29 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Combines the contents of zones that are read one by one. The result is the same as that of
-/// [PlanFolder#read] for the same files, but the work for a change is proportional to that change.
+/// Combines the contents of zones that are read one by one. The work for a change is proportional
+/// to that change.
 ///
-/// Zones affect each other only if one lies within the other. A name that both have belongs to the
-/// inner zone, and the outer zone may have it only as a delegation or as glue. Contents that break
-/// this rule are refused: their zone keeps its previous contents until one of the two changes.
+/// Zones affect each other only if one lies within the other. The names that the outer zone has
+/// within the inner one go to the outer side of the cut, whatever their records are. Both zones may
+/// have the same name only at or below a delegation of the outer zone. Contents that break this
+/// rule are refused: their zone keeps its previous contents until one of the two changes.
 public final class CombinedZones {
 
   /// The contents that are in use, by zone. They never conflict with each other.
@@ -35,16 +34,16 @@ public final class CombinedZones {
   private final Map<DomainName, Optional<PlannedContents>> offered = new HashMap<>();
 
   private final Map<DomainName, Refusal> refused = new HashMap<>();
-  private final Consumer<String> remarks;
+  private final Consumer<PlanProblem> remarks;
   private PlannedContents contents = PlannedContents.NONE;
 
-  private record Refusal(PlannedContents contents, String reason) {}
+  private record Refusal(PlannedContents contents, PlanProblem reason) {}
 
   /// A zone whose files contain a certain name, with the record sets that they give it.
   private record Claim(DomainName zone, PlannedContents contents, RecordSets sets) {}
 
-  /// @param remarks receives one sentence for each thing that is left out of the combined contents
-  public CombinedZones(Consumer<String> remarks) {
+  /// @param remarks receives a remark for each thing that has no effect in the combined contents
+  public CombinedZones(Consumer<PlanProblem> remarks) {
     this.remarks = remarks;
   }
 
@@ -58,7 +57,7 @@ public final class CombinedZones {
   }
 
   /// The reason why the zone's newest contents were refused, if they were.
-  public Optional<String> conflict(DomainName zone) {
+  public Optional<PlanProblem> conflict(DomainName zone) {
     return Optional.ofNullable(refused.get(zone)).map(Refusal::reason);
   }
 
@@ -69,9 +68,9 @@ public final class CombinedZones {
         .anyMatch(claim -> !owner.isOuterSide() || claim.zone().equals(owner.outerZone()));
   }
 
-  /// Announces that `zone` has files that have not been read yet. Until they are, the names that
-  /// outer zones have within `zone` are left out, except for a delegation and its glue. The call
-  /// has no effect if an outer zone has such names in use already.
+  /// Announces that `zone` has files that have not been read yet, so that the names that outer
+  /// zones have within `zone` go to their side of the cut. The call has no effect if an outer zone
+  /// has such names in use already.
   public void expect(DomainName zone) {
     boolean isUnused =
         zonesAround(zone).stream().allMatch(outer -> within(accepted.get(outer), zone).isEmpty());
@@ -101,7 +100,7 @@ public final class CombinedZones {
     offered.forEach((zone, read) -> before.put(zone, replace(zone, read.orElse(null))));
     offered.clear();
     List<DomainName> names = sharedNames(before);
-    for (Map<DomainName, String> conflicts = conflicts(names, before);
+    for (Map<DomainName, PlanProblem> conflicts = conflicts(names, before);
         !conflicts.isEmpty();
         conflicts = conflicts(names, before)) {
       conflicts.forEach((zone, reason) ->
@@ -111,7 +110,7 @@ public final class CombinedZones {
     PlannedContents previous = contents;
     before.keySet().forEach(zone -> updateOwnNames(zone, before));
     updateSharedNames(names);
-    contents = contents.withFiles(files(before));
+    updateFiles(before);
     contents = contents.hasTablesAndFilesOf(previous) ? previous : contents;
     return zones;
   }
@@ -198,15 +197,15 @@ public final class CombinedZones {
   }
 
   /// The changed zones that have to be refused, each with the reason.
-  private Map<DomainName, String> conflicts(
+  private Map<DomainName, PlanProblem> conflicts(
       List<DomainName> names, Map<DomainName, PlannedContents> before) {
-    Map<DomainName, String> conflicts = new HashMap<>();
+    Map<DomainName, PlanProblem> conflicts = new HashMap<>();
     for (DomainName owner : names) {
       List<Claim> claims = claims(owner);
       for (int i = 0; i < claims.size() - 1; i++) {
         Claim outer = claims.get(i);
         Claim inner = claims.getLast();
-        if (Delegation.hasOnlyDelegationTypes(outer.sets()) && !cutsAbove(owner, outer).isEmpty()) {
+        if (!cutsAbove(owner, outer).isEmpty()) {
           continue;
         }
         // The zone that has added the name is at fault. If neither has, the outer zone has changed
@@ -229,9 +228,12 @@ public final class CombinedZones {
     return before.containsKey(claim.zone()) && (old == null || !old.endpoints().containsKey(owner));
   }
 
-  private static String reason(DomainName owner, Claim own, Claim other) {
-    return "%s: %s is also in %s; put each endpoint in one file"
-        .formatted(place(own), owner, place(other));
+  private static PlanProblem reason(DomainName owner, Claim own, Claim other) {
+    return new PlanProblem(
+        place(own),
+        0,
+        "",
+        "%s is also in %s; put each endpoint in one file".formatted(owner, place(other)));
   }
 
   private static String place(Claim claim) {
@@ -259,81 +261,58 @@ public final class CombinedZones {
     var pools = new TableChanges<>(contents.pools(), TableChanges::isSamePools);
     for (DomainName owner : names) {
       List<Claim> sides = claims(owner);
-      Optional<Claim> plain = takePlain(owner, sides);
-      endpoints.set(owner, plain.map(Claim::sets));
-      kept.set(owner, plain.flatMap(claim -> keptTypes(owner, claim)));
-      pools.set(owner, plain.map(claim -> claim.contents().pools().get(owner)));
-      sides.forEach(side -> remarkPools(owner, side));
+      Optional<PlannedContents> plain = takePlain(owner, sides).map(Claim::contents);
+      endpoints.set(owner, plain.map(zone -> zone.endpoints().get(owner)));
+      kept.set(owner, plain.map(zone -> zone.kept().get(owner)));
+      pools.set(owner, plain.map(zone -> zone.pools().get(owner)));
+      for (Claim side : sides) {
+        Delegation.remarks(owner, side.zone(), side.contents())
+            .forEach(reason -> remarks.accept(new PlanProblem(place(side), 0, "", reason)));
+      }
       if (!sides.isEmpty() || Delegation.isAtCut(contents, owner)) {
         for (int labels = 0; labels < owner.labelCount(); labels++) {
           DomainName zone = owner.ancestor(labels);
-          endpoints.set(
-              owner.in(zone),
-              sides.stream().filter(side -> side.zone().equals(zone)).findAny().map(Claim::sets));
+          Optional<PlannedContents> side =
+              sides.stream().filter(one -> one.zone().equals(zone)).findAny().map(Claim::contents);
+          endpoints.set(owner.in(zone), side.flatMap(files -> Delegation.outerSide(owner, files)));
+          kept.set(owner.in(zone), side.map(files -> files.kept().get(owner)));
         }
       }
     }
     contents = contents.withTables(endpoints.result(), kept.result(), pools.result());
   }
 
-  private void remarkPools(DomainName owner, Claim side) {
-    for (PooledRecordSet set : side.contents().pools().getOrDefault(owner, List.of())) {
-      remarks.accept(
-          "%s: %s is glue of a delegation, so its backends are not checked and its first pool is published"
-              .formatted(set.source(), owner));
-    }
-  }
-
-  /// Returns the claim that gets the endpoint under its plain name, if any does. The claims that
-  /// remain in `claims` get the name as the outer side of a zone cut.
+  /// Removes and returns the claim of the innermost zone around `owner`, if that zone has one. The
+  /// claims that remain in `claims` get the name as the outer side of a zone cut.
   private Optional<Claim> takePlain(DomainName owner, List<Claim> claims) {
     if (claims.isEmpty()) {
       return Optional.empty();
     }
-    Claim inner = claims.getLast();
-    for (DomainName cut : cutsAbove(owner, inner)) {
-      if (isUnread(cut) || claims(cut).getLast().zone().isBelow(inner.zone())) {
-        boolean isGlue = !isUnread(cut) || Delegation.hasOnlyDelegationTypes(inner.sets());
-        if (!isGlue) {
-          claims.removeLast();
-        }
+    for (int labels = owner.labelCount(); labels > claims.getLast().zone().labelCount(); labels--) {
+      if (accepted.containsKey(owner.ancestor(labels))) {
         return Optional.empty();
       }
     }
-    claims.removeLast();
-    for (int labels = owner.labelCount(); labels > inner.zone().labelCount(); labels--) {
-      if (isUnread(owner.ancestor(labels))) {
-        return Optional.empty();
-      }
-    }
-    return Optional.of(inner);
+    return Optional.of(claims.removeLast());
   }
 
-  /// The types whose live record sets stay at `owner`. If an outer zone gives record sets to the
-  /// apex of an inner zone without naming name servers, the live NS set stays too.
-  private Optional<SequencedSet<RecordType>> keptTypes(DomainName owner, Claim claim) {
-    SequencedSet<RecordType> types = claim.contents().kept().get(owner);
-    PlannedContents inner = accepted.get(owner);
-    if (inner == null
-        || inner == claim.contents()
-        || claim.sets().isEmpty()
-        || claim.sets().has(RecordType.NS)) {
-      return Optional.ofNullable(types);
-    }
-    SequencedSet<RecordType> more = new LinkedHashSet<>(types == null ? Set.of() : types);
-    more.add(RecordType.NS);
-    return Optional.of(more);
-  }
-
-  private List<String> files(Map<DomainName, PlannedContents> before) {
+  private void updateFiles(Map<DomainName, PlannedContents> before) {
     boolean isSame =
         before.entrySet().stream()
-            .allMatch(old ->
-                Objects.requireNonNullElse(old.getValue(), PlannedContents.NONE).files()
-                    == accepted.getOrDefault(old.getKey(), PlannedContents.NONE).files());
-    return isSame
-        ? contents.files()
-        : accepted.values().stream().flatMap(zone -> zone.files().stream()).toList();
+            .allMatch(change -> {
+              PlannedContents old =
+                  Objects.requireNonNullElse(change.getValue(), PlannedContents.NONE);
+              PlannedContents now = accepted.getOrDefault(change.getKey(), PlannedContents.NONE);
+              return old.files() == now.files() && old.zones() == now.zones();
+            });
+    if (!isSame) {
+      contents =
+          contents.withFiles(
+              accepted.values().stream()
+                  .flatMap(zone -> zone.zones().stream())
+                  .collect(Collectors.toSet()),
+              accepted.values().stream().flatMap(zone -> zone.files().stream()).toList());
+    }
   }
 
   /// The zones that have this name, the outermost first.
@@ -366,10 +345,6 @@ public final class CombinedZones {
         .mapToObj(zone::ancestor)
         .filter(accepted::containsKey)
         .toList();
-  }
-
-  private boolean isUnread(DomainName zone) {
-    return accepted.get(zone) == PlannedContents.NONE;
   }
 
   private static boolean delegatesAt(PlannedContents zone, DomainName owner) {

@@ -1,37 +1,23 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.collection.SortedTable;
+import dev.holdfast.agents.health.AliasRecord;
+import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// Recognizes delegations and their glue in plan files. These records belong to the outer zone, and
-/// the inner zone may have records of its own at the same names.
+/// The names that the file of one zone has within another zone. They belong to the outer zone,
+/// whatever their records are, and never replace the records that the inner zone has at the same
+/// names. Of these records, only a delegation and its glue are of use.
 public final class Delegation {
 
-  /// The last result of [#zones]. A planner needs it after each change, nearly always for the same
-  /// list, which may be long: a split zone can have one file for each name.
-  private static volatile ZonesOfFiles lastZones = new ZonesOfFiles(List.of(), Set.of());
-
-  private record ZonesOfFiles(List<String> files, Set<DomainName> zones) {}
-
   private Delegation() {}
-
-  /// Whether `contents` have only the types of a delegation and its glue.
-  static boolean hasOnlyDelegationTypes(RecordSets contents) {
-    return !contents.isEmpty()
-        && contents.asList().stream()
-            .allMatch(set ->
-                set.type().equals(RecordType.NS)
-                    || set.type().equals(RecordType.DS)
-                    || set.type().isAddress());
-  }
 
   /// Whether the files also contain `owner` as the outer side of a zone cut.
   static boolean isAtCut(PlannedContents files, DomainName owner) {
@@ -47,62 +33,101 @@ public final class Delegation {
 
   /// Whether the files have a delegation at `owner`, unless a zone begins there.
   static boolean isAt(DomainName owner, RecordSets contents) {
-    return !owner.isOuterSide() && contents.has(RecordType.NS) && hasOnlyDelegationTypes(contents);
+    return !owner.isOuterSide() && contents.has(RecordType.NS);
   }
 
-  /// Adapts `files` to a store that has a zone at each of `apexes`. The delegations and the glue
-  /// that the files have at or below those names move to the side of the outer zone.
+  /// Adapts `files` to a store that has a zone at each of `apexes`. The names that the file of an
+  /// outer zone has at or below those names move to the side of that outer zone.
   public static PlannedContents besideZones(PlannedContents files, Set<DomainName> apexes) {
-    if (apexes.isEmpty()) {
-      return files;
-    }
-    Set<DomainName> zones = zones(files);
-    SortedTable<DomainName, RecordSets> separated = files.endpoints();
+    var endpoints = files.endpoints();
+    var kept = files.kept();
+    var pools = files.pools();
+    List<PlanProblem> remarks = new ArrayList<>(files.remarks());
     for (DomainName apex : apexes) {
-      Optional<DomainName> outer = apex.parent();
-      while (outer.isPresent() && !zones.contains(outer.get())) {
-        outer = outer.get().parent();
+      Optional<DomainName> outer = zoneOf(apex, files).filter(apex::isBelow);
+      if (outer.isEmpty()) {
+        continue;
       }
-      for (Map.Entry<DomainName, RecordSets> one :
-          files.endpoints().tailMap(apex, true).entrySet()) {
-        DomainName owner = one.getKey();
+      for (DomainName owner : files.endpoints().tailMap(apex, true).keySet()) {
         if (!owner.isWithin(apex)) {
           break;
         }
-        if (outer.isPresent()
-            && !owner.isOuterSide()
-            && hasOnlyDelegationTypes(one.getValue())
-            && !files.pools().containsKey(owner)) {
-          separated = separated.minus(owner).plus(owner.in(outer.get()), one.getValue());
+        if (owner.isOuterSide()
+            || !endpoints.containsKey(owner)
+            || !zoneOf(owner, files).equals(outer)) {
+          continue;
         }
+        DomainName side = owner.in(outer.get());
+        endpoints = endpoints.minus(owner);
+        pools = pools.minus(owner);
+        Optional<RecordSets> sets = outerSide(owner, files);
+        if (sets.isPresent()) {
+          endpoints = endpoints.plus(side, sets.get());
+        }
+        if (kept.containsKey(owner)) {
+          kept = kept.minus(owner).plus(side, kept.get(owner));
+        }
+        remarks(owner, outer.get(), files)
+            .forEach(reason ->
+                remarks.add(new PlanProblem("the files of zone " + outer.get(), 0, "", reason)));
       }
     }
-    return new PlannedContents(
-        separated,
-        files.kept(),
-        files.pools(),
-        files.files(),
-        files.included(),
-        files.ignored(),
-        files.remarks());
+    return endpoints == files.endpoints()
+        ? files
+        : files
+            .withTables(endpoints, kept, pools)
+            .withNotes(files.included(), files.ignored(), remarks);
   }
 
-  /// The zones of the files.
-  static Set<DomainName> zones(PlannedContents files) {
-    ZonesOfFiles last = lastZones;
-    if (last.files() != files.files()) {
-      last = new ZonesOfFiles(files.files(), zones(files.files()));
-      lastZones = last;
+  /// The innermost zone of the files that contains `name`.
+  public static Optional<DomainName> zoneOf(DomainName name, PlannedContents files) {
+    for (int labels = name.labelCount(); labels >= 0; labels--) {
+      if (files.zones().contains(name.ancestor(labels))) {
+        return Optional.of(name.ancestor(labels));
+      }
     }
-    return last.zones();
+    return Optional.empty();
   }
 
-  private static Set<DomainName> zones(List<String> files) {
-    return files.stream()
-        .map(file -> Path.of(file).toAbsolutePath())
-        .map(file -> SplitZone.isNamedAsOne(file.getParent()) ? file.getParent() : file)
-        .distinct()
-        .flatMap(place -> PlanFolder.zoneOf(place).stream())
-        .collect(Collectors.toUnmodifiableSet());
+  /// The record sets that the outer side of a cut gets from the entry that `files` have at `owner`.
+  static Optional<RecordSets> outerSide(DomainName owner, PlannedContents files) {
+    RecordSets sets = files.endpoints().get(owner);
+    if (AliasRecord.among(files.pools().getOrDefault(owner, List.of())).isEmpty()) {
+      return Optional.of(sets);
+    }
+    // The outer side has no pools, so nothing would replace the stand-in of the ALIAS.
+    return Optional.of(sets.without(AliasRecord.TYPE)).filter(rest -> !rest.isEmpty());
+  }
+
+  /// The remarks on an entry of `zone` that lies within another zone.
+  static List<String> remarks(DomainName owner, DomainName zone, PlannedContents files) {
+    List<String> remarks = new ArrayList<>(0);
+    if (!files.pools().getOrDefault(owner, List.of()).stream().allMatch(AliasRecord::is)) {
+      remarks.add(
+          "%s is glue of a delegation, so its backends are not checked and its first pool is published"
+              .formatted(owner));
+    }
+    List<String> hidden =
+        files.endpoints().get(owner).asList().stream()
+            .map(RecordSet::type)
+            .filter(type -> !type.equals(RecordType.NS) && !type.equals(RecordType.DS))
+            .filter(type -> !type.isAddress() || !isNameServer(owner, zone, files))
+            .map(type -> type.equals(AliasRecord.TYPE) ? "ALIAS" : TypeText.print(type))
+            .toList();
+    if (!hidden.isEmpty()) {
+      remarks.add(
+          "another zone answers for %s, so its records of type %s in zone %s are never answered; move them to the file of the other zone"
+              .formatted(owner, String.join(" and ", hidden), zone));
+    }
+    return remarks;
+  }
+
+  /// Whether a delegation at or above `owner` has that name as one of its servers.
+  private static boolean isNameServer(DomainName owner, DomainName zone, PlannedContents files) {
+    return IntStream.rangeClosed(zone.labelCount() + 1, owner.labelCount())
+        .mapToObj(labels -> files.endpoints().getOrDefault(owner.ancestor(labels), RecordSets.NONE))
+        .flatMap(sets -> sets.find(RecordType.NS).stream())
+        .flatMap(set -> set.rdata().stream())
+        .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(owner));
   }
 }

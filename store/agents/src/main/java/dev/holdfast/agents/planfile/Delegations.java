@@ -26,10 +26,8 @@ public final class Delegations {
         });
     searched = files.endpoints();
     Set<DomainName> others = new HashSet<>(found);
-    if (!others.isEmpty()) {
-      others.removeIf(files.kept()::containsKey);
-      others.removeAll(Delegation.zones(files));
-    }
+    others.removeIf(files.zones()::contains);
+
     return others;
   }
 }

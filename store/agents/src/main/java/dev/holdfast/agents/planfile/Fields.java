@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -143,6 +144,16 @@ record Fields(String key, YamlTree.Mapping mapping) {
       throw problem(name, "%d is not in %d..%d".formatted(number.getAsInt(), least, most));
     }
     return number;
+  }
+
+  /// Reads a boolean of YAML 1.1, the version that octoDNS uses. A missing value is false.
+  boolean flag(String name) {
+    String text = text(name, "false");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on" -> true;
+      case "false", "no", "off" -> false;
+      default -> throw problem(name, "'%s' is neither true nor false".formatted(text));
+    };
   }
 
   /// A share such as `50%`, or `50` for short.

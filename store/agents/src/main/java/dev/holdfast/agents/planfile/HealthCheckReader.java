@@ -54,7 +54,7 @@ final class HealthCheckReader {
     String path =
         switch (protocol) {
           case HTTP, HTTPS -> path(options);
-          case TCP -> "";
+          case TCP, DNS -> "";
           case GRPC, GRPCS -> own.service();
         };
     return new Options(
@@ -75,7 +75,11 @@ final class HealthCheckReader {
     };
   }
 
+  /// As in octoDNS, a `host` without a value means the backend itself, and differs from no `host`.
   private static String host(DomainName owner, Fields options) {
+    if (options.has(HOST) && options.text(HOST, "").isEmpty()) {
+      return Options.HOST_OF_BACKEND;
+    }
     String host = Idn.toAscii(options.text(HOST, owner.toString())).replaceFirst("\\.$", "");
     if (!host.matches("[A-Za-z0-9._-]+")) {
       throw options.problem(

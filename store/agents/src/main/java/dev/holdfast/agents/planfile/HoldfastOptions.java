@@ -80,6 +80,12 @@ record HoldfastOptions(Fields fields) {
         fields.number(FALL, 1, MOST_RESULTS).orElse(Schedule.FALL));
   }
 
+  void refuseCapacity() {
+    if (hasCapacity()) {
+      throw fields.problem(CAPACITY, "a pool of a CNAME has one name and no weights; remove it");
+    }
+  }
+
   boolean hasCapacity() {
     return fields.has(CAPACITY);
   }

@@ -46,11 +46,9 @@ final class OctodnsOptions {
       isLeftOut |=
           switch (option.getKey()) {
             case "ignored" -> isTrue(option.getValue(), key);
+            case "lenient" -> false;
             case "excluded" -> isExcluded(option.getValue(), key, remarks);
-            case "included" -> {
-              refuseOtherProviders(option.getValue(), key);
-              yield false;
-            }
+            case "included" -> false;
             default -> {
               remark(option.getKey(), option.getValue(), key, remarks);
               yield false;
@@ -62,6 +60,9 @@ final class OctodnsOptions {
           options.mapping().line(),
           options.key(),
           "the record is left out and the live record stays, as in octoDNS");
+    } else {
+      String key = YamlPath.below(options.key(), "included");
+      options.find("included").ifPresent(providers -> refuseOtherProviders(providers, key));
     }
     return isLeftOut;
   }

@@ -33,6 +33,14 @@ record PlanFileName(String stem, boolean isZoneFile) {
 
   /// @throws InvalidRecordException if it is not the name of a zone
   DomainName zone() {
-    return DomainName.of(Idn.toAscii(stem));
+    return zone(stem);
+  }
+
+  /// The name of a file cannot have a slash, which the zones of RFC 2317 need. So `%2F` stands for
+  /// a slash and `%25` for a percent sign, as in the files of `holdfast backup export`.
+  ///
+  /// @throws InvalidRecordException if it is not the name of a zone
+  static DomainName zone(String stem) {
+    return DomainName.of(Idn.toAscii(stem.replaceAll("(?i)%2f", "/").replace("%25", "%")));
   }
 }

@@ -1,237 +1,139 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import dev.holdfast.dns.zonefile.OutOfHeapException;
-import dev.holdfast.dns.zonefile.ZoneFile;
-import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
-import dev.holdfast.record.RecordSets;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.Consumer;
+import java.util.TreeSet;
 
-/// Reads a folder of plan files, or a single plan file. The [PlanFileName] determines the zone of
-/// each file. The SOA of a zone file is left out, because it belongs to the zone and not to a plan.
+/// Reads all plan files of a [PlanSource] once. Its [PlanLayout] finds the files of each zone,
+/// [ZoneFiles] reads them, and [CombinedZones] joins the zones.
 public final class PlanFolder {
 
-  private final ContentsBuilder contents = new ContentsBuilder();
+  private final PlanLayout layout;
+  private final boolean isConfigured;
+  private final Map<DomainName, SortedSet<Path>> files = new LinkedHashMap<>();
   private final PlanProblems problems = new PlanProblems();
-  private final PlanRemarks remarks = new PlanRemarks();
-  private final List<String> files = new ArrayList<>();
+  private final List<PlanProblem> remarks = new ArrayList<>();
   private final List<Path> included = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
 
-  /// The entries of each YAML file at the previous reading; `entries` collects those of this one.
-  private final Map<String, YamlEntries> before;
-
-  private final Map<String, YamlEntries> entries = new HashMap<>();
-
-  private PlanFolder(Map<String, YamlEntries> before) {
-    this.before = before;
+  private PlanFolder(PlanSource source) throws IOException {
+    this.isConfigured = PlanLayout.isConfiguration(source.path());
+    this.layout = isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofFolder(source);
   }
 
-  /// Returns the combined contents of the plan files in `place`, which is a folder or one file.
+  /// The same as [#read(PlanSource)], without any flags.
+  public static PlannedContents read(Path place) throws IOException {
+    return read(PlanSource.of(place));
+  }
+
+  /// Returns the combined contents of the plan files.
   ///
   /// @throws InvalidPlanException if something in them is invalid or not supported
   /// @throws IOException if they cannot be read
-  public static PlannedContents read(Path place) throws IOException {
-
+  public static PlannedContents read(PlanSource source) throws IOException {
+    Path place = source.path();
+    if (!Files.exists(place)) {
+      throw new NoSuchFileException(place.toString());
+    }
     try {
-      return new PlanFolder(Map.of()).readAll(place);
+      return new PlanFolder(source).readAll(place);
     } catch (OutOfHeapException | OutOfMemoryError _) {
       throw new InvalidPlanException(
           List.of(new PlanProblem(place.toString(), 0, "", OutOfHeapException.reason())), 1);
     }
   }
 
-  /// Whether `file` has the name of a plan file. Others are read only if a zone file includes them,
-  /// or if their folder has the name of a zone.
-  public static boolean isNamedAsPlanFile(Path file) {
-    return PlanFileName.of(file).isPresent();
-  }
-
-  /// The zone that a plan file or a split zone's folder is named after; empty for other names.
-  ///
-  /// @throws InvalidRecordException if the name has such a form, but is not that of a zone
-  public static Optional<DomainName> zoneOf(Path entry) {
-    return SplitZone.isNamedAsOne(entry)
-        ? Optional.of(SplitZone.zone(entry))
-        : PlanFileName.of(entry).map(PlanFileName::zone);
-  }
-
-  /// The result of [#readZone].
-  ///
-  /// @param entries the entries of each YAML file
-  /// @param shared the endpoints that appear in several files
-  record OfZone(
-      PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
-
-  /// Reads the files of one zone, and combines their contents.
-  ///
-  /// @param entries the entries that the YAML files had at the previous reading
-  /// @param includes receives each included file before it is read
-  static OfZone readZone(
-      DomainName zone,
-      SortedSet<Path> files,
-      Map<String, YamlEntries> entries,
-      Consumer<Path> includes)
-      throws IOException {
-    PlanFolder folder = new PlanFolder(entries);
-    for (Path file : files) {
-      folder.files.add(file.toString());
-      if (PlanFileName.isZoneFile(file)) {
-        folder.readZoneFile(file, zone, named -> includes.accept(located(file, named)));
-      } else {
-        folder.readYaml(file, zone);
-      }
-    }
-    return new OfZone(folder.build(files.first()), folder.entries, folder.contents.shared());
-  }
-
-  /// Locates an included file. If the zone file is a symbolic link, the included file may be beside
-  /// the link's target.
-  private static Path located(Path zoneFile, Path named) {
-    try {
-      return Files.exists(named)
-          ? named
-          : zoneFile.toRealPath().resolveSibling(zoneFile.getParent().relativize(named));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private PlannedContents readAll(Path place) throws IOException {
-    if (!Files.exists(place)) {
-      throw new NoSuchFileException(place.toString());
+    remarks.addAll(layout.remarks());
+    for (Path top : layout.tops()) {
+      list(top);
     }
-    if (!Files.isDirectory(place)) {
-      readSingle(place);
-    } else if (SplitZone.isNamedAsOne(place)) {
-      readSplitZone(place);
-    } else {
-      readFolder(place);
+    layout.missing(files.keySet()).forEach(problems::add);
+    CombinedZones combined = new CombinedZones(remarks::add);
+    for (Map.Entry<DomainName, SortedSet<Path>> zone : files.entrySet()) {
+      readZone(zone.getKey(), zone.getValue())
+          .ifPresent(contents -> combined.offer(zone.getKey(), Optional.of(contents)));
     }
-    return build(place);
-  }
-
-  private PlannedContents build(Path place) {
-    contents.strays().forEach(problems::add);
     problems.throwIfAny();
-    PlannedContents read = contents.build(files, included, ignored, remarks.all());
-    PlanSize.problem(read.endpoints()).ifPresent(reason -> problem(place, reason));
+    combined.combine();
+    files.keySet().forEach(zone -> combined.conflict(zone).ifPresent(problems::add));
+    PlannedContents all = combined.contents();
+    PlanSize.problem(all.endpoints()).ifPresent(reason -> problem(place, reason));
     problems.throwIfAny();
-    return read;
+    return all.withNotes(included, ignored, remarks);
   }
 
-  private void readSingle(Path file) throws IOException {
-    if (isNamedAsPlanFile(file)) {
-      readFile(file);
-    } else {
-      problem(file, "a plan file is named after its zone: eu.example.yaml or eu.example.zone");
-    }
-  }
-
-  private void readFolder(Path place) throws IOException {
-    for (Path entry : SplitZone.sorted(place)) {
-      if (Files.isDirectory(entry)) {
-        if (SplitZone.isNamedAsOne(entry)) {
-          readSplitZone(entry);
-        } else {
-          SplitZone.remarkIfMisnamed(entry)
-              .ifPresent(remark -> {
-                ignored.add(entry.toString());
-                remarks.add(remark);
-              });
-        }
-      } else if (isNamedAsPlanFile(entry)) {
-        readFile(entry);
-      } else if (Files.isRegularFile(entry)) {
-        ignored.add(entry.toString());
-      }
-    }
-  }
-
-  private void readFile(Path file) throws IOException {
-
-    files.add(file.toString());
-    PlanFileName name = PlanFileName.of(file).orElseThrow();
-    try {
-      DomainName zone = name.zone();
-      if (name.isZoneFile()) {
-        readZoneFile(file, zone, included::add);
-      } else {
-        readYaml(file, zone);
-      }
-    } catch (InvalidRecordException noZone) {
-      problem(file, "the name of the file is not that of a zone: " + noZone.getMessage());
-    }
-  }
-
-  /// Reads octoDNS's split layout: each YAML file of the folder adds to the zone.
-  private void readSplitZone(Path folder) throws IOException {
-    try {
-      DomainName zone = SplitZone.zone(folder);
-      for (Path file : SplitZone.files(folder)) {
-
-        files.add(file.toString());
-        included.add(file);
-        readYaml(file, zone);
-      }
-    } catch (InvalidRecordException noZone) {
-      problem(folder, "the name of the folder is not that of a zone: " + noZone.getMessage());
-    }
-  }
-
-  private void readYaml(Path file, DomainName zone) throws IOException {
-    ContentsBuilder.Source source =
-        new ContentsBuilder.Source(
-            file.toString(),
-            SplitZone.isPartOfOne(file, zone) ? zone.toString() : file.toString(),
-            zone);
-    YamlEntries last = before.getOrDefault(file.toString(), YamlEntries.NONE);
-    entries.put(
-        file.toString(), YamlPlanFile.read(source, zone, last, contents, problems, remarks));
-  }
-
-  private void readZoneFile(Path file, DomainName zone, Consumer<Path> includes)
+  private Optional<PlannedContents> readZone(DomainName zone, SortedSet<Path> own)
       throws IOException {
     try {
-      ZoneFile read = ZoneFileReader.readPlan(file, zone, includes);
-      if (!read.apex().equals(zone)) {
-        problem(
-            file,
-            "its SOA is that of zone %s; the file is named after zone %s"
-                .formatted(read.apex(), zone));
-        return;
-      }
-      read.endpoints().forEach((owner, sets) -> addFromZoneFile(file, zone, owner, sets));
-      read.remarks()
-          .forEach(remark ->
-              remarks.add(
-                  new PlanProblem(
-                      remark.place().file(), remark.place().line(), "", remark.reason())));
-    } catch (InvalidZoneFileException invalid) {
+      PlannedContents contents =
+          ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), included::add).contents();
+      remarks.addAll(contents.remarks());
+      return Optional.of(contents);
+    } catch (InvalidPlanException invalid) {
       problems.addAll(invalid);
+      return Optional.empty();
     }
   }
 
-  private void addFromZoneFile(Path file, DomainName zone, DomainName owner, RecordSets sets) {
-    try {
-      contents.add(owner, sets, new ContentsBuilder.Source(file.toString(), file.toString(), zone));
-    } catch (InvalidRecordException problem) {
-      problem(file, problem.getMessage());
+  private void list(Path top) throws IOException {
+    if (Files.isDirectory(top) && (isConfigured || !layout.isNamedAsSplitZone(top))) {
+      for (Path entry : SplitZone.sorted(top)) {
+        take(entry);
+      }
+    } else if (isConfigured) {
+      problem(
+          top.toAbsolutePath(),
+          "there is no such folder; run the command in the folder in which you run octoDNS, or add --octodns-root");
+    } else if (Files.isDirectory(top) || layout.isNamedAsPlanFile(top)) {
+      take(top);
+    } else {
+      problem(top, "a plan file is named after its zone: eu.example.yaml or eu.example.zone");
     }
+  }
+
+  private void take(Path entry) throws IOException {
+    boolean isFolder = Files.isDirectory(entry);
+    if (isFolder ? layout.isNamedAsSplitZone(entry) : layout.isNamedAsPlanFile(entry)) {
+      try {
+        for (DomainName zone : layout.zonesOf(entry)) {
+          (isFolder ? filesOfSplitZone(entry) : List.of(entry))
+              .forEach(file -> files.computeIfAbsent(zone, _ -> new TreeSet<>()).add(file));
+        }
+      } catch (InvalidRecordException noZone) {
+        problem(
+            entry,
+            "the name of the %s is not that of a zone: %s"
+                .formatted(isFolder ? "folder" : "file", noZone.getMessage()));
+      }
+    } else if (Files.isRegularFile(entry)) {
+      ignored.add(entry.toString());
+    } else if (isFolder && !isConfigured) {
+      SplitZone.remarkIfMisnamed(entry)
+          .ifPresent(remark -> {
+            ignored.add(entry.toString());
+            remarks.add(remark);
+          });
+    }
+  }
+
+  private List<Path> filesOfSplitZone(Path folder) throws IOException {
+    List<Path> entries = SplitZone.sorted(folder).stream().filter(Files::isRegularFile).toList();
+    entries.forEach(file -> SplitZone.remarkIfSkipped(file).ifPresent(remarks::add));
+    List<Path> read = entries.stream().filter(SplitZone::isRead).toList();
+    included.addAll(read);
+    return read;
   }
 
   private void problem(Path file, String reason) {

@@ -30,6 +30,11 @@ final class PlanProblems {
     total += invalid.total() - invalid.problems().size();
   }
 
+  void addAll(InvalidPlanException invalid) {
+    invalid.problems().forEach(this::add);
+    total += invalid.total() - invalid.problems().size();
+  }
+
   void throwIfAny() {
     if (total > 0) {
       throw new InvalidPlanException(kept, total);

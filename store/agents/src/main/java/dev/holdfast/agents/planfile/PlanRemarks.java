@@ -37,6 +37,7 @@ final class PlanRemarks {
   }
 
   private final SequencedMap<Text, Places> places = new LinkedHashMap<>();
+  private final List<PlanProblem> skipped = new ArrayList<>();
   private long beyondLimit;
 
   void add(PlanProblem remark) {
@@ -51,6 +52,16 @@ final class PlanRemarks {
     }
   }
 
+  /// Notes an entry that is left out for this problem. Each such entry is reported by itself.
+  void addSkipped(PlanProblem problem) {
+    skipped.add(
+        new PlanProblem(
+            problem.file(),
+            problem.line(),
+            problem.key(),
+            "the name is skipped: " + problem.reason()));
+  }
+
   List<PlanProblem> all() {
     List<PlanProblem> all = new ArrayList<>(places.values().stream().map(Places::summary).toList());
     if (beyondLimit > 0) {
@@ -58,6 +69,7 @@ final class PlanRemarks {
           new PlanProblem(
               all.getLast().file(), 0, "", "%d more remarks are not shown".formatted(beyondLimit)));
     }
+    all.addAll(skipped);
     return all;
   }
 

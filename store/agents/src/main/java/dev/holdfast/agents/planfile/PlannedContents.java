@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 ///   sets to `endpoints`
 /// @param pools by owner name, the record sets that depend on health checks. `endpoints` has their
 ///   selected addresses, which are all addresses of the first pool until [#withoutDown] is applied
+/// @param zones the zones that the files describe
 /// @param files the plan files that were read
 /// @param included the files that were read because a zone file includes them, or because they are
 ///   in the folder of a split zone
@@ -45,6 +46,7 @@ public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,
     SortedTable<DomainName, SequencedSet<RecordType>> kept,
     SortedTable<DomainName, List<PooledRecordSet>> pools,
+    Set<DomainName> zones,
     List<String> files,
     List<Path> included,
     List<String> ignored,
@@ -56,6 +58,7 @@ public record PlannedContents(
           SortedTable.empty(),
           SortedTable.empty(),
           SortedTable.empty(),
+          Set.of(),
           List.of(),
           List.of(),
           List.of(),
@@ -65,6 +68,7 @@ public record PlannedContents(
       Collections.unmodifiableSequencedSet(new LinkedHashSet<>());
 
   public PlannedContents {
+    zones = Set.copyOf(zones);
     files = List.copyOf(files);
     included = List.copyOf(included);
     ignored = List.copyOf(ignored);
@@ -82,6 +86,7 @@ public record PlannedContents(
         part(endpoints, owners),
         part(kept, owners),
         part(pools, owners),
+        zones,
         files,
         included,
         ignored,
@@ -111,6 +116,7 @@ public record PlannedContents(
             List.copyOf(part.endpoints.keySet()), List.copyOf(part.endpoints.values())),
         newKept,
         pools,
+        zones,
         files,
         included,
         ignored,
@@ -135,6 +141,7 @@ public record PlannedContents(
             List.copyOf(added.keySet()), added.values().stream().map(PlannedEntry::sets).toList()),
         kept,
         newPools,
+        zones,
         files,
         included,
         ignored,
@@ -145,11 +152,12 @@ public record PlannedContents(
       SortedTable<DomainName, RecordSets> endpoints,
       SortedTable<DomainName, SequencedSet<RecordType>> kept,
       SortedTable<DomainName, List<PooledRecordSet>> pools) {
-    return new PlannedContents(endpoints, kept, pools, files, included, ignored, remarks);
+    return new PlannedContents(endpoints, kept, pools, zones, files, included, ignored, remarks);
   }
 
-  PlannedContents withFiles(List<String> others) {
-    return new PlannedContents(endpoints, kept, pools, others, included, ignored, remarks);
+  PlannedContents withFiles(Set<DomainName> otherZones, List<String> others) {
+    return new PlannedContents(
+        endpoints, kept, pools, otherZones, others, included, ignored, remarks);
   }
 
   /// Compares the tables by identity, and therefore in constant time.
@@ -157,11 +165,12 @@ public record PlannedContents(
     return endpoints == other.endpoints
         && kept == other.kept
         && pools == other.pools
+        && zones == other.zones
         && files == other.files;
   }
 
-  PlannedContents withIgnored(List<String> others) {
-    return new PlannedContents(endpoints, kept, pools, files, included, others, remarks);
+  PlannedContents withNotes(List<Path> included, List<String> ignored, List<PlanProblem> remarks) {
+    return new PlannedContents(endpoints, kept, pools, zones, files, included, ignored, remarks);
   }
 
   /// The endpoints of these contents that are new or different compared with `before`.
@@ -205,7 +214,7 @@ public record PlannedContents(
         complete = complete.plus(owner, completed(owner, planned, types, endpoint.getValue()));
       }
     }
-    return new PlannedContents(complete, newKept, pools, files, included, ignored, remarks);
+    return new PlannedContents(complete, newKept, pools, zones, files, included, ignored, remarks);
   }
 
   /// These contents with the weights that backends report. They show in `endpoints` after
@@ -218,7 +227,7 @@ public record PlannedContents(
         table(
             pools.keySet().stream(),
             owner -> pools.get(owner).stream().map(set -> set.withWeights(weights)).toList());
-    return new PlannedContents(endpoints, kept, weighted, files, included, ignored, remarks);
+    return new PlannedContents(endpoints, kept, weighted, zones, files, included, ignored, remarks);
   }
 
   /// These contents as they must be published while the backends of the checks in `down` are down.
@@ -255,6 +264,7 @@ public record PlannedContents(
         endpoints.plusAll(List.copyOf(pools.keySet()), chosen),
         newKept,
         pools,
+        zones,
         files,
         included,
         ignored,
@@ -272,6 +282,7 @@ public record PlannedContents(
         endpoints.plusAll(owners, owners.stream().map(others::get).toList()),
         kept,
         pools,
+        zones,
         files,
         included,
         ignored,

@@ -34,14 +34,22 @@ record PlannedEntry(
         .toList();
   }
 
-  void addTo(ContentsBuilder contents, ContentsBuilder.Source source) {
+  void addTo(ContentsBuilder contents, PlanLayout.Input source) {
+    if (source.options().replaces()) {
+      sets.forEach(set -> contents.remove(owner, set.type()));
+      for (PlannedRecord record : records) {
+        if (record instanceof PlannedRecord.Kept(var types)) {
+          types.forEach(kept -> contents.remove(owner, kept));
+        }
+      }
+    }
     for (PlannedRecord record : records) {
       switch (record) {
         case PlannedRecord.Stated _ -> {
           // It is in `sets`.
         }
         case PlannedRecord.Pooled(var set) -> contents.addPooled(set);
-        case PlannedRecord.Kept(var type) -> type.ifPresent(kept -> contents.keep(owner, kept));
+        case PlannedRecord.Kept(var types) -> types.forEach(kept -> contents.keep(owner, kept));
       }
     }
     if (records.isEmpty() || !sets.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.holdfast.agents.planfile;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import java.util.Optional;
+import java.util.List;
 
 /// One record set in a plan file.
 sealed interface PlannedRecord {
@@ -11,11 +11,11 @@ sealed interface PlannedRecord {
   /// The file has the whole set.
   record Stated(RecordSet set) implements PlannedRecord {}
 
-  /// The file has pools, and health checks choose from them.
+  /// The file has pools, and health checks choose from them. An ALIAS is one of these too.
   record Pooled(PooledRecordSet set) implements PlannedRecord {}
 
   /// The file leaves the set out, so the live set stays.
   ///
-  /// @param type empty if the file names a type that Holdfast does not know
-  record Kept(Optional<RecordType> type) implements PlannedRecord {}
+  /// @param types empty if the file names a type that Holdfast does not know
+  record Kept(List<RecordType> types) implements PlannedRecord {}
 }

@@ -6,14 +6,15 @@ import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 
-/// Reads octoDNS's `dynamic`: pools of addresses, their fallbacks, and one rule that names the
-/// first pool.
+/// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and one rule that names
+/// the first pool.
 final class PoolReader {
 
   static final String KEY = "dynamic";
@@ -29,6 +30,7 @@ final class PoolReader {
   private static final String VALUE = "value";
   private static final String WEIGHT = "weight";
   private static final String STATUS = "status";
+  private static final List<String> PLACES = List.of("geos", "subnets");
 
   private final Fields pools;
   private final RecordSet lastResort;
@@ -46,17 +48,44 @@ final class PoolReader {
   /// @param lastResort the record's own values
   static PooledRecordSet read(
       DomainName owner, Fields record, RecordSet lastResort, ValueReader reader) {
-    if (!lastResort.type().isAddress()) {
-      throw record.problem(KEY, "only records of type A and AAAA can have pools");
+    boolean isOfNames = lastResort.type().equals(RecordType.CNAME);
+    if (!lastResort.type().isAddress() && !isOfNames) {
+      throw record.problem(KEY, "only records of type A, AAAA and CNAME can have pools");
     }
     Fields dynamic = record.child(KEY);
     dynamic.allowOnly(List.of(POOLS, RULES), "'dynamic'");
     HoldfastOptions own = HoldfastOptions.of(record);
     HealthCheck.Options options = HealthCheckReader.read(owner, record, own, reader.remarks());
     PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, options, reader);
-    String source =
-        "%s:%d: %s".formatted(reader.remarks().file(), record.mapping().line(), record.key());
-    return new PooledRecordSet(source, owner, lastResort, pools.chain(dynamic), own.policy());
+    List<Pool> chain = pools.chain(dynamic);
+    if (isOfNames) {
+      own.refuseCapacity();
+      pools.remarkTargetsInZone(dynamic, chain);
+    }
+    return new PooledRecordSet(
+        source(record, reader.remarks()), owner, lastResort, chain, own.policy());
+  }
+
+  /// The file, line and key of a record, for the planner's log.
+  static String source(Fields record, PlanRemarks.OnFile remarks) {
+    return "%s:%d: %s".formatted(remarks.file(), record.mapping().line(), record.key());
+  }
+
+  /// The store counts the addresses behind a CNAME if it has them.
+  private void remarkTargetsInZone(Fields dynamic, List<Pool> chain) {
+    long inZone =
+        chain.stream()
+            .map(pool -> DomainName.fromWire(pool.members().getFirst().address().toBytes()))
+            .filter(target -> target.isWithin(reader.zone()))
+            .count();
+    if (inZone > 1) {
+      reader
+          .remarks()
+          .add(
+              dynamic.mapping().line(),
+              dynamic.key(),
+              "a fail-over between names of this zone replaces all addresses at once, which the guards max-removal and velocity can refuse; if they are set, use pools of addresses");
+    }
   }
 
   /// Returns the pool that the rule names, followed by its chain of fallbacks.
@@ -97,15 +126,15 @@ final class PoolReader {
     List<YamlTree> rules = tree.asList(key);
     for (int i = 0; i < rules.size(); i++) {
       Fields rule = Fields.of(rules.get(i), YamlPath.item(key, i));
-      for (String place : List.of("geos", "subnets")) {
-        if (rule.has(place)) {
+      for (String place : PLACES) {
+        if (rule.find(place).filter(places -> !isEmpty(places)).isPresent()) {
           throw rule.problem(
               place,
               "answers by '%s' are not supported; write one rule with a pool only"
                   .formatted(place));
         }
       }
-      rule.allowOnly(List.of(POOL), "a rule");
+      rule.without(PLACES).allowOnly(List.of(POOL), "a rule");
     }
     if (rules.size() != 1) {
       throw new YamlProblem(
@@ -114,6 +143,11 @@ final class PoolReader {
           "it has %d rules; write one, as in [{pool: a}]".formatted(rules.size()));
     }
     return Fields.of(rules.getFirst(), YamlPath.item(key, 0));
+  }
+
+  private static boolean isEmpty(YamlTree list) {
+    return list instanceof YamlTree.Nothing
+        || list instanceof YamlTree.Sequence(_, List<YamlTree> items) && items.isEmpty();
   }
 
   private Pool pool(String name) {
@@ -127,6 +161,11 @@ final class PoolReader {
     if (members.isEmpty()) {
       throw pool.problem(VALUES, "the list is empty");
     }
+    if (members.size() > 1 && lastResort.type().equals(RecordType.CNAME)) {
+      throw pool.problem(
+          VALUES,
+          "a CNAME has one target, and Holdfast cannot share the answers among several; give each name its own pool, and join the pools with 'fallback'");
+    }
     if (members.stream().map(Pool.Member::address).distinct().count() < members.size()) {
       throw pool.problem(VALUES, "an address is given twice");
     }
@@ -134,10 +173,12 @@ final class PoolReader {
   }
 
   private Pool.Member member(Fields member) {
-    member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "an address of a pool");
+    member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "a value of a pool");
     int weight = member.number(WEIGHT, 1, MAX_WEIGHT).orElse(1);
     Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));
-    return Pool.Member.of(address, weight, status(member), options);
+    return lastResort.type().isAddress()
+        ? Pool.Member.of(address, weight, status(member), options)
+        : Pool.Member.ofName(address, status(member), options);
   }
 
   private static Pool.Status status(Fields member) {

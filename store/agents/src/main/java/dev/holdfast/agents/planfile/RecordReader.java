@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planfile;
 
+import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -17,9 +18,6 @@ import java.util.Optional;
 /// weights.
 final class RecordReader {
 
-  /// octoDNS's default, for record sets without a `ttl`.
-  static final int DEFAULT_TTL_SECONDS = 3600;
-
   private static final List<String> KEYS = List.of("type", "ttl", "value", "values");
 
   /// Keys for notes, which are accepted and ignored. octoDNS ignores every unknown key. Holdfast
@@ -31,40 +29,56 @@ final class RecordReader {
   private final DomainName owner;
   private final Fields fields;
   private final PlanRemarks.OnFile remarks;
+  private final YamlOptions options;
 
   private RecordReader(
-      DomainName zone, DomainName owner, Fields fields, PlanRemarks.OnFile remarks) {
+      DomainName zone,
+      DomainName owner,
+      Fields fields,
+      PlanRemarks.OnFile remarks,
+      YamlOptions options) {
     this.zone = zone;
     this.owner = owner;
     this.fields = fields;
     this.remarks = remarks;
+    this.options = options;
   }
 
   /// @throws YamlProblem if the record set is invalid or not supported
   static PlannedRecord read(
-      DomainName zone, DomainName owner, String key, YamlTree tree, PlanRemarks.OnFile remarks) {
+      DomainName zone,
+      DomainName owner,
+      String key,
+      YamlTree tree,
+      PlanRemarks.OnFile remarks,
+      YamlOptions options) {
     if (!(tree instanceof YamlTree.Mapping mapping)) {
       throw new YamlProblem(
           tree.line(),
           key,
           "it is %s; write {type: ..., ttl: ..., values: [...]}".formatted(tree.kind()));
     }
-    return new RecordReader(zone, owner, new Fields(key, mapping), remarks).read();
+    return new RecordReader(zone, owner, new Fields(key, mapping), remarks, options).read();
   }
 
   private PlannedRecord read() {
     if (OctodnsOptions.leavesOut(fields, remarks)) {
-      return new PlannedRecord.Kept(typeIfKnown());
+      return new PlannedRecord.Kept(typesIfKnown());
     }
     Unsupported.refuse(fields);
     HoldfastOptions.refuseWithoutPools(fields);
-    RecordType type = type();
+    Optional<AliasReader.Kind> alias = AliasReader.Kind.of(fields);
+    RecordType type = alias.isPresent() ? RecordType.CNAME : type();
     fields
         .without(NOTES)
         .without(List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY))
         .allowOnly(KEYS, "a record set");
-    int ttlSeconds = fields.number("ttl").orElse(DEFAULT_TTL_SECONDS);
-    ValueReader reader = new ValueReader(zone, type, remarks);
+    int ttlSeconds = fields.number("ttl").orElse(options.defaultTtlSeconds());
+    ValueReader reader = new ValueReader(zone, type, remarks, options);
+    if (alias.isPresent()) {
+      return new PlannedRecord.Pooled(
+          new AliasReader(owner, fields, reader).read(alias.get(), ttlSeconds));
+    }
     ValueList values = values(reader);
     try {
       RecordSet set = new RecordSet(type, ttlSeconds, values.rdata(), values.weights());
@@ -88,11 +102,14 @@ final class RecordReader {
     }
   }
 
-  private Optional<RecordType> typeIfKnown() {
+  private List<RecordType> typesIfKnown() {
+    if (AliasReader.Kind.of(fields).isPresent()) {
+      return AliasRecord.FAMILIES;
+    }
     try {
-      return Optional.of(TypeText.parse(fields.text(List.of("type"))));
+      return List.of(TypeText.parse(fields.text(List.of("type"))));
     } catch (InvalidRecordException _) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,34 +14,38 @@ public final class SplitZone {
 
   private SplitZone() {}
 
-  public static boolean isNamedAsOne(Path folder) {
+  static boolean isNamedAsOne(Path folder) {
+
     String name = name(folder);
     return name.length() > 1 && name.endsWith(".") && !name.startsWith(".");
   }
 
-  /// @throws InvalidRecordException if the folder's name is not that of a zone
-  static DomainName zone(Path folder) {
-    return DomainName.of(Idn.toAscii(name(folder)));
+  /// Whether this file of a split zone's folder is read. A hidden file is left out, because editors
+  /// and people use such names for drafts. But octoDNS may write the apex to the file `.yaml`.
+  public static boolean isRead(Path file) {
+    String name = name(file);
+    return name.equals(".yaml") || name.endsWith(".yaml") && !name.startsWith(".");
   }
 
-  /// Whether `file` is one of several from which octoDNS reads `zone`.
-  static boolean isPartOfOne(Path file, DomainName zone) {
-    Path folder = file.toAbsolutePath().getParent();
-    return isNamedAsOne(folder) || Files.isDirectory(folder.resolve(zone.toString()));
-  }
-
-  /// The YAML files of the folder, as octoDNS sees them.
-  static List<Path> files(Path folder) throws IOException {
-    return sorted(folder).stream()
-        .filter(file -> isNamedAsYaml(file) && Files.isRegularFile(file))
-        .toList();
+  /// Returns a remark if this file of a split zone's folder looks like YAML, but is not read.
+  public static Optional<PlanProblem> remarkIfSkipped(Path file) {
+    return isNamedAsYaml(file) && !isRead(file)
+        ? Optional.of(
+            new PlanProblem(
+                file.toString(),
+                0,
+                "",
+                "the file is ignored; the files of a split zone end in .yaml, and do not begin with a dot"))
+        : Optional.empty();
   }
 
   /// Returns a remark if `folder` contains YAML files, and so may be meant as a split zone although
   /// it is not named like one.
   public static Optional<PlanProblem> remarkIfMisnamed(Path folder) {
     try {
-      if (name(folder).startsWith(".") || files(folder).isEmpty()) {
+      if (name(folder).startsWith(".")
+          || sorted(folder).stream()
+              .noneMatch(file -> isNamedAsYaml(file) && Files.isRegularFile(file))) {
         return Optional.empty();
       }
     } catch (IOException _) {
@@ -65,7 +67,7 @@ public final class SplitZone {
     }
   }
 
-  public static boolean isNamedAsYaml(Path file) {
+  private static boolean isNamedAsYaml(Path file) {
     String name = file.getFileName().toString().toLowerCase(java.util.Locale.ROOT);
     return name.endsWith(".yaml") || name.endsWith(".yml");
   }

@@ -9,9 +9,6 @@ final class Unsupported {
   private static final String ADVICE =
       " is not supported yet; take it out, or keep the name out of the plan";
 
-  private static final String ALIAS =
-      " is not supported; write the addresses, as records of type A and AAAA";
-
   private static final Map<String, String> KEYS =
       Map.of(
           "geo", "octoDNS's 'geo'" + ADVICE,
@@ -21,10 +18,8 @@ final class Unsupported {
 
   private static final Map<String, String> TYPES =
       Map.of(
-          "ALIAS",
-          "ALIAS" + ALIAS,
           "ANAME",
-          "ANAME" + ALIAS,
+          "ANAME is not supported; write ALIAS, which does the same",
           "URLFWD",
           "URLFWD, a web redirect by a DNS provider, is not supported;"
               + " write the addresses of a web server that redirects");

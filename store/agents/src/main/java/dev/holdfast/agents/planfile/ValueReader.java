@@ -14,12 +14,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Reads one value of a record set: text, or a mapping of its parts.
-record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks) {
+record ValueReader(
+    DomainName zone, RecordType type, PlanRemarks.OnFile remarks, YamlOptions options) {
 
   private static final RecordType SPF = new RecordType(99);
 
@@ -29,7 +31,7 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
 
   Rdata read(YamlTree value, String key) {
     try {
-      return rdata(text(value, key));
+      return rdata(text(value, key), value.line(), key);
     } catch (InvalidRecordException problem) {
       throw new YamlProblem(value.line(), key, problem.getMessage());
     }
@@ -37,17 +39,21 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
 
   /// Parses the text form. octoDNS requires absolute names in values, where a zone file would
   /// append the origin. To detect a relative name, the text is parsed with two different origins.
-  private Rdata rdata(String text) {
-    Rdata rdata = RdataText.parse(type, text, zone);
-    if (!hasNoNames() && !rdata.equals(RdataText.parse(type, text))) {
-      throw new InvalidRecordException(
-          NAMES.contains(type)
-              ? "'%s' lacks its final dot; write '%s.', or '%s.%s' if that is meant"
-                  .formatted(text, text, text, zone)
-              : "'%s' has a name without its final dot; write the whole name, as in 'www.%s'"
-                  .formatted(text, zone));
+  private Rdata rdata(String text, int line, String key) {
+    Rdata rdata = RdataText.parse(type, text);
+    if (hasNoNames() || rdata.equals(RdataText.parse(type, text, zone))) {
+      return rdata;
     }
-    return rdata;
+    if (options.isLenient()) {
+      remarks.add(line, key, "a name lacks its final dot; it is read as a whole name");
+      return rdata;
+    }
+    throw new InvalidRecordException(
+        NAMES.contains(type)
+            ? "'%s' lacks its final dot; write '%s.', or '%s.%s' if that is meant"
+                .formatted(text, text, text, zone)
+            : "'%s' has a name without its final dot; write the whole name, as in 'www.%s'"
+                .formatted(text, zone));
   }
 
   private boolean hasNoNames() {
@@ -99,6 +105,8 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
       NAME,
       /// Text that the text form puts in quotes.
       QUOTED,
+      /// A regular expression, in which backslashes are ordinary.
+      EXPRESSION,
       /// A length, which the text form ends with `m`.
       METRES,
       /// A letter that octoDNS also accepts in lower case.
@@ -130,6 +138,7 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
           case PLAIN -> text;
           case NAME -> Idn.toAscii(text);
           case QUOTED -> QuotedText.of(text);
+          case EXPRESSION -> QuotedText.ofExpression(text);
           case METRES -> text.endsWith("m") ? text : text + "m";
           case LETTER -> text.toUpperCase(Locale.ROOT);
           case QUOTED_LETTER -> QuotedText.of(text.toUpperCase(Locale.ROOT));
@@ -174,7 +183,7 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
                 Part.of("preference"),
                 Part.of("flags").as(Form.QUOTED_LETTER),
                 Part.of("service").as(Form.QUOTED),
-                Part.of("regexp").as(Form.QUOTED),
+                Part.of("regexp").as(Form.EXPRESSION),
                 Part.of("replacement").as(Form.NAME)),
             LOC,
             location());
@@ -384,14 +393,22 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
 
   /// Quotes text that octoDNS puts between quotes without escaping it, so that the escapes of zone
   /// files apply in it. This concerns the value of a CAA record, the target of a URI, and the
-  /// service and the expression of a NAPTR.
-  ///
-  /// A backslash that begins no escape stands for itself: `\1` in a NAPTR's expression.
+  /// service of a NAPTR. A backslash that begins no escape stands for itself.
   private static final class QuotedText {
 
     private QuotedText() {}
 
     static String of(String text) {
+      return of(text, at -> isEscape(text, at));
+    }
+
+    /// The expression of a NAPTR needs its backslashes, as in `\+` and `\1`. So the only escapes in
+    /// it are `\\`, `\"`, and three digits that begin with 0, which are no reference to a group.
+    static String ofExpression(String text) {
+      return of(text, at -> isEscape(text, at) && "\\\"0".indexOf(text.charAt(at + 1)) >= 0);
+    }
+
+    private static String of(String text, IntPredicate isEscape) {
       StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
       for (int i = 0; i < text.length(); i++) {
         char character = text.charAt(i);
@@ -399,7 +416,7 @@ record ValueReader(DomainName zone, RecordType type, PlanRemarks.OnFile remarks)
           quoted.append("\\\"");
         } else if (character != '\\') {
           quoted.append(character);
-        } else if (isEscape(text, i)) {
+        } else if (isEscape.test(i)) {
           quoted.append(character).append(text.charAt(++i));
         } else {
           quoted.append("\\\\");

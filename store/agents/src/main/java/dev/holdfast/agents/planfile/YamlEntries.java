@@ -7,16 +7,20 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.exceptions.ComposerException;
 
 /// The entries of a YAML plan file. Each entry is parsed on its own, so the whole file is never in
 /// memory, and an entry whose text has not changed is not parsed again.
 ///
-/// An entry begins at each line that starts with a name without indentation. A file in any other
-/// style is called irregular, and must be parsed as one document.
+/// An entry begins at each line that starts with a name without indentation, or with `? ` and the
+/// name, as in dumps of octoDNS. A file in any other style, or with aliases between its entries, is
+/// called irregular, and must be parsed as one document.
 final class YamlEntries {
 
   static final YamlEntries NONE = new YamlEntries();
@@ -33,7 +37,7 @@ final class YamlEntries {
   private final List<PlannedEntry> entries = new ArrayList<>();
   private final List<PlannedEntry> added = new ArrayList<>();
   private final List<PlannedEntry> removed = new ArrayList<>();
-  private final List<YamlProblem> problems = new ArrayList<>();
+  private final Map<String, YamlProblem> problems = new LinkedHashMap<>();
   private long[] hashes = new long[16];
 
   private YamlEntries() {}
@@ -80,7 +84,8 @@ final class YamlEntries {
     return Stream.concat(added.stream(), removed.stream());
   }
 
-  List<YamlProblem> problems() {
+  /// The problem of each invalid entry, by its key.
+  Map<String, YamlProblem> problems() {
     return problems;
   }
 
@@ -137,7 +142,15 @@ final class YamlEntries {
       if (isBelow && firstLine > 0 || firstLine == 0 && (line.equals("---") || line.isBlank())) {
         return false;
       }
-      if (!Character.isLetterOrDigit(first) && first != '_' && first != '\'' && first != '"') {
+      boolean isValueOfKey = line.equals(":") || line.startsWith(": ");
+      if (isValueOfKey && !text.isEmpty() && text.charAt(0) == '?') {
+        return false;
+      }
+      if (!line.startsWith("? ")
+          && !Character.isLetterOrDigit(first)
+          && first != '_'
+          && first != '\''
+          && first != '"') {
         throw new IrregularException(Optional.empty());
       }
       return true;
@@ -185,7 +198,7 @@ final class YamlEntries {
         add(hash, read);
         added.add(read);
       } catch (YamlProblem problem) {
-        problems.add(problem);
+        problems.put(name, problem);
       }
     }
 
@@ -194,7 +207,9 @@ final class YamlEntries {
         return YamlReader.read(new StringReader(text.toString()), firstLine - 1)
             .orElseThrow(() -> new IrregularException(Optional.empty()));
       } catch (YamlProblem problem) {
-        throw new IrregularException(Optional.of(problem));
+        // The composer fails at an alias whose anchor is in another entry, which is no error.
+        boolean mayBeAlias = problem.getCause() instanceof ComposerException;
+        throw new IrregularException(mayBeAlias ? Optional.empty() : Optional.of(problem));
       }
     }
   }

@@ -8,16 +8,19 @@ import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Reads one entry of a YAML plan file: a name with its record sets.
 final class YamlEntryReader {
 
   private final String file;
   private final DomainName zone;
+  private final YamlOptions options;
   private PlanRemarks.OnFile remarks;
 
-  YamlEntryReader(String file, DomainName zone) {
+  YamlEntryReader(String file, DomainName zone, YamlOptions options) {
     this.file = file;
+    this.options = options;
     this.zone = zone;
   }
 
@@ -34,6 +37,15 @@ final class YamlEntryReader {
           owner, tree.line(), List.copyOf(records), sets(owner, records), List.copyOf(found));
     } catch (InvalidRecordException problem) {
       throw new YamlProblem(tree.line(), key, problem.getMessage());
+    }
+  }
+
+  /// The endpoint of the entry with this key; empty if the key is no valid name.
+  Optional<DomainName> ownerIfValid(String name) {
+    try {
+      return Optional.of(owner(name));
+    } catch (InvalidRecordException _) {
+      return Optional.empty();
     }
   }
 
@@ -101,12 +113,11 @@ final class YamlEntryReader {
         List<PlannedRecord> records = new ArrayList<>();
         for (int i = 0; i < sequence.items().size(); i++) {
           YamlTree item = sequence.items().get(i);
-          records.add(RecordReader.read(zone, owner, YamlPath.item(key, i), item, remarks));
+          records.add(record(owner, YamlPath.item(key, i), item));
         }
         yield records;
       }
-      case YamlTree.Mapping mapping ->
-          List.of(RecordReader.read(zone, owner, key, mapping, remarks));
+      case YamlTree.Mapping mapping -> List.of(record(owner, key, mapping));
       case YamlTree.Text _, YamlTree.Nothing _ ->
           throw new YamlProblem(
               tree.line(),
@@ -114,5 +125,9 @@ final class YamlEntryReader {
               "it is %s; write {type: ..., ttl: ..., values: [...]}, or [] to retire the endpoint"
                   .formatted(tree.kind()));
     };
+  }
+
+  private PlannedRecord record(DomainName owner, String key, YamlTree tree) {
+    return RecordReader.read(zone, owner, key, tree, remarks, options.of(key, tree));
   }
 }

@@ -23,15 +23,16 @@ final class YamlPlanFile {
   /// better message. A file larger than this is not, because that takes too much memory.
   private static final int MOST_OCTETS_AT_ONCE = 8 << 20;
 
-  private final ContentsBuilder.Source source;
+  private final PlanLayout.Input source;
   private final ContentsBuilder contents;
   private final PlanProblems problems;
+  private final PlanRemarks allRemarks;
   private final PlanRemarks.OnFile remarks;
-
   private final YamlEntryReader reader;
+  private boolean isConfiguration;
 
   private YamlPlanFile(
-      ContentsBuilder.Source source,
+      PlanLayout.Input source,
       DomainName zone,
       ContentsBuilder contents,
       PlanProblems problems,
@@ -39,8 +40,9 @@ final class YamlPlanFile {
     this.source = source;
     this.contents = contents;
     this.problems = problems;
-    this.remarks = new PlanRemarks.OnFile(source.file(), remarks::add);
-    this.reader = new YamlEntryReader(source.file(), zone);
+    this.allRemarks = remarks;
+    this.remarks = new PlanRemarks.OnFile(source.file().toString(), remarks::add);
+    this.reader = new YamlEntryReader(source.file().toString(), zone, source.options());
   }
 
   /// Adds the file's contents to `contents`.
@@ -48,7 +50,7 @@ final class YamlPlanFile {
   /// @param before the file's entries at the previous reading
   /// @return the file's entries, or [YamlEntries#NONE] if it is irregular or has problems
   static YamlEntries read(
-      ContentsBuilder.Source source,
+      PlanLayout.Input source,
       DomainName zone,
       YamlEntries before,
       ContentsBuilder contents,
@@ -58,36 +60,43 @@ final class YamlPlanFile {
     YamlPlanFile file = new YamlPlanFile(source, zone, contents, problems, remarks);
     try {
       YamlEntries entries = file.read(before);
-      contents.keepNameServers(zone);
+      if (!file.isConfiguration) {
+        contents.keepNameServers();
+      }
       return entries;
     } catch (YamlProblem problem) {
-      problems.add(problem.in(source.file()));
+      problems.add(problem.in(source.file().toString()));
       return YamlEntries.NONE;
     }
   }
 
   /// Reads the entries of a file that had the entries `before`. Returns empty if the file is
   /// irregular or has problems.
-  static Optional<YamlEntries> readAgain(Path path, DomainName zone, YamlEntries before)
-      throws IOException {
+  static Optional<YamlEntries> readAgain(
+      Path path, DomainName zone, YamlOptions options, YamlEntries before) throws IOException {
     if (!Files.exists(path) || Files.size(path) > YamlReader.MAX_OCTETS) {
       return Optional.empty();
     }
     try {
       YamlEntries entries =
-          YamlFile.readEntries(path, new YamlEntryReader(path.toString(), zone), before);
+          YamlFile.readEntries(path, new YamlEntryReader(path.toString(), zone, options), before);
       return Optional.of(entries).filter(read -> read.problems().isEmpty());
     } catch (YamlEntries.IrregularException _) {
       return Optional.empty();
     }
   }
 
+  /// Parses any YAML file as one document; empty if it has only comments.
+  static Optional<YamlTree> tree(Path path) throws IOException {
+    return YamlFile.read(path, new PlanRemarks.OnFile(path.toString(), _ -> {}));
+  }
+
   private YamlEntries read(YamlEntries before) throws IOException {
-    Path path = Path.of(source.file());
+    Path path = source.file();
     requireSize(path, YamlReader.MAX_OCTETS);
     try {
       YamlEntries entries = YamlFile.readEntries(path, reader, before);
-      entries.problems().forEach(problem -> problems.add(problem.in(source.file())));
+      entries.problems().forEach(this::addInvalid);
       entries.all().forEach(this::add);
       return entries.problems().isEmpty() ? entries : YamlEntries.NONE;
     } catch (YamlEntries.IrregularException irregular) {
@@ -111,8 +120,10 @@ final class YamlPlanFile {
 
   private void readNames(YamlTree root) {
     switch (root) {
-      case YamlTree.Mapping mapping when OctodnsConfiguration.is(mapping) ->
-          OctodnsConfiguration.remark(mapping, remarks);
+      case YamlTree.Mapping mapping when OctodnsConfiguration.is(mapping) -> {
+        isConfiguration = true;
+        OctodnsConfiguration.remark(mapping, source.options(), remarks);
+      }
       case YamlTree.Mapping mapping -> mapping.entries().forEach(this::readName);
       case YamlTree.Nothing _ -> {
         // Comments only: a file that names no endpoint.
@@ -130,7 +141,16 @@ final class YamlPlanFile {
     try {
       add(reader.read(name, tree));
     } catch (YamlProblem problem) {
-      problems.add(problem.in(source.file()));
+      addInvalid(name, problem);
+    }
+  }
+
+  private void addInvalid(String name, YamlProblem problem) {
+    if (source.options().skipsInvalid()) {
+      allRemarks.addSkipped(problem.in(remarks.file()));
+      reader.ownerIfValid(name).ifPresent(contents::skip);
+    } else {
+      problems.add(problem.in(remarks.file()));
     }
   }
 
@@ -141,7 +161,7 @@ final class YamlPlanFile {
     } catch (InvalidRecordException problem) {
       problems.add(
           new PlanProblem(
-              source.file(), entry.line(), reader.key(entry.owner()), problem.getMessage()));
+              remarks.file(), entry.line(), reader.key(entry.owner()), problem.getMessage()));
     }
   }
 

@@ -9,7 +9,11 @@ final class YamlProblem extends RuntimeException {
   private final String key;
 
   YamlProblem(int line, String key, String reason) {
-    super(reason);
+    this(line, key, reason, null);
+  }
+
+  YamlProblem(int line, String key, String reason, Throwable cause) {
+    super(reason, cause);
     this.line = line;
     this.key = key;
   }

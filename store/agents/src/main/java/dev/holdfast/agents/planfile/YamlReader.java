@@ -40,6 +40,7 @@ final class YamlReader {
       LoadSettings.builder()
           .setSchema(new CoreSchema())
           .setCodePointLimit(MAX_OCTETS)
+          .setMaxAliasesForCollections(MAX_NODES)
           .setAllowRecursiveKeys(false)
           .setAllowNonScalarKeys(false)
           .build();
@@ -48,6 +49,7 @@ final class YamlReader {
 
   private final int linesBefore;
   private int nodes;
+  private long characters;
 
   private YamlReader(int linesBefore) {
     this.linesBefore = linesBefore;
@@ -72,7 +74,8 @@ final class YamlReader {
       throw new YamlProblem(
           mark.map(place -> place.getLine() + 1 + linesBefore).orElse(0),
           "",
-          "YAML: " + reason + advice(reason) + mark.flatMap(LookalikeBlanks::near).orElse(""));
+          "YAML: " + reason + advice(reason) + mark.flatMap(LookalikeBlanks::near).orElse(""),
+          problem);
     } catch (YamlEngineException problem) {
       if (problem.getCause() instanceof IOException unreadable) {
         throw unreadable;
@@ -99,6 +102,11 @@ final class YamlReader {
     int line = line(node);
     if (++nodes > MAX_NODES) {
       throw new YamlProblem(line, key, "the file holds more than %d values".formatted(MAX_NODES));
+    }
+    characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+    if (characters > MAX_OCTETS) {
+      throw new YamlProblem(
+          line, key, "aliases expand the file to more than %d characters".formatted(MAX_OCTETS));
     }
     if (depth > MAX_DEPTH) {
       throw new YamlProblem(

@@ -22,6 +22,10 @@ import java.util.TreeMap;
 public final class ZoneReader {
 
   private final DomainName zone;
+  private final PlanLayout layout;
+
+  /// The rules by which `entries` were read; null before the first reading.
+  private PlanLayout.Rules rules;
 
   /// The entries of the YAML files from which `last` was made.
   private Map<String, YamlEntries> entries = new HashMap<>();
@@ -41,8 +45,9 @@ public final class ZoneReader {
     void included(Path file);
   }
 
-  public ZoneReader(DomainName zone) {
+  public ZoneReader(DomainName zone, PlanLayout layout) {
     this.zone = zone;
+    this.layout = layout;
   }
 
   /// How many entries of YAML files have been parsed, for tests of the cost of a change.
@@ -57,22 +62,31 @@ public final class ZoneReader {
   public PlannedContents read(SortedSet<Path> files, Set<Path> changed, Inputs inputs)
       throws IOException {
     outdated.addAll(changed);
+    PlanLayout.Rules present = layout.rules(zone, files);
+    if (!present.equals(rules)) {
+      rules = present;
+      forget();
+    }
     try {
       Map<String, YamlEntries> fresh = new HashMap<>();
       Optional<PlannedContents> patched =
-          last == PlannedContents.NONE ? Optional.empty() : patch(files, fresh, inputs);
+          last.zones().isEmpty() ? Optional.empty() : patch(files, fresh, inputs);
       fresh.values().forEach(file -> entriesRead += file.added().size());
       last = sharing(patched.isPresent() ? patched.get() : readAll(files, fresh, inputs));
       outdated.clear();
       return last;
     } catch (OutOfHeapException | OutOfMemoryError _) {
       // The entries may be newer than `last`, so the next call must not build on them.
-      entries = new HashMap<>();
-      last = PlannedContents.NONE;
+      forget();
       throw new InvalidPlanException(
           List.of(new PlanProblem(files.first().toString(), 0, "", OutOfHeapException.reason())),
           1);
     }
+  }
+
+  private void forget() {
+    entries = new HashMap<>();
+    last = PlannedContents.NONE;
   }
 
   private PlannedContents readAll(
@@ -80,7 +94,7 @@ public final class ZoneReader {
     files.forEach(inputs::planFile);
     Map<String, YamlEntries> known = new HashMap<>(entries);
     known.putAll(fresh);
-    PlanFolder.OfZone read = PlanFolder.readZone(zone, files, known, inputs::included);
+    ZoneFiles.Read read = ZoneFiles.read(zone, files, rules, known, inputs::included);
     entries = read.entries();
     shared = read.shared();
     entries.values().forEach(file -> entriesRead += file.added().size());
@@ -99,7 +113,9 @@ public final class ZoneReader {
     for (Path file : outdated) {
       YamlEntries before = entries.get(file.toString());
       boolean isPresent = files.contains(file);
+      Optional<YamlOptions> options = rules.options(file);
       if (before == YamlEntries.NONE
+          || options.isEmpty()
           || PlanFileName.isZoneFile(file)
           || before == null && !isPresent) {
         return Optional.empty();
@@ -111,7 +127,8 @@ public final class ZoneReader {
       }
       inputs.planFile(file);
       Optional<YamlEntries> now =
-          YamlPlanFile.readAgain(file, zone, before == null ? YamlEntries.NONE : before);
+          YamlPlanFile.readAgain(
+              file, zone, options.get(), before == null ? YamlEntries.NONE : before);
       if (now.isEmpty()) {
         return Optional.empty();
       }
@@ -128,7 +145,8 @@ public final class ZoneReader {
     entries.putAll(fresh);
     return hasSameFiles
         ? patched
-        : Optional.of(patched.get().withFiles(files.stream().map(Path::toString).toList()));
+        : Optional.of(
+            patched.get().withFiles(last.zones(), files.stream().map(Path::toString).toList()));
   }
 
   private Optional<PlannedContents> patch(List<PlannedEntry> removed, List<PlannedEntry> added) {
@@ -142,7 +160,9 @@ public final class ZoneReader {
     SortedMap<DomainName, PlannedEntry> addedByOwner = new TreeMap<>();
     for (PlannedEntry entry : added) {
       boolean isElsewhere =
-          last.endpoints().containsKey(entry.owner()) && !removedOwners.contains(entry.owner());
+          shared.contains(entry.owner())
+              || last.endpoints().containsKey(entry.owner())
+                  && !removedOwners.contains(entry.owner());
       if (!isPlain(entry) || isElsewhere || addedByOwner.put(entry.owner(), entry) != null) {
         return Optional.empty();
       }
@@ -165,6 +185,7 @@ public final class ZoneReader {
             TableChanges.sharing(last.endpoints(), read.endpoints(), Object::equals),
             TableChanges.sharing(last.kept(), read.kept(), Object::equals),
             TableChanges.sharing(last.pools(), read.pools(), TableChanges::isSamePools),
+            read.zones().equals(last.zones()) ? last.zones() : read.zones(),
             read.files().equals(last.files()) ? last.files() : read.files(),
             List.of(),
             List.of(),

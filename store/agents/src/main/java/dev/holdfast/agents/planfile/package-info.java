@@ -1,19 +1,20 @@
 /// Plan files: the desired contents of endpoints, written by people.
 ///
-/// [dev.holdfast.agents.planfile.PlanFolder] reads a folder with one file for each zone: either
-/// YAML in the record layout of octoDNS, or a zone file. A YAML file passes through these classes,
-/// each of which handles one level:
+/// [dev.holdfast.agents.planfile.PlanFolder] reads the files of each zone: either YAML in the
+/// record layout of octoDNS, or a zone file. A [dev.holdfast.agents.planfile.PlanLayout] finds
+/// them, by their names or from a configuration file of octoDNS. A YAML file passes through these
+/// classes, each of which handles one level:
 ///
 /// - `YamlPlanFile` opens the file, and `YamlEntries` splits it into entries, one for each name.
 /// - `YamlReader` parses an entry into a `YamlTree`, which has the line number of each node.
 /// - `YamlEntryReader` reads the name, `RecordReader` each record set, and `PoolReader` its pools.
 /// - `ValueReader` turns each value into the text form of a record, which [dev.holdfast.dns.text]
 ///   parses.
-/// - `ContentsBuilder` collects the endpoints of all files.
+/// - `ContentsBuilder` collects the endpoints of all files of a zone, and `CombinedZones` those of
+///   all zones.
 ///
 /// A planner that watches the folder uses one [dev.holdfast.agents.planfile.ZoneReader] for each
-/// zone and [dev.holdfast.agents.planfile.CombinedZones] instead, so that it only reads what has
-/// changed.
+/// zone, so that it only reads what has changed.
 ///
 /// Invariant: [dev.holdfast.agents.planfile.PlannedContents] exist only if the files have no
 /// errors. An error names the file, line and key of the value that is unknown or not supported.

@@ -1,9 +1,14 @@
 package dev.holdfast.agents.planner;
 
+import com.google.protobuf.Timestamp;
+import dev.holdfast.access.Scope;
+import dev.holdfast.agents.health.TargetResolver;
 import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planfile.PoolMessages;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.InvalidInputException;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.NotPermittedException;
@@ -11,8 +16,12 @@ import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.guard.Network;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
@@ -21,11 +30,14 @@ import dev.holdfast.protocol.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.Consistency;
+import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.InspectEndpointsRequest;
 import dev.holdfast.v1.InspectEndpointsResponse;
+import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OpenPlanResponse;
@@ -40,14 +52,16 @@ import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.WaitingPlan;
 import io.grpc.Status;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -63,6 +77,8 @@ public final class ClusterStore implements PlannerStore {
 
   private final HoldfastClient client;
   private final StoreWatch watch;
+  private final DrainWatch drainWatch;
+  private volatile boolean storesPools;
 
   /// By generation, how far the open plans of other planners were when they last grew.
   private final Map<Long, Progress> progress = new HashMap<>();
@@ -72,6 +88,21 @@ public final class ClusterStore implements PlannerStore {
   public ClusterStore(HoldfastClient client) {
     this.client = client;
     this.watch = new StoreWatch(client);
+    this.drainWatch = new DrainWatch(client);
+  }
+
+  /// Resolves names in this store, and at `resolvers` if they are outside it.
+  static TargetResolver resolver(HoldfastClient client, List<InetSocketAddress> resolvers) {
+    ClusterStore store = new ClusterStore(client);
+    return new TargetResolver(
+        names -> {
+          try {
+            return store.inspect(names, 0);
+          } catch (HoldfastException | NotAcceptedException failed) {
+            throw new IOException("the store cannot be read. " + failed.getMessage(), failed);
+          }
+        },
+        resolvers);
   }
 
   @Override
@@ -93,7 +124,12 @@ public final class ClusterStore implements PlannerStore {
     Map<DomainName, EndpointStatus> found = new HashMap<>();
     int done = 0;
     while (done < owners.size()) {
-      for (var status : inspect(owners.subList(done, owners.size()), read).getEndpointsList()) {
+      InspectEndpointsResponse response = inspect(owners.subList(done, owners.size()), read);
+      // A format is never lowered, but a node may be behind.
+      if (response.getStoresPools()) {
+        storesPools = true;
+      }
+      for (var status : response.getEndpointsList()) {
         DomainName owner = owners.get(done++);
         if (!status.getNotPermitted()) {
           found.put(owner, status(owner, status));
@@ -139,7 +175,12 @@ public final class ClusterStore implements PlannerStore {
         status.hasWaiting() ? Optional.of(waiting(status.getWaiting())) : Optional.empty(),
         status.getRemovableAddresses(),
         types(status.getTypesOwnedByNodesList()),
-        status.getApex());
+        status.getApex(),
+        PoolMessages.pools(status.getPoolsList()),
+        status.getLeastAddresses(),
+        status.hasZoneLabelCount()
+            ? Optional.of(owner.plain().ancestor(status.getZoneLabelCount()))
+            : Optional.empty());
   }
 
   private static EndpointStatus.Waiting waiting(WaitingPlan plan) {
@@ -152,7 +193,9 @@ public final class ClusterStore implements PlannerStore {
             plan.getPlanner(),
             files(plan.getFilesVersion()),
             plan.getKeepsHandEdits()),
-        EndpointMessages.contents(plan.getRecordSetsList()));
+        EndpointMessages.contents(plan.getRecordSetsList()),
+        PoolMessages.pools(plan.getPoolsList()),
+        plan.getHeld());
   }
 
   private static FilesVersion files(dev.holdfast.v1.FilesVersion version) {
@@ -190,11 +233,61 @@ public final class ClusterStore implements PlannerStore {
   }
 
   @Override
-  public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
+  public boolean storesPools() {
+    return storesPools;
+  }
+
+  @Override
+  public List<Drain> drains() {
+    try {
+      return accepted(() ->
+          client
+              .drains()
+              .list(ListDrainsRequest.getDefaultInstance())
+              .map(ClusterStore::drain)
+              .toList());
+    } catch (BrokenException failure) {
+      // While a node of an earlier release runs, the format of the store has no drains.
+      if (failure.code() == Status.Code.UNIMPLEMENTED) {
+        return List.of();
+      }
+      throw failure;
+    }
+  }
+
+  private static Drain drain(DrainInForce drain) {
+    return new Drain(
+        drain.getId(),
+        drain.getNetworksList().stream().map(Network::of).toList(),
+        drain.getScopesList().stream().map(ClusterStore::scope).toList(),
+        drain.hasUntil() ? Optional.of(instant(drain.getUntil())) : Optional.empty(),
+        new Change(
+            drain.getDrainedBy(), drain.getReason(), instant(drain.getDrainedAt()), drain.getId()));
+  }
+
+  private static Scope scope(AccessScope scope) {
+    if (scope.hasZone()) {
+      return new Scope.OneZone(DomainName.of(scope.getZone()));
+    }
+    return scope.hasSuffix() ? new Scope.Suffix(DomainName.of(scope.getSuffix())) : Scope.STORE;
+  }
+
+  private static Instant instant(Timestamp time) {
+    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
+  }
+
+  @Override
+  public boolean haveDrainsChanged() {
+    return drainWatch.takeChange();
+  }
+
+  @Override
+  public void seal(long generation, List<Command.Desired> endpoints, String reason) {
     Iterable<PlannedEndpoint> messages =
         () ->
-            contents.entrySet().stream()
-                .map(endpoint -> EndpointMessages.planned(endpoint.getKey(), endpoint.getValue()))
+            endpoints.stream()
+                .map(it ->
+                    PoolMessages.planned(it.owner(), it.contents(), it.pools().orElse(Pools.NONE)))
                 .iterator();
     accepted(() -> client.plans().seal(reason, client.plans().stage(generation, messages)));
   }
@@ -315,11 +408,13 @@ public final class ClusterStore implements PlannerStore {
       case REMOVAL_LIMITED -> DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
       case FILE_ERROR -> DriftCause.DRIFT_CAUSE_FILE_ERROR;
       case NOT_PROPOSED -> DriftCause.DRIFT_CAUSE_NOT_PROPOSED;
+      case LOOKUP_FAILED -> DriftCause.DRIFT_CAUSE_LOOKUP_FAILED;
     };
   }
 
   @Override
   public void close() {
     watch.close();
+    drainWatch.close();
   }
 }

@@ -1,32 +1,33 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.record.DomainName;
 import java.util.Optional;
-import java.util.Set;
 
 /// The plan files that a planner works from.
 ///
 /// @param folder as it was read
 /// @param contents the same, with delegations to other zones of the store on the outer side of
 ///   their cuts
-/// @param delegations the names of the other delegations, at which the store had no zone
 /// @param releasedDigest the version as planners of earlier releases compute it, without pools
 record FilesInForce(
-    FolderContents folder,
-    PlannedContents contents,
-    Set<DomainName> delegations,
-    FilesVersion version,
-    long releasedDigest) {
+    FolderContents folder, PlannedContents contents, FilesVersion version, long releasedDigest) {
 
   static final FilesInForce NONE =
-      new FilesInForce(
-          FolderContents.NONE, PlannedContents.NONE, Set.of(), FilesVersion.UNKNOWN, 0);
+      new FilesInForce(FolderContents.NONE, PlannedContents.NONE, FilesVersion.UNKNOWN, 0);
 
   boolean has(DomainName owner) {
     return contents.endpoints().containsKey(owner);
+  }
+
+  /// Whether the file of a zone above `apex` has `owner`, and a plan would write it into the zone
+  /// at `apex`.
+  boolean reachesInto(DomainName apex, DomainName owner) {
+    return !owner.isOuterSide()
+        && Delegation.zoneOf(owner, contents).filter(apex::isBelow).isPresent();
   }
 
   boolean isOlderThan(FilesVersion other) {

@@ -95,7 +95,7 @@ final class Findings {
     }
     return switch (verdict.drift().get().cause()) {
       case REMOVAL_LIMITED -> SOON;
-      case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES -> AFTER_REFUSAL;
+      case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES, LOOKUP_FAILED -> AFTER_REFUSAL;
       case CHANGED_BY_HAND, FILE_ERROR -> SELDOM;
     };
   }

@@ -50,13 +50,20 @@ public final class HealthPreview {
     }
     return pooled.stream()
         .filter(set -> set.checks().contains(changed))
-        .map(set ->
-            "%s %s %s"
-                .formatted(
-                    set.owner(),
-                    TypeText.print(set.lastResort().type()),
-                    text(set.select(down).change(), set.select(then).change())))
+        .map(set -> set.owner() + " " + text(set, changed, then))
         .toList();
+  }
+
+  private String text(PooledRecordSet set, HealthCheck changed, Set<HealthCheck> then) {
+    if (changed.target() instanceof HealthCheck.Target.Lookup lookup) {
+      return lookup.type()
+          + (then.contains(changed)
+              ? " keeps its live addresses"
+              : " gets the addresses of " + lookup.name());
+    }
+    return TypeText.print(set.lastResort().type())
+        + " "
+        + text(set.select(down).change(), set.select(then).change());
   }
 
   private static String text(Change now, Change then) {

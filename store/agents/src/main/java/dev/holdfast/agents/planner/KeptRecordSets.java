@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.planfile.AliasTargets;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.agents.planfile.PlannedContents;
@@ -12,6 +13,7 @@ import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PageRequest;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Completes plans with the live record sets that the plan files leave unchanged.
@@ -30,9 +33,25 @@ public final class KeptRecordSets {
 
   private KeptRecordSets() {}
 
+  /// The same without resolvers and without warnings.
   public static PlannedContents complete(HoldfastClient client, PlannedContents contents) {
+    return complete(client, contents, List.of(), _ -> {});
+  }
+
+  /// Adds the live record sets that stay, and replaces each ALIAS with the addresses of its target.
+  ///
+  /// @param resolvers for targets outside the store
+  /// @param warnings receives a line for each lookup that fails
+  public static PlannedContents complete(
+      HoldfastClient client,
+      PlannedContents contents,
+      List<InetSocketAddress> resolvers,
+      Consumer<String> warnings) {
     PlannedContents named = besideZones(client, contents, Delegation.toOtherZones(contents));
-    return named.kept().isEmpty() ? named : named.completed(live(client, named.kept().keySet()));
+    PlannedContents whole =
+        named.kept().isEmpty() ? named : named.completed(live(client, named.kept().keySet()));
+    return new AliasTargets(whole)
+        .resolved(ClusterStore.resolver(client, resolvers), names -> live(client, names), warnings);
   }
 
   /// A delegation to a zone of the store must not replace what that zone has at its top.

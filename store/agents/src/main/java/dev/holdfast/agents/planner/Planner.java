@@ -9,9 +9,9 @@ import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.agents.planner.Verdict.Kind;
 import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
@@ -81,10 +80,23 @@ public final class Planner {
   /// The names that have changed in the store, mostly because a plan of this planner went live.
   private final Suspects changed = new Suspects();
 
+  /// Zones of the store that were found to answer for names in the files of outer zones.
+  private final Set<DomainName> innerZones = ConcurrentHashMap.newKeySet();
+
   private final Set<Long> withdrawals = new ConcurrentSkipListSet<>();
 
   private volatile FilesInForce files = FilesInForce.NONE;
   private volatile boolean hasNewZone;
+  private volatile boolean isPlanningFailOver;
+
+  /// Held while the drains are read, so that an older list cannot replace a newer one.
+  private final Object readingDrains = new Object();
+
+  private volatile DrainsInForce drains = DrainsInForce.NONE;
+  private volatile boolean areDrainsOutdated = true;
+  private volatile boolean hasAskedForDrains;
+  private volatile Optional<String> drainTrouble = Optional.empty();
+
   private volatile boolean isWatching = true;
 
   /// Whether new files have neither led to a plan nor been logged as needing none.
@@ -100,6 +112,9 @@ public final class Planner {
   private final Deque<Long> earlierDigests = new ArrayDeque<>();
   private FilesDigest digest = FilesDigest.NONE;
   private boolean hasFoundOwnPlans;
+
+  /// Whether it has had pools while the format of the store had none.
+  private boolean lacksPools;
 
   /// Whether the last plan was given up for newer files. The next one is not, so that files that
   /// change all the time are planned too.
@@ -131,7 +146,9 @@ public final class Planner {
             ConcurrentHashMap.newKeySet(),
             new ConcurrentHashMap<>(),
             ConcurrentHashMap.newKeySet(),
-            new ConcurrentHashMap<>());
+            new ConcurrentHashMap<>(),
+            new HeldPlans(),
+            new FormerPools());
     this.proposer = new Proposer(store, health, known, folderName, new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new Findings(clock, report);
@@ -139,23 +156,56 @@ public final class Planner {
     Stream.of(Kind.values()).forEach(kind -> needy.put(kind, new Suspects()));
   }
 
-  /// Proposes a plan for the names whose backends have gone down or come up.
+  /// Proposes a plan for the names whose backends have gone down or come up, or have been drained.
   ///
   /// @return whether more work is waiting
   public boolean followHealth() throws InterruptedException {
     health.exchange(false);
     needy.get(Kind.HEALTH).add(health.takeChanged());
-    propose(Kind.HEALTH, HEALTH_PLAN_NAMES);
+    if (store.haveDrainsChanged() || areDrainsOutdated) {
+      readDrains();
+    }
+    isPlanningFailOver = needy.get(Kind.HEALTH).size() > 0;
+    try {
+      propose(Kind.HEALTH, HEALTH_PLAN_NAMES);
+    } finally {
+      isPlanningFailOver = false;
+    }
     return needy.get(Kind.HEALTH).size() > 0;
+  }
+
+  /// If the store refuses to list the drains, the last ones stay in force, and fail-over goes on.
+  private void readDrains() {
+    synchronized (readingDrains) {
+      areDrainsOutdated = true;
+      try {
+        DrainsInForce before = drains;
+        drains = new DrainsInForce(store.drains());
+        needy.get(Kind.HEALTH).add(drains.concernedSince(before, known.former().checked()));
+        drainTrouble = Optional.empty();
+        areDrainsOutdated = false;
+      } catch (NotAcceptedException refusal) {
+        String text = "This planner cannot read the drains. " + refusal.getMessage();
+        if (drainTrouble.isEmpty()) {
+          log.warn("{}", text);
+        }
+        drainTrouble = Optional.of(text);
+      }
+      hasAskedForDrains = true;
+    }
   }
 
   /// Looks at the files and the store, and proposes a plan for the names that differ.
   ///
   /// @return whether more work is waiting
   public boolean followFiles() throws InterruptedException {
+    if (!hasAskedForDrains) {
+      readDrains();
+    }
     takeInFiles();
     takeInChanges();
     withdraw();
+    replaceHeldPlans();
     if (leavesToPeer(needy.get(Kind.FILES).size(), Long.MAX_VALUE)) {
       return false;
     }
@@ -165,7 +215,9 @@ public final class Planner {
       isUnanswered = false;
       log.info("The plan files need no new plan; nothing is proposed.");
     }
+    statePools();
     compareChanged();
+    checkBackends();
     if (!clock.instant().isBefore(nextBackground)) {
       nextBackground = clock.instant().plus(BACKGROUND_PAUSE);
       compareUnsettled();
@@ -179,6 +231,7 @@ public final class Planner {
   private boolean hasPlanningWork() {
     return hasNewZone
         || !withdrawals.isEmpty()
+        || !heldPlansDue().isEmpty()
         || needy.get(Kind.FILES).size() + needy.get(Kind.BESIDE_HAND_EDIT).size() > 0;
   }
 
@@ -187,7 +240,7 @@ public final class Planner {
   /// @return whether more may be waiting
   public boolean report() {
     return report.send(
-        Stream.of(files.folder().problem(), health.trouble(), watchTrouble())
+        Stream.of(files.folder().problem(), health.trouble(), watchTrouble(), drainTrouble)
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")));
   }
@@ -209,26 +262,36 @@ public final class Planner {
     long revision = store.revision();
     FolderContents read = folder.look();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
+    Set<DomainName> inner = Set.copyOf(innerZones);
+    cuts.addAll(inner);
     Set<DomainName> apexes = apexes(cuts);
+    // The other thread may have found another zone meanwhile.
     hasNewZone = false;
-    cuts.removeAll(apexes);
+    if (innerZones.size() > inner.size()) {
+      hasNewZone = true;
+    }
     PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
     digest = digest.next(contents);
     boolean isSame = digest.whole() == before.version().digest();
     FilesVersion version = isSame ? before.version() : new FilesVersion(digest.whole(), revision);
-    FilesInForce after = new FilesInForce(read, contents, cuts, version, digest.ofRecords());
+    FilesInForce after = new FilesInForce(read, contents, version, digest.ofRecords());
     if (!isSame) {
       remember(before.version().digest());
     }
     List<DomainName> suspects = differences(before, after);
+    known.former().takeIn(contents.pools());
     files = after;
-    health.check(contents.pools());
+    checkBackends();
     report.zones(read.zones());
     needy.get(Kind.FILES).add(suspects);
     isUnanswered |= !suspects.isEmpty();
   }
 
-  /// Those of these delegations at which the store has a zone.
+  private void checkBackends() {
+    health.check(known.former().checked());
+  }
+
+  /// Those of these names at which the store has a zone.
   private Set<DomainName> apexes(Set<DomainName> cuts) {
     List<DomainName> names = cuts.stream().sorted().toList();
     Set<DomainName> apexes = new HashSet<>();
@@ -302,6 +365,31 @@ public final class Planner {
       }
     }
     needy.get(Kind.FILES).add(findings.waiting());
+  }
+
+  private List<Long> heldPlansDue() {
+    boolean isBusy = needy.get(Kind.HEALTH).size() > 0 || isPlanningFailOver;
+    return known.held().due(isBusy, clock.instant());
+  }
+
+  private void replaceHeldPlans() {
+    List<Long> due = heldPlansDue();
+    if (!due.isEmpty()) {
+      withdraw(
+          due,
+          "a guard holds it back and some of its names have changed, so a new plan takes its place");
+      needy.get(Kind.FILES).add(known.held().withdrawn(due));
+    }
+  }
+
+  /// Once an upgrade has raised the format, the store needs the pools of all names.
+  private void statePools() {
+    if (!store.storesPools()) {
+      lacksPools |= !files.contents().pools().isEmpty();
+    } else if (lacksPools) {
+      lacksPools = false;
+      needy.get(Kind.FILES).add(files.contents().pools().keySet());
+    }
   }
 
   private void combineWaitingPlans() {
@@ -401,7 +489,18 @@ public final class Planner {
   private void carryOut(DomainName owner, Verdict verdict) {
     switch (verdict.action()) {
       case Action.Propose proposal -> needy.get(proposal.kind()).add(owner);
-      case Action.SeparateZones() -> hasNewZone = true;
+      case Action.SeparateZones(DomainName apex) -> {
+        if (innerZones.add(apex)) {
+          log.warn(
+              "The store has a zone {}, which has no plan file. The names that an outer zone's file has at or below it stay in the outer zone.",
+              apex);
+        }
+        hasNewZone = true;
+      }
+      case Action.Replace(long generation) -> {
+        findings.put(owner, verdict);
+        known.held().requestReplacement(generation);
+      }
       case Action.Withdraw(long generation) -> {
         findings.put(owner, verdict);
         withdrawals.add(generation);
@@ -413,6 +512,7 @@ public final class Planner {
         }
         if (verdict.isSettled()) {
           known.undone().remove(owner);
+          known.held().forget(owner);
         }
       }
     }
@@ -441,16 +541,26 @@ public final class Planner {
     }
 
     @Override
-    public void sealed(
-        long generation, SortedMap<DomainName, RecordSets> contents, FilesInForce from) {
+    public DrainsInForce drains() {
+      return drains;
+    }
+
+    @Override
+    public void readDrains() {
+      Planner.this.readDrains();
+    }
+
+    @Override
+    public void sealed(long generation, List<Command.Desired> contents, FilesInForce from) {
       log.info(
           "Plan {} is sealed; endpoints: {}, record sets: {}, plan files: {}.",
           generation,
           contents.size(),
-          contents.values().stream().mapToLong(RecordSets::size).sum(),
+          contents.stream().mapToLong(it -> it.contents().size()).sum(),
           from.contents().files().size());
       List<DomainName> kept =
-          contents.keySet().stream()
+          contents.stream()
+              .map(Command.Desired::owner)
               .filter(from.contents().kept()::containsKey)
               .filter(owner -> !known.undone().containsKey(owner))
               .toList();

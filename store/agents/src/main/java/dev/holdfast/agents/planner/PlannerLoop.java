@@ -4,11 +4,13 @@ import dev.holdfast.agents.folder.WatchedFolder;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.retry.Backoff;
 import dev.holdfast.agents.retry.Interruption;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.contract.RepeatedWork;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,10 +50,7 @@ public final class PlannerLoop implements AutoCloseable {
   private final Step reports;
   private boolean isStuck;
 
-  /// @param name under which it reports; no other planner has it
-  /// @param interval between looks at the files
-  /// @param settle how long a file that was written in place must stay unchanged
-  /// @param checks of the backends in the files; closed with the planner
+  /// The same as the next constructor, for plan files that are read without any flags.
   public PlannerLoop(
       HoldfastClient client,
       String name,
@@ -59,6 +58,33 @@ public final class PlannerLoop implements AutoCloseable {
       Duration interval,
       Duration settle,
       HealthChecks checks) {
+    this(client, name, PlanSource.of(plans), interval, settle, checks);
+  }
+
+  /// The same as the next constructor, without resolvers.
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      PlanSource plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks) {
+    this(client, name, plans, interval, settle, checks, List.of());
+  }
+
+  /// @param name under which it reports; no other planner has it
+  /// @param interval between looks at the files
+  /// @param settle how long a file that was written in place must stay unchanged
+  /// @param checks of the backends in the files; closed with the planner
+  /// @param resolvers for the targets of ALIAS records and CNAMEs that are outside the store
+  public PlannerLoop(
+      HoldfastClient client,
+      String name,
+      PlanSource plans,
+      Duration interval,
+      Duration settle,
+      HealthChecks checks,
+      List<InetSocketAddress> resolvers) {
     this(
         new ClusterStore(client),
         name,
@@ -67,12 +93,13 @@ public final class PlannerLoop implements AutoCloseable {
         settle,
         new ReportedHealth(checks, client, name),
         ELAPSED_TIME);
+    checks.resolveWith(ClusterStore.resolver(client, resolvers));
   }
 
   PlannerLoop(
       PlannerStore store,
       String name,
-      Path plans,
+      PlanSource plans,
       Duration interval,
       Duration settle,
       PoolHealth health,
@@ -81,7 +108,7 @@ public final class PlannerLoop implements AutoCloseable {
     this.health = health;
     this.store = store;
     this.clock = clock;
-    String folderName = String.valueOf(plans.getFileName());
+    String folderName = String.valueOf(plans.path().getFileName());
     this.planner = new Planner(name, folderName, folder::look, health, store, clock);
     this.files =
         new Step(

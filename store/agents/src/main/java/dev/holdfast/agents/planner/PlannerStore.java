@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.EndpointStatus;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 
 /// The operations of the store that a planner uses. Its threads call them at the same time. A
 /// failure of the store is a [dev.holdfast.client.HoldfastException].
@@ -30,10 +30,21 @@ public interface PlannerStore extends AutoCloseable {
   /// @throws NotAcceptedException if the store refuses plans of this kind at present
   Opened open(PlanOrigin origin, String reason);
 
-  /// Stages these contents and seals the plan.
+  /// Whether the format of the store had pools at the last call of [#inspect].
+  boolean storesPools();
+
+  /// The drains in force, confirmed by the leader.
+  ///
+  /// @throws NotAcceptedException if the store refuses to list them
+  List<Drain> drains();
+
+  /// Whether a drain may have begun or ended since the last call. It returns at once.
+  boolean haveDrainsChanged();
+
+  /// Stages these endpoints, which are in canonical order, and seals the plan.
   ///
   /// @throws NotAcceptedException if the store refuses them
-  void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason);
+  void seal(long generation, List<Command.Desired> endpoints, String reason);
 
   /// Deletes a plan, open or sealed.
   ///

@@ -8,17 +8,14 @@ import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +45,13 @@ final class Proposer {
     /// Whether a plan that has just got its generation is still to be made.
     boolean confirms(Kind kind, long generation, int names) throws InterruptedException;
 
-    void sealed(long generation, SortedMap<DomainName, RecordSets> contents, FilesInForce files);
+    void sealed(long generation, List<Command.Desired> endpoints, FilesInForce files);
+
+    /// The drains as they were last read.
+    DrainsInForce drains();
+
+    /// Reads the drains anew.
+    void readDrains();
   }
 
   private final PlannerStore store;
@@ -76,10 +79,17 @@ final class Proposer {
   /// @param revision see [PlannerStore#inspect]
   Map<DomainName, Verdict> compare(List<DomainName> owners, FilesInForce files, long revision) {
     Map<DomainName, EndpointStatus> stored = store.inspect(owners, revision);
-    Reconciler reconciler = new Reconciler(files, health.results(), known);
+    Reconciler reconciler =
+        new Reconciler(files, health.results(), listener.drains(), store.storesPools(), known);
     Map<DomainName, Verdict> verdicts = new LinkedHashMap<>();
     for (DomainName owner : owners) {
       EndpointStatus status = stored.get(owner);
+      if (status != null) {
+        known.held().see(status);
+        if (!known.former().at(owner).isEmpty() && reconciler.isPastFormerPools(status)) {
+          known.former().forget(owner, files.contents().pools());
+        }
+      }
       verdicts.put(owner, status == null ? forbidden(owner, files) : reconciler.decide(status));
     }
     return verdicts;
@@ -154,18 +164,27 @@ final class Proposer {
       giveUp(plan.generation(), "newer files or another planner's plan make it needless");
       return;
     }
-    // Health and store are read after the generation was drawn: what happens later has a greater
+    // Health, drains and store are read after the generation was drawn: what happens later has a
+    // greater
     // one.
-    if (owners.stream().anyMatch(files.contents().pools()::containsKey)) {
+    if (owners.stream().anyMatch(known.former().checked()::containsKey)) {
       health.exchange(true);
+      listener.readDrains();
     }
     collect(kind, owners, files, plan.revision(), proposed);
     if (proposed.isEmpty()) {
       giveUp(plan.generation(), "the store has what it would have said");
       return;
     }
-    SortedMap<DomainName, RecordSets> contents = new TreeMap<>();
-    proposed.forEach((owner, verdict) -> contents.put(owner, contents(verdict).orElseThrow()));
+    List<Command.Desired> contents =
+        proposed.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey())
+            .map(it ->
+                new Command.Desired(
+                    it.getKey(),
+                    proposal(it.getValue()).contents(),
+                    proposal(it.getValue()).pools()))
+            .toList();
     try {
       store.seal(plan.generation(), contents, reason);
     } catch (NotAcceptedException refusal) {
@@ -177,6 +196,14 @@ final class Proposer {
             owner,
             new Verdict(
                 new Action.Await(plan.generation(), true), verdict.drift(), verdict.warnings())));
+    if (kind == Kind.HEALTH) {
+      proposed.keySet().forEach(known.held()::sealedFailOver);
+    }
+    listener.postponed(
+        Kind.HEALTH,
+        proposed.keySet().stream()
+            .filter(owner -> proposal(proposed.get(owner)).hasFailOver())
+            .toList());
     listener.sealed(plan.generation(), contents, files);
   }
 
@@ -196,8 +223,10 @@ final class Proposer {
       for (var decided : compare(batch(owners, from), files, revision).entrySet()) {
         if (decided.getValue().proposes(kind)) {
           proposed.put(decided.getKey(), decided.getValue());
+          Action.Propose proposal = proposal(decided.getValue());
           bytes +=
-              PlanContents.octets(decided.getKey(), contents(decided.getValue()).orElseThrow());
+              PlanContents.octets(decided.getKey(), proposal.contents())
+                  + proposal.pools().octets();
         } else {
           listener.decided(decided.getKey(), decided.getValue());
         }
@@ -205,10 +234,8 @@ final class Proposer {
     }
   }
 
-  private static Optional<RecordSets> contents(Verdict verdict) {
-    return verdict.action() instanceof Action.Propose proposal
-        ? Optional.of(proposal.contents())
-        : Optional.empty();
+  private static Action.Propose proposal(Verdict verdict) {
+    return (Action.Propose) verdict.action();
   }
 
   private void giveUp(long generation, String reason) {

@@ -1,10 +1,13 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.health.HealthResults;
+import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.agents.planfile.AliasTargets;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.agents.planner.Verdict.Kind;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.EndpointStatus;
@@ -13,14 +16,22 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The planner's decision, as a pure function of the files, the health results and the store. Its
-/// model is `ToPropose`, `ToWithdraw` and `Drift` in `spec/tla/Reconcile.tla`.
-record Reconciler(FilesInForce files, HealthResults health, Known known) {
+/// The planner's decision, as a pure function of the files, the health results, the drains and the
+/// store. Its model is `ToPropose`, `ToWithdraw` and `Drift` in `spec/tla/Reconcile.tla`.
+///
+/// @param storesPools whether the format of the store has pools
+record Reconciler(
+    FilesInForce files,
+    HealthResults health,
+    DrainsInForce drains,
+    boolean storesPools,
+    Known known) {
 
   /// What the planner knows beside files, health and store. Losing it in a restart loses no change
   /// of the files and no fail-over.
@@ -32,23 +43,41 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
   /// @param irrevocable plans that the store does not let it abandon
   /// @param undone by name, what was live before one of its plans undid a change of record sets
   ///   that the files leave alone
+  /// @param held the plans that guards hold back
+  /// @param former the pools of earlier files that the store still has
   record Known(
       String planner,
       Set<Long> earlierDigests,
       Map<DomainName, Long> entered,
       Set<Long> irrevocable,
-      Map<DomainName, RecordSets> undone) {}
+      Map<DomainName, RecordSets> undone,
+      HeldPlans held,
+      FormerPools former) {}
 
   Verdict decide(EndpointStatus name) {
     if (!files.has(name.owner())) {
       return name.waiting().map(plan -> notInFiles(name, plan)).orElse(Verdict.AS_WANTED);
     }
-    if (name.isApex() && files.delegations().contains(name.owner())) {
-      return Verdict.of(new Action.SeparateZones());
+    Optional<DomainName> inner = name.zone().filter(apex -> files.reachesInto(apex, name.owner()));
+    if (inner.isPresent()) {
+      return Verdict.of(new Action.SeparateZones(inner.get()));
     }
-    Wish wish = new Wish(name.owner(), files.contents(), health, present(name));
+    if (new AliasTargets(files.contents()).isLoop(name.owner())) {
+      return Verdict.leave(Cause.FILE_ERROR, "Its ALIAS leads back to the name itself");
+    }
+    Wish wish =
+        new Wish(
+            name.owner(),
+            files.contents(),
+            health,
+            drains.at(name.owner(), name.zone()),
+            present(name));
     try {
-      return inFiles(name, wish).with(wish.warnings());
+      Verdict verdict = besideHeldPlan(name, wish, inFiles(name, wish)).with(wish.warnings());
+      return wish.lookupProblem()
+          .filter(_ -> verdict.drift().isEmpty())
+          .map(problem -> verdict.because(Cause.LOOKUP_FAILED, problem))
+          .orElse(verdict);
     } catch (InvalidRecordException clash) {
       return Verdict.leave(
           Cause.FILE_ERROR,
@@ -71,7 +100,7 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
     }
     return Verdict.of(
         known.irrevocable().contains(plan.generation())
-            ? new Action.Propose(Kind.FILES, name.live())
+            ? new Action.Propose(Kind.FILES, name.live(), name.pools(), false)
             : new Action.Withdraw(plan.generation()));
   }
 
@@ -80,31 +109,69 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
         || known.earlierDigests().contains(origin.files().digest());
   }
 
+  /// While a guard holds back the change of its files, a name still fails over, and gets no plan
+  /// apart from the other names of that change.
+  private Verdict besideHeldPlan(EndpointStatus name, Wish wish, Verdict verdict) {
+    Optional<Long> held = known.held().at(name.owner());
+    if (verdict.proposes(Kind.HEALTH)
+        || held.isEmpty() && name.waiting().filter(Waiting::isHeld).isEmpty()) {
+      return verdict;
+    }
+    Optional<RecordSets> failOver = withinStoredPools(name, wish);
+    Optional<RecordSets> sealed =
+        name.waiting().filter(Reconciler::isFailOver).map(Waiting::contents);
+    if (failOver.isPresent() && !failOver.equals(sealed)) {
+      return propose(name, wish, Kind.HEALTH, failOver.get());
+    }
+    return held.isPresent() && verdict.proposes(Kind.FILES)
+        ? Verdict.of(new Action.Replace(held.get()))
+        : verdict;
+  }
+
+  private Optional<RecordSets> withinStoredPools(EndpointStatus name, Wish wish) {
+    return wish.withinStoredPools(name, known.former().at(name.owner()));
+  }
+
+  /// Whether the backends of a name's earlier files no longer need checks.
+  boolean isPastFormerPools(EndpointStatus name) {
+    List<PooledRecordSet> present = files.contents().pools().getOrDefault(name.owner(), List.of());
+    return !files.has(name.owner())
+        || name.pools().isEmpty()
+        || name.pools().equals(PooledRecordSet.stored(present));
+  }
+
+  static boolean isFailOver(Waiting plan) {
+    return plan.origin().source() == PlanOrigin.Source.HEALTH;
+  }
+
   private Verdict inFiles(EndpointStatus name, Wish wish) {
-    RecordSets wanted = wish.beside(known.undone().getOrDefault(name.owner(), name.live()));
+    RecordSets wanted = wish.wanted(known.undone().getOrDefault(name.owner(), name.live()));
     Optional<Provenance.ByHand> edit = handEdit(name);
     if (edit.isPresent() && !isSame(name, wanted, name.live())) {
       if (wish.uncheckedCount() > 0) {
         return unchecked(wish);
       }
       if (isUnchangedSince(name, edit.get(), wish)) {
-        return besideHandEdit(name, edit.get(), wanted);
+        return besideHandEdit(name, wish, edit.get(), wanted);
       }
     }
     // The files have taken over a change by hand. A plan of equal contents lets the store note
     // that;
     // otherwise a return of the files to their earlier entry would look like no change at all.
     boolean endsEdit = edit.isPresent() && !isUnchangedSince(name, edit.get(), wish);
-    RecordSets allowed = wish.withinGuards(wanted, name.live(), name.removable());
+    boolean isFailOver = isFailOver(name, wish, wanted);
+    RecordSets allowed = wish.withinGuards(wanted, name, isFailOver && isVerifiable(name, wish));
+    boolean hasPools = pools(wish).equals(name.waiting().map(Waiting::pools).orElse(name.pools()));
     Verdict verdict =
-        isSame(name, allowed, present(name)) && !(endsEdit && name.waiting().isEmpty())
+        isSame(name, allowed, present(name)) && hasPools && !(endsEdit && name.waiting().isEmpty())
             ? nothingToPropose(name)
-            : change(name, wish, allowed);
+            : change(name, wish, allowed, isFailOver);
     return allowed.equals(wanted) || verdict.drift().isPresent()
         ? verdict
         : verdict.because(
             Cause.REMOVAL_LIMITED,
-            "It keeps unhealthy addresses, because its guards allow no more removals for the time being");
+            "It keeps %s, because its guards allow no more removals for the time being"
+                .formatted(wish.surplus(wanted, allowed)));
   }
 
   /// The change by hand at this name, unless a planner has seen a later change of files or health.
@@ -125,15 +192,16 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
   }
 
   /// The record sets that were changed by hand stay, and the others become as the files say.
-  private Verdict besideHandEdit(EndpointStatus name, Provenance.ByHand edit, RecordSets wanted) {
+  private Verdict besideHandEdit(
+      EndpointStatus name, Wish wish, Provenance.ByHand edit, RecordSets wanted) {
     Optional<RecordSets> merged = edit.merged(name.live());
     if (merged.isEmpty()) {
-      return propose(name, Kind.FILES, wanted);
+      return propose(name, wish, Kind.FILES, wanted);
     }
     Verdict verdict =
         isSame(name, merged.get(), present(name))
             ? nothingToPropose(name)
-            : propose(name, Kind.BESIDE_HAND_EDIT, merged.get());
+            : propose(name, wish, Kind.BESIDE_HAND_EDIT, merged.get());
     String types =
         edit.types().stream()
             .filter(type -> !wanted.find(type).equals(merged.get().find(type)))
@@ -144,24 +212,49 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
         : verdict.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
   }
 
-  private Verdict change(EndpointStatus name, Wish wish, RecordSets contents) {
-    boolean isFailOver = name.generation() > 0 && wish.isFailOver(name.live(), contents);
+  private Pools pools(Wish wish) {
+    return storesPools ? wish.pools() : Pools.NONE;
+  }
+
+  /// Whether the change only moves the name among the values of its pools.
+  private static boolean isFailOver(EndpointStatus name, Wish wish, RecordSets contents) {
+    return name.generation() > 0
+        && wish.isFailOver(plannable(name, name.live()), plannable(name, contents));
+  }
+
+  /// Whether the store has the pools of the files, so that it can verify a fail-over among them.
+  private boolean isVerifiable(EndpointStatus name, Wish wish) {
+    return storesPools && wish.pools().equals(name.pools());
+  }
+
+  private Verdict change(EndpointStatus name, Wish wish, RecordSets contents, boolean isFailOver) {
     if (wish.uncheckedCount() > 0
         && !(isFailOver && wish.isSafeWhileUnchecked(present(name), contents))) {
       return unchecked(wish);
     }
     // A new name is no fail-over, but one whose pool has failed closed and comes back is.
     boolean isNew = name.live().isEmpty() && !(name.provenance() instanceof Provenance.Planned);
-    return propose(name, isFailOver && !isNew ? Kind.HEALTH : Kind.FILES, contents);
+    // A plan that only undoes a held change of the files must not count as a fail-over, or the rest
+    // of that change would stay held.
+    boolean undoesHeld =
+        isSame(name, contents, name.live()) && known.held().at(name.owner()).isPresent();
+    boolean isOfHealth =
+        isFailOver && !isNew && !undoesHeld && (!storesPools || isVerifiable(name, wish));
+    return propose(name, wish, isOfHealth ? Kind.HEALTH : Kind.FILES, contents);
   }
 
-  private Verdict propose(EndpointStatus name, Kind kind, RecordSets contents) {
+  private Verdict propose(EndpointStatus name, Wish wish, Kind kind, RecordSets contents) {
     boolean hasNewer =
         files.isOlderThan(name.provenance().files())
             || name.waiting().filter(plan -> files.isOlderThan(plan.origin().files())).isPresent();
-    return hasNewer
-        ? Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files")
-        : Verdict.of(new Action.Propose(kind, contents));
+    if (hasNewer) {
+      return Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files");
+    }
+    return Verdict.of(
+        kind == Kind.HEALTH
+            ? new Action.Propose(kind, contents, Pools.NONE, false)
+            : new Action.Propose(
+                kind, contents, pools(wish), withinStoredPools(name, wish).isPresent()));
   }
 
   private Verdict nothingToPropose(EndpointStatus name) {
@@ -185,10 +278,14 @@ record Reconciler(FilesInForce files, HealthResults health, Known known) {
 
   /// Whether the contents are equal apart from record sets that no plan can change here.
   private static boolean isSame(EndpointStatus name, RecordSets one, RecordSets other) {
+    return plannable(name, one).equals(plannable(name, other));
+  }
+
+  private static RecordSets plannable(EndpointStatus name, RecordSets contents) {
+    RecordSets rest = contents;
     for (RecordType type : name.ownedByNodes()) {
-      one = one.without(type);
-      other = other.without(type);
+      rest = rest.without(type);
     }
-    return one.equals(other);
+    return rest;
   }
 }

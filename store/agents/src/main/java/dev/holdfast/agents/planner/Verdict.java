@@ -1,6 +1,8 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.drift.Drift;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +25,21 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
     /// @param isOwn whether this planner has made it
     record Await(long generation, boolean isOwn) implements Action {}
 
-    record Propose(Kind kind, RecordSets contents) implements Action {}
+    /// @param pools for the store to keep; none in a fail-over
+    /// @param hasFailOver whether a plan of the files has a fail-over in it, which needs a plan of
+    ///   its own if a guard holds this one back
+    record Propose(Kind kind, RecordSets contents, Pools pools, boolean hasFailOver)
+        implements Action {}
+
+    /// The name needs a new plan, together with all other names of this plan, which a guard holds.
+    record Replace(long generation) implements Action {}
 
     /// The name has left the files, and this plan would still change it.
     record Withdraw(long generation) implements Action {}
 
-    /// The files have a delegation here, and a zone was created at it after they were taken in.
-    record SeparateZones() implements Action {}
+    /// The name is in the file of an outer zone, and the store has a zone at `apex` that answers
+    /// for it.
+    record SeparateZones(DomainName apex) implements Action {}
   }
 
   /// Names of different kinds go into different plans.

@@ -1,12 +1,16 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.agents.health.HealthCheck;
+import dev.holdfast.agents.health.HealthCheck.Target.Lookup;
 import dev.holdfast.agents.health.HealthResults;
 import dev.holdfast.agents.health.Pool;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.health.PooledRecordSet.Change;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.protocol.EndpointStatus;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -14,20 +18,27 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What the files and the health checks ask for at one name.
+/// What the files, the health checks and the drains ask for at one name.
 final class Wish {
 
   private final RecordSets stated;
   private final Collection<RecordType> kept;
   private final List<PooledRecordSet> pooled;
+  private final Optional<AliasRecord> alias;
+  private final List<Lookup> lookups;
+  private final HealthResults health;
+  private final Predicate<Rdata> isDrained;
+  private final RecordSets present;
   private final List<Change> choices = new ArrayList<>(0);
   private final List<String> warnings = new ArrayList<>(0);
 
@@ -38,15 +49,64 @@ final class Wish {
 
   /// @param present what the name has or is about to get. A backend that has not been checked yet
   ///   counts as up if its address is in there, and as down otherwise
-  Wish(DomainName owner, PlannedContents files, HealthResults health, RecordSets present) {
-    this.stated = files.endpoints().get(owner);
-    this.kept =
-        Optional.<Collection<RecordType>>ofNullable(files.kept().get(owner)).orElse(List.of());
-    this.pooled = files.pools().getOrDefault(owner, List.of());
-    pooled.forEach(set -> choose(set, health, addresses(present)));
+  Wish(
+      DomainName owner,
+      PlannedContents files,
+      HealthResults health,
+      Predicate<Rdata> isDrained,
+      RecordSets present) {
+    this(
+        files.endpoints().get(owner),
+        Optional.<Collection<RecordType>>ofNullable(files.kept().get(owner)).orElse(List.of()),
+        files.pools().getOrDefault(owner, List.of()),
+        health,
+        isDrained,
+        present);
   }
 
-  private void choose(PooledRecordSet set, HealthResults health, Collection<Rdata> present) {
+  private Wish(
+      RecordSets stated,
+      Collection<RecordType> kept,
+      List<PooledRecordSet> dynamic,
+      HealthResults health,
+      Predicate<Rdata> isDrained,
+      RecordSets present) {
+    this.stated = stated;
+    this.kept = kept;
+    this.alias = AliasRecord.among(dynamic);
+    this.lookups = alias.map(it -> it.lookupsBeside(stated)).orElse(List.of());
+    this.pooled =
+        alias.isEmpty() ? dynamic : dynamic.stream().filter(set -> !AliasRecord.is(set)).toList();
+    this.health = health;
+    this.isDrained = isDrained;
+    this.present = present;
+    pooled.forEach(set -> choose(set, values(present)));
+  }
+
+  /// The pools that the store is to keep for the name.
+  Pools pools() {
+    return PooledRecordSet.stored(pooled);
+  }
+
+  /// What the same health and drains ask for within the pools that the store has, with all else as
+  /// it is live. Empty if the name has those values already, or its guards allow no step.
+  ///
+  /// @param former the pooled record sets that the name had in earlier files
+  Optional<RecordSets> withinStoredPools(EndpointStatus name, List<PooledRecordSet> former) {
+    if (name.pools().isEmpty()) {
+      return Optional.empty();
+    }
+    RecordSets live = name.live();
+    List<PooledRecordSet> known = Stream.concat(former.stream(), pooled.stream()).toList();
+    List<PooledRecordSet> sets = new StoredPools(name, known, health).sets();
+    // No record set is deleted: the policy that asks for it may be part of the change that is held.
+    List<RecordType> types = sets.stream().map(set -> set.lastResort().type()).toList();
+    Wish stored = new Wish(live, types, sets, health, isDrained, live);
+    RecordSets next = stored.withinGuards(stored.beside(live), name, true);
+    return values(next).equals(values(live)) ? Optional.empty() : Optional.of(next);
+  }
+
+  private void choose(PooledRecordSet set, Collection<Rdata> present) {
     Set<HealthCheck> down = new HashSet<>();
     Map<HealthCheck, Integer> weights = new HashMap<>();
     for (Pool pool : set.pools()) {
@@ -68,7 +128,7 @@ final class Wish {
       }
     }
     PooledRecordSet.Selection selection =
-        (weights.isEmpty() ? set : set.withWeights(weights)).select(down);
+        (weights.isEmpty() ? set : set.withWeights(weights)).select(down, isDrained);
     choices.add(selection.change());
     selection.warning().ifPresent(warnings::add);
   }
@@ -77,7 +137,18 @@ final class Wish {
   ///
   /// @param base has the record sets that the files leave as they are
   /// @throws dev.holdfast.record.InvalidRecordException if those cannot stand beside the others
+  RecordSets wanted(RecordSets base) {
+    // Only one planner may know the addresses of an ALIAS. The others must not undo its waiting
+    // plan.
+    return beside(base, present);
+  }
+
+  /// The same for a name that has `base`, and no waiting plan.
   RecordSets beside(RecordSets base) {
+    return beside(base, base);
+  }
+
+  private RecordSets beside(RecordSets base, RecordSets resolved) {
     RecordSets wanted = stated;
     for (int i = 0; i < pooled.size(); i++) {
       PooledRecordSet set = pooled.get(i);
@@ -85,9 +156,13 @@ final class Wish {
       wanted =
           switch (choices.get(i)) {
             case Change.Publish(RecordSet healthy) -> wanted.with(healthy);
-            case Change.Keep() -> wanted.with(base.find(type).orElseGet(set::whole));
+            case Change.Keep() -> wanted.with(set.kept(base.find(type), isDrained));
             case Change.Delete() -> wanted.without(type);
           };
+    }
+    if (alias.isPresent()) {
+      wanted =
+          alias.get().resolved(wanted, resolved, it -> health.addresses(AliasRecord.check(it)));
     }
     for (RecordType type : kept) {
       if (!wanted.has(type) && base.has(type)) {
@@ -99,7 +174,32 @@ final class Wish {
 
   /// How many backends have not been checked yet.
   int uncheckedCount() {
-    return unchecked.size();
+    int count = unchecked.size();
+    for (Lookup lookup : lookups) {
+      count += health.isKnown(AliasRecord.check(lookup)) ? 0 : 1;
+    }
+    return count;
+  }
+
+  /// Why the name does not follow the target of its ALIAS, if it does not.
+  Optional<String> lookupProblem() {
+    for (Lookup lookup : lookups) {
+      HealthCheck check = AliasRecord.check(lookup);
+      if (health.isDown(check) && health.weight(check).isEmpty()) {
+        return Optional.of(
+            "The %s fails, so the live addresses stay. 'holdfast health' shows the cause"
+                .formatted(check));
+      }
+    }
+    boolean hasNone =
+        !lookups.isEmpty()
+            && lookups.stream()
+                .map(lookup -> health.addresses(AliasRecord.check(lookup)))
+                .allMatch(Optional.of(List.<Rdata>of())::equals);
+    return hasNone
+        ? Optional.of(
+            "%s has no %s record".formatted(lookups.getFirst().name(), lookups.getFirst().type()))
+        : Optional.empty();
   }
 
   /// About pools that have too few healthy addresses; none while results are missing.
@@ -107,13 +207,19 @@ final class Wish {
     return unchecked.isEmpty() ? warnings : List.of();
   }
 
-  /// Whether this change is right whatever the missing results will be: it removes a dead address,
-  /// and adds none that has not been checked.
+  /// Whether this change is right whatever the missing results will be: it removes a dead or
+  /// drained address, and adds none that has not been checked.
   boolean isSafeWhileUnchecked(RecordSets before, RecordSets after) {
-    List<Rdata> was = addresses(before);
-    List<Rdata> is = addresses(after);
-    return was.stream().anyMatch(address -> dead.contains(address) && !is.contains(address))
+    List<Rdata> was = values(before);
+    List<Rdata> is = values(after);
+    return was.stream().anyMatch(address -> isUnwanted(address) && !is.contains(address))
         && is.stream().noneMatch(address -> unchecked.contains(address) && !was.contains(address));
+  }
+
+  private boolean isUnwanted(Rdata value) {
+    return dead.contains(value)
+        || pooled.stream()
+            .anyMatch(set -> set.hasAddress(it -> it.equals(value) && isDrained.test(it)));
   }
 
   /// Whether the change from `live` to `next` only moves the name among the addresses of its pools.
@@ -132,40 +238,85 @@ final class Wish {
   }
 
   private static boolean isChoiceOf(PooledRecordSet set, RecordSet live) {
-    Set<Rdata> possible = new HashSet<>(set.usable());
-    possible.addAll(set.lastResort().rdata());
-    return live.ttlSeconds() == set.lastResort().ttlSeconds() && possible.containsAll(live.rdata());
+    return live.ttlSeconds() == set.lastResort().ttlSeconds()
+        && values(set).containsAll(live.rdata());
   }
 
-  /// `wanted` with so many of the live addresses of its pools that it removes at most `removable`.
-  /// Otherwise a guard would refuse the whole change, and every dead address would stay.
-  RecordSets withinGuards(RecordSets wanted, RecordSets live, int removable) {
-    if (pooled.isEmpty()) {
+  /// All that the record set may publish.
+  private static Set<Rdata> values(PooledRecordSet set) {
+    Set<Rdata> possible = new HashSet<>(set.usable());
+    possible.addAll(set.lastResort().rdata());
+    return possible;
+  }
+
+  /// `wanted` with so many of the live addresses that the guards allow the change. Otherwise they
+  /// would refuse all of it, and every dead address would stay. Dead addresses are the first to go,
+  /// and drained ones the next.
+  ///
+  /// @param isFailOver whether the store will accept the change as a fail-over, in which giving up
+  ///   a spare is no removal
+  RecordSets withinGuards(RecordSets wanted, EndpointStatus name, boolean isFailOver) {
+    if (pooled.isEmpty() && alias.isEmpty() || wanted.has(RecordType.CNAME)) {
       return wanted;
     }
+    RecordSets live = name.live();
     ReachableAddresses before = ReachableAddresses.direct(live);
     ReachableAddresses after = ReachableAddresses.direct(wanted);
-    boolean replacesOnlyAddress = before.size() == 1 && after.size() > 0;
-    int tooMany = replacesOnlyAddress ? 0 : before.lost(after) - removable;
+    int lost = before.lost(after);
+    if (lost == 0 || before.size() == 1 && after.size() > 0) {
+      return wanted;
+    }
+    List<Rdata> spares = isFailOver ? name.pools().sparesGivenUp(live, wanted) : List.of();
+    List<Rdata> leaving =
+        before.addresses().stream()
+            .filter(address -> !after.addresses().contains(address))
+            .sorted(
+                Comparator.<Rdata, Boolean>comparing(dead::contains).thenComparing(isDrained::test))
+            .toList();
+    List<Rdata> counted = leaving.stream().filter(address -> !spares.contains(address)).toList();
+    Set<Rdata> back = new HashSet<>();
+    counted.stream()
+        .filter(this::mayStay)
+        .limit(Math.max(0, counted.size() - name.removable()))
+        .forEach(back::add);
+    int missing = Math.min(before.size(), name.leastAddresses()) - after.size() - back.size();
+    back.addAll(
+        leaving.stream()
+            .filter(address -> mayStay(address) && !back.contains(address))
+            .limit(Math.max(0, missing))
+            .toList());
     RecordSets allowed = wanted;
-    for (PooledRecordSet set : pooled) {
-      RecordType type = set.lastResort().type();
-      if (tooMany > 0 && live.has(type)) {
-        RecordSet was = live.find(type).orElseThrow();
-        List<Rdata> present = wanted.find(type).map(RecordSet::rdata).orElse(List.of());
-        Set<Rdata> members = set.usable();
-        List<Rdata> back =
-            was.rdata().stream()
-                .filter(address -> members.contains(address) && !present.contains(address))
-                .limit(tooMany)
-                .toList();
-        if (!back.isEmpty()) {
-          allowed = allowed.with(joined(wanted.find(type).orElse(was), present, was, back));
-          tooMany -= back.size();
-        }
+    for (RecordSet was : live) {
+      List<Rdata> own = was.rdata().stream().filter(back::contains).toList();
+      if (was.type().isAddress() && !own.isEmpty()) {
+        List<Rdata> present = wanted.find(was.type()).map(RecordSet::rdata).orElse(List.of());
+        allowed = allowed.with(joined(wanted.find(was.type()).orElse(was), present, was, own));
       }
     }
     return allowed;
+  }
+
+  /// An address that an edit of the files removes is not taken out in steps, because the guards are
+  /// there to stop a wrong edit.
+  private boolean mayStay(Rdata address) {
+    return pooled.stream().anyMatch(set -> values(set).contains(address))
+        || lookups.stream().anyMatch(lookup -> lookup.type().equals(family(address)));
+  }
+
+  private static RecordType family(Rdata address) {
+    return address.length() == Integer.BYTES ? RecordType.A : RecordType.AAAA;
+  }
+
+  /// What `allowed` has beyond `wanted`, in words.
+  String surplus(RecordSets wanted, RecordSets allowed) {
+    List<Rdata> asked = values(wanted);
+    List<Rdata> more = values(allowed).stream().filter(value -> !asked.contains(value)).toList();
+    if (more.stream().anyMatch(dead::contains)) {
+      return "unhealthy addresses";
+    }
+    return more.stream().anyMatch(this::isUnwanted)
+        ? "drained addresses"
+        : "healthy addresses that it no longer needs";
   }
 
   private static RecordSet joined(
@@ -184,7 +335,11 @@ final class Wish {
     return set.isWeighted() ? set.weights().get(set.rdata().indexOf(address)) : 1;
   }
 
-  private static List<Rdata> addresses(RecordSets contents) {
-    return ReachableAddresses.direct(contents).addresses();
+  /// The addresses in `contents`, or the target of their CNAME.
+  private static List<Rdata> values(RecordSets contents) {
+    return contents
+        .find(RecordType.CNAME)
+        .map(RecordSet::rdata)
+        .orElseGet(() -> ReachableAddresses.direct(contents).addresses());
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.agents.enactor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Duration;
 import dev.holdfast.agents.live.LiveCluster;
@@ -25,6 +26,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Automatic repair on three real nodes: from any state, the next pass enacts the newest sealed
 /// plan of each endpoint, without manual steps.
@@ -254,15 +257,34 @@ class RepairTest {
   }
 
   @Test
-  void splitsAPlanIntoChangesThatTheGuardAllows() throws Exception {
-    long plan = sealATooLargePlan();
+  void slicesOfOneNameDoNotGetAPlanPastTheGuard() throws Exception {
+    sealATooLargePlan();
 
-    new EnactorPass(new StoredPlans(client), EnactorOptions.DEFAULT.withSplit(true), StepHook.FREE)
+    new EnactorPass(new StoredPlans(client), EnactorOptions.DEFAULT.withSliceSize(1), StepHook.FREE)
         .run(walked);
 
-    assertLive("a", plan, "192.0.2.2");
-    assertLive("b", plan, "192.0.2.2");
-    assertLive("c", plan, "192.0.2.2");
+    assertThat(List.of(zone.addresses("a"), zone.addresses("b"), zone.addresses("c")))
+        .containsOnly(List.of("192.0.2.1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPlanOverTheBudgetGoesLiveOnceTheWindowHasPassed(boolean atomic) throws Exception {
+    zone.enact(zone.seal(Map.of("a", List.of("192.0.2.1"), "b", List.of("192.0.2.1"))));
+    setGuards(
+        GuardSettings.newBuilder()
+            .setMaxEndpointsChangedPercent(10)
+            .setMaxEndpointsChangedWindow(Duration.newBuilder().setSeconds(2)));
+    zone.enact(zone.seal(Map.of("a", List.of("192.0.2.2"))));
+    long plan = zone.seal(Map.of("b", List.of("192.0.2.2")));
+    EnactorPass pass =
+        new EnactorPass(
+            new StoredPlans(client), EnactorOptions.DEFAULT.withAtomic(atomic), StepHook.FREE);
+
+    await()
+        .atMost(java.time.Duration.ofMinutes(1))
+        .pollInSameThread()
+        .until(() -> pass.run(0) == plan && zone.generation("b") == plan);
   }
 
   @Test

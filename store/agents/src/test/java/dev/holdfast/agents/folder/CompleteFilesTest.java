@@ -2,6 +2,7 @@ package dev.holdfast.agents.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.agents.planfile.PlanSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -130,7 +131,7 @@ class CompleteFilesTest extends FolderFixture {
   @Timeout(120)
   void awaitChangeReturnsForAnEventAndForAFileThatHasSettled() throws Exception {
     watched.close();
-    watched = new WatchedFolder(folder, Duration.ofMillis(300));
+    watched = new WatchedFolder(PlanSource.of(folder), Duration.ofMillis(300));
     lookUntil(WWW, 9);
     write(FILE, entry("www", 1));
     do {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.io.IOException;
@@ -70,6 +71,10 @@ abstract class FolderFixture {
   }
 
   void start(Path place, Duration settle, Optional<WatchService> events) {
+    start(PlanSource.of(place), settle, events);
+  }
+
+  void start(PlanSource place, Duration settle, Optional<WatchService> events) {
     if (watched != null) {
       watched.close();
     }
@@ -126,7 +131,7 @@ abstract class FolderFixture {
     return read
         .contents()
         .endpoints()
-        .getOrDefault(DomainName.of(name), RecordSets.NONE)
+        .getOrDefault(DomainName.ofEndpoint(name), RecordSets.NONE)
         .asList()
         .stream()
         .flatMap(set -> set.rdata().stream())

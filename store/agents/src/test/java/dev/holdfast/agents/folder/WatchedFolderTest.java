@@ -72,7 +72,11 @@ class WatchedFolderTest extends FolderFixture {
     write("us.example.yaml", BAD);
     start();
     assertThat(names(look()))
-        .containsExactly("eu.example.@example.", "ns.eu.example.@example.", "www.example.");
+        .containsExactly(
+            "eu.example.@example.",
+            "ns.eu.example.@example.",
+            "a.us.example.@example.",
+            "www.example.");
     write("eu.example.yaml", "'': {type: NS, value: ns.eu.example.}\n" + entry("ns", 54));
     write("us.example.yaml", entry("b", 1));
     assertThat(look().contents().endpoints()).isEqualTo(PlanFolder.read(folder).endpoints());
@@ -142,7 +146,7 @@ class WatchedFolderTest extends FolderFixture {
     assertThat(zone(read, "example.")).isEqualTo(GOOD);
     assertThat(zone(read, "eu.example.").problem().orElseThrow())
         .contains("eu.example.yaml: www.eu.example. is also in " + folder.resolve("example.yaml"));
-    assertThat(addresses(read, "www.eu.example.")).containsExactly(3);
+    assertThat(addresses(read, "www.eu.example.@example.")).containsExactly(3);
     assertThat(addresses(read, "api.eu.example.")).containsExactly(1);
 
     write("example.yaml", "");
@@ -280,8 +284,11 @@ class WatchedFolderTest extends FolderFixture {
     start(folder.resolve("us.example."), Duration.ZERO, FileEvents.ofSystem());
     assertThat(names(look())).containsExactly("www.us.example.");
     write("us.example./api.yaml", entry("api", 1));
+    write("us.example./.draft.yaml", entry("draft", 1));
+    write("us.example./old.yml", entry("old", 1));
     Files.createSymbolicLink(folder.resolve("us.example./.#api.yaml"), Path.of("ada@host"));
     assertThat(names(look())).containsExactly("api.us.example.", "www.us.example.");
+    assertThat(logged("old.yml: the file is ignored")).hasSize(1);
 
     start(write("notes", ""), Duration.ZERO, FileEvents.ofSystem());
     assertThat(look().problem().orElseThrow()).contains("a plan file is named after its zone");

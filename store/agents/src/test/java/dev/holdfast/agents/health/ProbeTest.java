@@ -74,6 +74,24 @@ class ProbeTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {200, 503})
+  void judgesTheFinalResponseAfterInterimOnes(int status) throws Exception {
+    String responses =
+        "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a.css>\r\n\r\n"
+            + "HTTP/1.1 %d Final\r\n\r\n".formatted(status);
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      Thread thread = Thread.ofVirtual().start(() -> answer(server, responses));
+      var run = assertThatCode(() -> probe.run(check(Protocol.HTTP, server.getLocalPort(), "a")));
+      if (status == 200) {
+        run.doesNotThrowAnyException();
+      } else {
+        run.hasMessage("status 503 Final");
+      }
+      thread.join();
+    }
+  }
+
   private static void answer(ServerSocket server, String text) {
     try (var client = server.accept()) {
       client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +90,32 @@ class BindRulesTest {
         .contains("mail_1.example. is not a host name");
     assertThat(result.refused().get(DomainName.of("many.example.")))
         .contains("101 A records", "max-records-per-type");
+  }
+
+  /// The chain and the other names need several messages.
+  @Test
+  void mxRecordsAreWrittenAfterTheAddressesOfTheirHosts() {
+    target.write(Samples.ZONE, List.of(ADOPTION));
+    List<TargetChange> changes = new ArrayList<>();
+    changes.add(write("lost.example.", set("MX", "10 nowhere.example.")));
+    for (int i = 0; i < 300; i++) {
+      changes.add(write("d%d.example.".formatted(i), set("MX", "10 h%d.example.".formatted(i))));
+      changes.add(write("h%d.example.".formatted(i), addresses(1)));
+    }
+    for (int i = 0; i < 4; i++) {
+      RecordSets next = set("MX", "10 %s.example.".formatted(i == 3 ? "h0" : "chain" + (i + 1)));
+      changes.add(
+          write(
+              "chain%d.example.".formatted(i),
+              RecordSets.of(addresses(1).asList().getFirst(), next.asList().getFirst())));
+    }
+
+    Target.Result result = target.write(Samples.ZONE, changes);
+
+    assertThat(result.refused()).containsOnlyKeys(DomainName.of("lost.example."));
+    assertThat(result.refused().get(DomainName.of("lost.example.")))
+        .contains("has an address and no CNAME: check nowhere.example.");
+    assertThat(result.written()).hasSize(changes.size() - 1);
   }
 
   @Test

@@ -50,6 +50,15 @@ class DifferenceTest {
   }
 
   @Test
+  void leavesOutADeletedNameThatTheStoreHasForgotten() {
+    TargetZone deleted = Samples.zone(Map.of(Samples.API, new Endpoint(18, RecordSets.NONE)));
+
+    assertThat(kinds(deleted, Samples.zone(Map.of()))).isEmpty();
+    assertThat(kinds(Samples.api(18, "192.0.2.1"), Samples.zone(Map.of())))
+        .containsExactly(Kind.AHEAD);
+  }
+
+  @Test
   void emptiesAnEndpointThatTheStoreRetired() {
     TargetZone retired = Samples.zone(Map.of(Samples.API, new Endpoint(18, RecordSets.NONE)));
 

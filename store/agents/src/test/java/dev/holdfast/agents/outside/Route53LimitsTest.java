@@ -127,6 +127,9 @@ class Route53LimitsTest {
     int requests = server.requests() - before;
     assertThat(result.written()).hasSize(10_000);
     assertThat(requests).isLessThanOrEqualTo(25);
-    assertThat(clock.passed().minus(start)).isLessThanOrEqualTo(Duration.ofMillis(requests * 200L));
+    // 20 000 changes and those of the markers, at 100 a second on the simulated clock.
+    assertThat(clock.passed().minus(start))
+        .isBetween(Duration.ofSeconds(185), Duration.ofSeconds(225));
+    assertThat(server.throttled()).isZero();
   }
 }

@@ -120,7 +120,33 @@ class Route53TargetTest {
     assertThat(result.written()).hasSize(1);
     assertThat(server.requests() - before).isEqualTo(5);
     assertThat(clock.passed().minus(start))
-        .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(25));
+        .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(25));
+  }
+
+  private static List<TargetChange> create(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> DomainName.of("e%d.example.".formatted(i)))
+        .map(name -> Samples.write(name, 0, 5, Samples.address("192.0.2.1")))
+        .toList();
+  }
+
+  @Test
+  void staysWithinTheAccountsChangesAndRequestsPerSecond() {
+    assertThat(target.write(Samples.ZONE, create(1_800)).written()).hasSize(1_800);
+    for (int i = 0; i < 4; i++) {
+      target.read(Samples.ZONE);
+    }
+
+    assertThat(server.requests()).isGreaterThan(60);
+    assertThat(server.throttled()).isZero();
+  }
+
+  @Test
+  void waitsLongerWhenAnotherProgramHasUsedUpTheChanges() {
+    server.exhaustChanges();
+
+    assertThat(target.write(Samples.ZONE, create(300)).written()).hasSize(300);
+    assertThat(server.throttled()).isEqualTo(1);
   }
 
   @Test

@@ -42,6 +42,7 @@ final class Samples {
 
   static Route53Target route53(
       HostedZoneServer server, Map<DomainName, String> ids, RequestRate.Clock clock) {
+    server.useClock(clock::nanos);
     return new Route53Target(
         "edge-1",
         Route53Connection.open(

@@ -1,23 +1,24 @@
 package dev.holdfast.agents.outside;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// A clock on which waiting takes no time.
 final class SimulatedClock implements RequestRate.Clock {
 
-  private long nanos;
+  private final AtomicLong nanos = new AtomicLong();
 
   @Override
   public long nanos() {
-    return nanos;
+    return nanos.get();
   }
 
   @Override
   public void sleep(Duration time) {
-    nanos += time.toNanos();
+    nanos.addAndGet(time.toNanos());
   }
 
   Duration passed() {
-    return Duration.ofNanos(nanos);
+    return Duration.ofNanos(nanos());
   }
 }

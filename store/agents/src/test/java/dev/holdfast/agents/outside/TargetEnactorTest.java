@@ -27,6 +27,7 @@ import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
+import dev.holdfast.v1.SetHistoryLimitRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,6 +125,33 @@ class TargetEnactorTest {
                 .build())
         .getOverride()
         .getId();
+  }
+
+  private void putMx(String owner, String host) {
+    client
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(
+                    dev.holdfast.v1.RecordSet.newBuilder()
+                        .setName(owner)
+                        .setType("MX")
+                        .setTtlSeconds(60)
+                        .addValues("10 " + host))
+                .build());
+  }
+
+  @Test
+  void adoptsAZoneWhoseMailServersAreInTheZone() {
+    enact("mx1", "192.0.2.25");
+    enact("mx2", "192.0.2.26");
+    putMx(live.name(), live.endpoint("mx1"));
+    putMx(live.endpoint("mx1"), live.endpoint("mx2"));
+
+    TargetPass.Summary summary = new Adoption(client, target, zone).adopt();
+
+    assertThat(summary).isEqualTo(new TargetPass.Summary(3, List.of()));
+    assertThat(target.read(zone).at(zone).text()).contains("MX 10 " + live.endpoint("mx1"));
   }
 
   @Test
@@ -271,6 +299,23 @@ class TargetEnactorTest {
         .contains("change of api.", "max-removal", "1 of 1");
     assertThat(changed).hasSize(2).allMatch(notice -> notice.contains("max-endpoints-changed"));
     assertThat(held("api")).isEqualTo(new Endpoint(0, Samples.address("192.0.2.99")));
+  }
+
+  @Test
+  void guardsPassALargeChangeOfTheStoreInAZoneWithoutHistory() {
+    client
+        .zones()
+        .setHistoryLimit(
+            SetHistoryLimitRequest.newBuilder().setZone(live.name()).setContents(0).build());
+    live.enact(live.seal(Map.of("a", List.of("192.0.2.1"), "b", List.of("192.0.2.1"))));
+    new Adoption(client, target, zone).adopt();
+    TargetPass enactor = new TargetPass(client, target, zone, true);
+    enactor.run();
+
+    live.enact(live.sealFailOver(Map.of("a", List.of("192.0.2.2"), "b", List.of("192.0.2.2"))));
+    guard(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(10));
+
+    assertThat(enactor.run()).isEqualTo(new TargetPass.Summary(2, List.of()));
   }
 
   @Test

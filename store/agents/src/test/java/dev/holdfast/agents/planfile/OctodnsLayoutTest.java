@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +33,7 @@ class OctodnsLayoutTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{type: A, value: 192.0.2.1, octodns: {lenient: true}} | 'lenient' has no effect here",
+        "{type: A, value: 192.0.2.1, octodns: {ns1: {pulsar: 1}}} | 'ns1' has no effect here",
         "{type: A, value: 192.0.2.1, octodns: {healthcheck: {protocol: TCP}}} | 'healthcheck' has no effect here",
         "{type: A, value: 192.0.2.1, octodns: {cloudflare: {proxied: true}}} | the answer is the value in the file",
         "{type: A, value: 192.0.2.1, octodns: {excluded: [route53]}} | the record is answered here",
@@ -51,7 +56,7 @@ class OctodnsLayoutTest {
 
   @Test
   void reportsEqualRemarksOnce() throws IOException {
-    String record = "{type: A, value: 192.0.2.1, octodns: {lenient: true}}";
+    String record = "{type: A, value: 192.0.2.1, octodns: {ns1: {pulsar: 1}}}";
     assertThat(read("a: %s\nb: %s\nc: %s".formatted(record, record, record)).remarks())
         .singleElement()
         .satisfies(
@@ -128,6 +133,57 @@ class OctodnsLayoutTest {
   }
 
   @Test
+  void leavesOutHiddenAndYmlFilesOfASplitZone() throws IOException {
+    Path zone = Files.createDirectory(folder.resolve("eu.example."));
+    Files.writeString(zone.resolve(".yaml"), "'': {type: A, value: 192.0.2.1}");
+    Files.writeString(zone.resolve(".draft.yaml"), "draft: {type: A, value: 192.0.2.1}");
+    Files.writeString(zone.resolve("old.yml"), "old: {type: A, value: 192.0.2.1}");
+
+    PlannedContents contents = PlanFolder.read(folder);
+
+    assertThat(contents.endpoints()).containsOnlyKeys(TOP);
+    assertThat(contents.remarks()).hasSize(2).allMatch(it -> it.reason().contains("is ignored"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"^\\+49(.*)$!\\1234, ^\\+49(.*)$!\\1234", "^\\\\+49(.*)$!\\\\1, ^\\+49(.*)$!\\1"})
+  void theExpressionOfANaptrKeepsItsBackslashes(String written, String meant) throws IOException {
+    String naptr =
+        "www: {type: NAPTR, value: {order: 1, preference: 1, flags: U, service: E2U+sip, regexp: '!%s!', replacement: .}}";
+
+    RecordSet set = read(naptr.formatted(written)).endpoints().get(WWW).asList().getFirst();
+
+    assertThat(set.rdata().getFirst().toBytes())
+        .asString(StandardCharsets.US_ASCII)
+        .contains("!" + meant + "!");
+  }
+
+  @Test
+  void anAnchorMayBeUsedManyTimes() throws IOException {
+    String uses =
+        IntStream.range(0, 60).mapToObj("site%d: *web\n"::formatted).collect(Collectors.joining());
+
+    assertThat(read("web: &web {type: A, value: 192.0.2.1}\n" + uses).endpoints()).hasSize(61);
+  }
+
+  @Test
+  void limitsTheTextThatAliasesRepeat() {
+    String yaml = "a: &a %s\nb: [%s]".formatted("x".repeat(70_000), "*a,".repeat(1000));
+
+    assertThatThrownBy(() -> read(yaml)).hasMessageContaining("aliases expand the file");
+  }
+
+  @Test
+  void readsADumpEntryByEntry() throws Exception {
+    String dump = "---\n? ''\n: - type: TXT\n    value: x\nwww:\n  type: A\n  value: 192.0.2.1\n";
+    YamlEntryReader reader = new YamlEntryReader("dump", TOP, PlanSource.of(folder).options());
+
+    assertThat(YamlEntries.read(new StringReader(dump), reader, YamlEntries.NONE).all())
+        .extracting(PlannedEntry::owner)
+        .containsExactly(TOP, WWW);
+  }
+
+  @Test
   void refusesRecordSetThatTwoFilesOfAZoneHave() throws IOException {
     Path zone = Files.createDirectory(folder.resolve("eu.example."));
     Files.writeString(zone.resolve("a.yaml"), "www: {type: A, value: 192.0.2.1}");
@@ -171,9 +227,9 @@ class OctodnsLayoutTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{type: ALIAS, value: lb.example.}            | ALIAS is not supported; write the addresses",
+        "{type: ANAME, value: lb.example.}            | ANAME is not supported; write ALIAS",
         "{type: URLFWD, value: {path: /}}             | URLFWD, a web redirect by a DNS provider, is not supported",
-        "{type: Route53Provider/ALIAS, value: x}      | a record type of one DNS provider",
+        "{type: Ns1Provider/REDIRECT, value: x}            | a record type of one DNS provider",
         "{type: CNAME, value: lb.example.}            | so it cannot have a CNAME",
         "{type: A, value: 192.0.2.1, octodns: {included: [ns1]}} | at ns1 only; to answer it here, add 'holdfast'",
         "{type: A, value: 192.0.2.1, octodns: {ignored: maybe}} | neither true nor false",

@@ -116,6 +116,50 @@ class PlanFolderTest {
   }
 
   @Test
+  void aDelegationLeavesTheApexOfAZoneWhoseFileHasNoEntryThere() throws IOException {
+    write("example.yaml", "eu: {type: NS, value: ns.example.org.}\nold.eu: {type: TXT, value: a}");
+    write("eu.example.yaml", "www: {type: A, value: 192.0.2.1}");
+
+    PlannedContents contents = PlanFolder.read(folder);
+
+    assertThat(contents.endpoints().keySet())
+        .extracting(DomainName::toString)
+        .containsExactly("eu.example.@example.", "old.eu.example.@example.", "www.eu.example.");
+    assertThat(contents.remarks())
+        .singleElement()
+        .asString()
+        .contains("old.eu.example.", "never answered");
+  }
+
+  @Test
+  void otherRecordsBesideADelegationStayInTheOuterZone() throws IOException {
+    write(
+        "example.yaml",
+        """
+        eu:
+          - {type: NS, value: ns.example.org.}
+          - {type: TXT, value: verified}
+          - {type: DS, value: x, octodns: {ignored: true}}
+        """);
+    PlannedContents files = PlanFolder.read(folder);
+
+    PlannedContents contents = Delegation.besideZones(files, Delegation.toOtherZones(files));
+
+    DomainName side = DomainName.ofEndpoint("eu.example.@example.");
+    assertThat(contents.endpoints()).containsOnlyKeys(side);
+    assertThat(contents.kept()).containsOnlyKeys(side);
+    assertThat(contents.remarks()).last().asString().contains("TXT", "never answered");
+  }
+
+  @Test
+  void theNameOfAFileHasAnEscapeForASlash() throws IOException {
+    write("0%2F26.2.0.192.in-addr.arpa.yaml", "7: {type: PTR, value: www.example.}");
+
+    assertThat(PlanFolder.read(folder).endpoints())
+        .containsOnlyKeys(DomainName.of("7.0/26.2.0.192.in-addr.arpa."));
+  }
+
+  @Test
   void refusesAZoneFileNamedAfterAnotherZone() throws IOException {
     write("asia.example.zone", "$ORIGIN other.example.\n" + ZONE_FILE);
     assertThatThrownBy(() -> PlanFolder.read(folder))

@@ -136,8 +136,70 @@ class PoolReaderTest {
 
   @Test
   void refusesPoolsOfOtherTypes() {
-    assertThatThrownBy(() -> read("www: {type: CNAME, value: a.example., dynamic: {}}"))
-        .hasMessageContaining("www.dynamic: only records of type A and AAAA can have pools");
+    assertThatThrownBy(() -> read("www: {type: TXT, value: a, dynamic: {}}"))
+        .hasMessageContaining("www.dynamic: only records of type A, AAAA and CNAME can have pools");
+  }
+
+  @Test
+  void readsARuleWithoutPlacesAsTheRuleForAll() throws IOException {
+    String pools = "{a: {values: [{value: 192.0.2.1}]}}";
+
+    assertThat(addresses(read(record(pools, "[{pool: a, geos: [], subnets: null}]"))))
+        .containsExactly("192.0.2.1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "A, 192.0.2.1, 192.0.2.1",
+    "AAAA, 2001:db8::1, [2001:db8::1]",
+    "CNAME, lb.example., lb.example"
+  })
+  void sendsTheBackendAsHostIfHostIsNull(String type, String value, String host)
+      throws IOException {
+    String record =
+        "www: {type: %s, value: '%2$s', octodns: {healthcheck: {host: null}},"
+            + " dynamic: {pools: {a: {values: [{value: '%2$s'}]}}, rules: [{pool: a}]}}";
+
+    assertThat(read(record.formatted(type, value)).checks())
+        .extracting(check -> check.options().host())
+        .containsExactly(host);
+  }
+
+  @Test
+  void leavesOutAnIgnoredRecordThatIsIncludedElsewhere() throws IOException {
+    PlannedContents contents =
+        read(
+            """
+            a: {type: A, value: 192.0.2.1, octodns: {ignored: true, included: [route53]}}
+            b: {type: A, value: 192.0.2.1, octodns: {included: [route53], excluded: [holdfast]}}
+            www: {type: A, value: 192.0.2.2}
+            """);
+
+    assertThat(contents.endpoints()).containsOnlyKeys(DomainName.of("www.eu.example."));
+  }
+
+  @Test
+  void refusesAPoolOfSeveralNames() {
+    String pools = "{a: {values: [{value: a.example.}, {value: b.example.}]}}";
+
+    assertThatThrownBy(() -> read(ofNames(pools)))
+        .hasMessageContaining("www.dynamic.pools.a.values: a CNAME has one target");
+  }
+
+  @Test
+  void remarksAFailOverBetweenNamesOfTheZone() throws IOException {
+    String pools =
+        "{a: {values: [{value: a.eu.example.}], fallback: b}, b: {values: [{value: %s}]}}";
+
+    assertThat(read(ofNames(pools.formatted("b.example."))).remarks()).isEmpty();
+    assertThat(read(ofNames(pools.formatted("b.eu.example."))).remarks())
+        .extracting(PlanProblem::key)
+        .containsExactly("www.dynamic");
+  }
+
+  private static String ofNames(String pools) {
+    return "www: {type: CNAME, value: a.example., dynamic: {pools: %s, rules: [{pool: a}]}}"
+        .formatted(pools);
   }
 
   @Test

@@ -9,12 +9,15 @@ import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.PlannerResult;
+import dev.holdfast.v1.UndrainRequest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -106,6 +109,25 @@ class PlannerLoopTest {
   }
 
   @Test
+  void followsADrainAndItsExpiryWithoutAnyOtherEvent() throws IOException {
+    writePool("");
+    start("one", PATIENCE);
+    awaitAddresses("127.0.0.1", "127.0.0.2");
+    DrainRequest.Builder request = DrainRequest.newBuilder();
+    request.getHeaderBuilder().setReason("a test");
+    request.addScopesBuilder().setZone(zone.name());
+
+    long id =
+        client.drains().drain(request.clone().addNetworks("127.0.0.2").build()).getDrain().getId();
+    awaitAddresses("127.0.0.1");
+
+    request.getValidForBuilder().setSeconds(2);
+    client.drains().drain(request.addNetworks("127.0.0.2").build());
+    client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
+    awaitAddresses("127.0.0.1", "127.0.0.2");
+  }
+
+  @Test
   void publishesTheWeightsThatBackendsReport() throws IOException {
     first.answerWith("{\"free\": 100}");
     second.answerWith("{\"free\": 50}");
@@ -139,7 +161,9 @@ class PlannerLoopTest {
     String name = "stuck@" + zone.name();
     PoolHealth health = new ReportedHealth(new HealthChecks(OFTEN, PATIENCE), client, name);
 
-    try (var loop = new PlannerLoop(store, name, folder, OFTEN, Duration.ZERO, health, now::get)) {
+    try (var loop =
+        new PlannerLoop(
+            store, name, PlanSource.of(folder), OFTEN, Duration.ZERO, health, now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();

@@ -11,10 +11,13 @@ import dev.holdfast.agents.planner.SteppedPlanner.Sealed;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
+import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanSource;
@@ -25,8 +28,10 @@ import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.SetGuardsRequest;
+import dev.holdfast.v1.UndrainRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +45,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -292,6 +298,17 @@ class PlannerTest {
 
       assertThat(values(child.name())).containsExactly("ns1.test.");
       assertThat(values(child.name() + "@" + zone.name())).containsExactly("ns.elsewhere.");
+    }
+
+    @Test
+    void writesNoNameOfItsFileIntoAnInnerZoneThatTheFileDoesNotDelegate() throws Exception {
+      new LiveZone(client, zone.endpoint("inner")).make();
+      put("www.inner", "A", ONE);
+
+      planner.publish(a("www.inner", TWO) + a("api", TWO));
+
+      assertThat(zone.addresses("www.inner")).containsExactly(ONE);
+      assertThat(zone.addresses("api")).containsExactly(TWO);
     }
 
     private void writeOnce(String yaml) {
@@ -574,11 +591,314 @@ class PlannerTest {
       assertThat(planner.drift()).isEmpty();
     }
 
-    private void guards(GuardSettings.Builder settings) {
-      client
-          .guards()
-          .set(SetGuardsRequest.newBuilder().setZone(zone.name()).setSettings(settings).build());
+    @Test
+    void leavesItsOwnValuesInTheStepsThatMaxRemovalAllows() throws Exception {
+      String file = pool("policy: fallback", ONE, TWO);
+      planner.down(ONE, TWO);
+      planner.publish(
+          file.replace("60, value: " + ONE, "60, values: [%s, %s]".formatted(THREE, FOUR)));
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(50));
+
+      planner.down();
+      settle();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
     }
+
+    @Test
+    void failsBackAtOnceAndOverAgainWithinTheWindowOfVelocity() throws Exception {
+      planner.publish(withSpares("www", THREE, FOUR));
+      GuardSettings.Builder limits = GuardSettings.newBuilder().setMaxRemovalPercent(50);
+      limits.getVelocityBuilder().setPercent(60).getWindowBuilder().setSeconds(3_600);
+      guards(limits);
+      planner.down(ONE, TWO);
+      settle();
+      assertThat(zone.addresses("www")).containsExactly(THREE, FOUR);
+
+      planner.down();
+      planner.publish();
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      assertThat(planner.drift()).isEmpty();
+
+      planner.down(TWO);
+      planner.publish();
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void givesUpASpareThatIsMoreThanMaxRemovalAllows() throws Exception {
+      planner.publish(withSpares("www", THREE));
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(30));
+      planner.down(ONE, TWO);
+      settle();
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO, THREE);
+
+      planner.down();
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void keepsASpareBesideAPrimaryIfMinAddressesRequiresIt() throws Exception {
+      planner.down(ONE, TWO);
+      planner.publish(withSpares("www", THREE, FOUR));
+      guards(GuardSettings.newBuilder().setMinAddresses(2));
+
+      planner.down(TWO);
+      settle();
+
+      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
+    }
+  }
+
+  @Nested
+  @Tag("thorough")
+  class WithDrains {
+
+    @Test
+    void followsADrainAndItsEndWithFailOvers() throws Exception {
+      planner.publish(withSpares("www", THREE) + withSpares("api", FOUR) + a("fixed", ONE));
+      planner.inspected = 0;
+
+      drain(zone.name(), FOUR);
+      assertThat(planner.runHealth()).isEmpty();
+      assertThat(planner.inspected).as("only the name with that address").isEqualTo(1);
+
+      long id = drain(zone.name(), "192.0.2.0/30");
+      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
+      assertThat(zone.addresses("www")).as("all is drained").containsExactly(ONE, TWO);
+
+      undrain(id);
+      id = drain(zone.name(), ONE, TWO);
+      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
+      assertThat(zone.addresses("www")).containsExactly(THREE);
+      assertThat(zone.addresses("fixed")).containsExactly(ONE);
+
+      undrain(id);
+      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
+      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void drainsOnlyTheNamesInItsScopeAndAlsoAfterARestart() throws Exception {
+      LiveZone inner = new LiveZone(client, zone.endpoint("inner"));
+      inner.make();
+      Files.writeString(
+          folder.resolve("one").resolve(inner.name() + "yaml"), withSpares("a", THREE));
+      planner.write(withSpares("www", THREE) + withSpares("api", THREE));
+      drain(zone.name(), ONE);
+      drain(AccessScope.newBuilder().setSuffix(zone.endpoint("api")), TWO);
+      planner.restart();
+
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(TWO);
+      assertThat(zone.addresses("api")).containsExactly(THREE);
+      assertThat(zone.addresses("a.inner")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void readsTheDrainsAfterTheGenerationWasDrawn() throws Exception {
+      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE));
+      planner.down(THREE);
+      planner.afterOpen = () -> drain(zone.name(), TWO);
+
+      zone.enact(planner.runHealth().getFirst().generation());
+
+      assertThat(zone.addresses("www")).containsExactly(ONE);
+    }
+
+    @Test
+    void removesADeadAddressBeforeADrainedOneIfGuardsAllowOnlyOne() throws Exception {
+      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(25));
+      drain(zone.name(), TWO);
+      planner.down(ONE);
+
+      planner.publish();
+
+      assertThat(zone.addresses("www")).containsExactly(TWO, THREE, FOUR);
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.REMOVAL_LIMITED));
+    }
+
+    private long drain(String apex, String... networks) {
+      return drain(AccessScope.newBuilder().setZone(apex), networks);
+    }
+
+    private long drain(AccessScope.Builder scope, String... networks) {
+      DrainRequest.Builder request =
+          DrainRequest.newBuilder().addAllNetworks(List.of(networks)).addScopes(scope);
+      request.getHeaderBuilder().setReason("a test");
+      return client.drains().drain(request.build()).getDrain().getId();
+    }
+
+    private void undrain(long id) {
+      client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
+    }
+  }
+
+  /// Ten names share two backends, and a plan may change three of them.
+  @Nested
+  @Tag("thorough")
+  class WithAGuardOfTheZone {
+
+    @BeforeEach
+    void publishTenNames() throws Exception {
+      planner.publish(names(60, 10));
+      guards(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(30));
+    }
+
+    @Test
+    void failsOverAndBackAtAllNames() throws Exception {
+      planner.down(ONE, TWO);
+      planner.publish();
+      assertThat(zone.addresses("n9")).containsExactly(THREE);
+
+      planner.down();
+      planner.publish();
+      assertThat(zone.addresses("n9")).containsExactly(ONE, TWO);
+    }
+
+    @Test
+    void statesANewSpareInAPlanOfTheFilesBeforeItFailsOverToIt() throws Exception {
+      List<Sealed> plans =
+          planner.publish(withSpares("n0", THREE, FOUR) + names(60, 10).replaceFirst("n0.*\n", ""));
+      assertThat(labels(plans)).containsExactly("n0");
+
+      planner.down(ONE, TWO, THREE);
+      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
+
+      assertThat(zone.addresses("n0")).containsExactly(FOUR);
+    }
+
+    @Test
+    void failsOverWhileAWrongFileIsHeldAndLetsNoPartOfThatFilePass() throws Exception {
+      Sealed held = planner.publish(names(5, 8)).getFirst();
+
+      planner.down(TWO);
+      settle();
+
+      assertThat(zone.addresses("n0")).containsExactly(ONE);
+      assertThat(zone.addresses("n7")).containsExactly(ONE);
+      assertThat(ttls()).containsOnly(60);
+      assertThat(state(held)).isNotEqualTo(PlanState.PLAN_STATE_SEALED);
+      assertThat(planner.runAfter(HeldPlans.LONGEST_WAIT)).isEmpty();
+    }
+
+    @Test
+    void proposesAllOfAHeldFileAgainAfterAFailOverAtOneOfItsNames() throws Exception {
+      String own = withSpares("n0", THREE).replace(TWO, FOUR);
+      String others = names(60, 10).replaceFirst("n0.*\n", "");
+      planner.publish(own + others);
+      planner.publish((own + others).replace("ttl: 60", "ttl: 5"));
+
+      planner.down(FOUR);
+      List<Sealed> failOver = planner.run();
+      assertThat(labels(failOver))
+          .as("nothing covers the fail-over before it is live")
+          .containsExactly("n0");
+      zone.enact(failOver.getFirst().generation());
+      List<Sealed> again = planner.runAfter(A_WHILE);
+      again.forEach(plan -> zone.enact(plan.generation()));
+
+      assertThat(again).singleElement().satisfies(plan -> assertThat(plan.labels()).hasSize(10));
+      assertThat(zone.addresses("n0")).containsExactly(ONE);
+      assertThat(ttls()).containsOnly(60);
+    }
+
+    @Test
+    void failsOverIfABackendDiesTogetherWithAWrongEdit() throws Exception {
+      planner.write(names(5, 10));
+      planner.down(TWO);
+      planner.restart();
+
+      // No time passes, so no comparison in the background finds the names.
+      planner.publish();
+
+      assertThat(zone.addresses("n9")).containsExactly(ONE);
+      assertThat(ttls()).containsOnly(60);
+    }
+
+    @Test
+    void checksTheLiveBackendsUntilAHeldFileThatReplacesThemIsLive() throws Exception {
+      planner.publish(names(60, 10).replace(TWO, FOUR));
+      assertThat(planner.checked()).contains(TWO, FOUR);
+
+      planner.down(TWO);
+      settle();
+      assertThat(zone.addresses("n9")).containsExactly(ONE);
+
+      guards(GuardSettings.newBuilder());
+      client
+          .plans()
+          .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
+          .filter(plan -> plan.getPlanner().equals("one@" + zone.name()))
+          .forEach(plan -> zone.enact(plan.getGeneration()));
+      settle();
+      assertThat(zone.addresses("n9")).containsExactly(ONE, FOUR);
+      assertThat(planner.checked()).doesNotContain(TWO);
+    }
+
+    @Test
+    void replacesAnOnlyAddressUnderGuardsOfRemovals() throws Exception {
+      planner.down(TWO);
+      planner.publish();
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(30));
+
+      planner.down(ONE, TWO);
+      planner.publish();
+
+      assertThat(zone.addresses("n9")).containsExactly(THREE);
+    }
+
+    @Test
+    void withdrawsAHeldPlanWhenTheFileIsCorrected() throws Exception {
+      Sealed held = planner.publish(names(5, 10)).getFirst();
+
+      assertThat(planner.publish(names(60, 10))).isEmpty();
+
+      assertThat(state(held)).isNotEqualTo(PlanState.PLAN_STATE_SEALED);
+    }
+
+    /// @param pooled how many of the ten names have pools
+    private static String names(int ttlSeconds, int pooled) {
+      return IntStream.range(0, 10)
+          .mapToObj(i -> i < pooled ? withSpares("n" + i, THREE) : a("n" + i, ONE))
+          .collect(Collectors.joining())
+          .replace("ttl: 60", "ttl: " + ttlSeconds);
+    }
+
+    private List<Integer> ttls() {
+      return IntStream.range(0, 10)
+          .mapToObj(i -> zone.live("n" + i).orElseThrow().getRecordSets(0).getTtlSeconds())
+          .toList();
+    }
+  }
+
+  /// Enacts the steps of a change that guards limit.
+  private void settle() throws InterruptedException {
+    for (int step = 0; step < 4; step++) {
+      planner.runAfter(A_WHILE).stream()
+          .filter(plan -> state(plan) == PlanState.PLAN_STATE_SEALED)
+          .forEach(plan -> zone.enact(plan.generation()));
+    }
+  }
+
+  private void guards(GuardSettings.Builder settings) {
+    client
+        .guards()
+        .set(SetGuardsRequest.newBuilder().setZone(zone.name()).setSettings(settings).build());
+  }
+
+  /// The primaries are [#ONE] and [#TWO].
+  private static String withSpares(String label, String... spares) {
+    String values =
+        Stream.of(spares).map("{value: %s}"::formatted).collect(Collectors.joining(", "));
+    return """
+    %s: {type: A, ttl: 60, value: %s, dynamic: {pools: {main: {values: [{value: %2$s}, {value: %3$s}], fallback: spare}, spare: {values: [%4$s]}}, rules: [{pool: main}]}}
+    """
+        .formatted(label, ONE, TWO, values);
   }
 
   @Nested

@@ -11,6 +11,7 @@ import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Command;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /// A planner for one zone of the real cluster, which a test runs step by step. The test sets its
@@ -107,6 +107,15 @@ final class SteppedPlanner implements AutoCloseable {
     health.down = down;
     health.unchecked = unchecked;
     health.changed.addAll(health.pools.keySet());
+  }
+
+  /// The addresses that the planner has asked to check.
+  List<String> checked() {
+    return health.pools.values().stream()
+        .flatMap(List::stream)
+        .flatMap(set -> set.checks().stream())
+        .map(check -> check.address().getHostAddress())
+        .toList();
   }
 
   void down(String... addresses) {
@@ -224,6 +233,7 @@ final class SteppedPlanner implements AutoCloseable {
 
     private final PlannerStore cluster;
     private final Map<Long, PlanOrigin> origins = new HashMap<>();
+    private List<Drain> drainsRead = List.of();
 
     Recorded(PlannerStore cluster) {
       this.cluster = cluster;
@@ -251,9 +261,27 @@ final class SteppedPlanner implements AutoCloseable {
     }
 
     @Override
-    public void seal(long generation, SortedMap<DomainName, RecordSets> contents, String reason) {
+    public boolean storesPools() {
+      return cluster.storesPools();
+    }
+
+    @Override
+    public List<Drain> drains() {
+      List<Drain> drains = cluster.drains();
+      drainsRead = drains;
+      return drains;
+    }
+
+    /// Asks the store, so that a step never comes before the event of a watch.
+    @Override
+    public boolean haveDrainsChanged() {
+      return !losesChanges && !cluster.drains().equals(drainsRead);
+    }
+
+    @Override
+    public void seal(long generation, List<Command.Desired> contents, String reason) {
       cluster.seal(generation, contents, reason);
-      List<String> labels = contents.keySet().stream().map(SteppedPlanner.this::label).toList();
+      List<String> labels = contents.stream().map(it -> label(it.owner())).toList();
       sealed.add(new Sealed(generation, origins.get(generation), labels));
     }
 

@@ -94,7 +94,8 @@ public final class CompareDns implements Callable<Integer> {
     Arguments.requireAtLeast("--rounds", rounds, 1);
     Arguments.requireTime("--warm-up", warmUp);
     Arguments.requireTime("--duration", measured);
-    if (signed.isPresent() && Algorithm.of(signed.get()).isEmpty()) {
+    if (signed.isPresent()
+        && Algorithm.of(signed.get()).filter(it -> it != Algorithm.RSASHA256).isEmpty()) {
       throw CommandException.usage(
           "--signed is %d. It must be 13 (ECDSA P-256) or 15 (Ed25519).".formatted(signed.get()));
     }

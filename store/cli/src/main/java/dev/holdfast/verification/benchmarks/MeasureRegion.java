@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
       "  holdfast bench region",
       "  holdfast bench region --endpoints 100000 --duration 5m",
       "  holdfast bench region --checks 100000",
+      "  holdfast bench region --drained 100000",
       "  holdfast bench region --backends 1000 --failures 60 --json"
     })
 public final class MeasureRegion implements Callable<Integer> {
@@ -74,6 +75,15 @@ public final class MeasureRegion implements Callable<Integer> {
   private Optional<Integer> changed = Optional.empty();
 
   @Option(
+      names = "--drained",
+      paramLabel = "N",
+      description = {
+        "After the load, add this many names that share an address, and compare a drain of that address with a plan of the same size. 0 leaves this step out.",
+        "Default: the same as --changed."
+      })
+  private Optional<Integer> drained = Optional.empty();
+
+  @Option(
       names = "--failures",
       paramLabel = "N",
       description =
@@ -98,10 +108,12 @@ public final class MeasureRegion implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
+    RegionOptions options = options();
     try {
       RegionReport report =
           RegionBenchmark.run(
-              options(),
+              options,
+              drained.orElse(options.changed()),
               line -> {
                 err.println(line);
                 err.flush();
@@ -117,6 +129,7 @@ public final class MeasureRegion implements Callable<Integer> {
 
   private RegionOptions options() {
     try {
+      drained.ifPresent(RegionOptions::checkDrained);
       return new RegionOptions(
           endpoints,
           backends,

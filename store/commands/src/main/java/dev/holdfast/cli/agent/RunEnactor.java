@@ -13,6 +13,7 @@ import dev.holdfast.cli.outside.DnsServerOptions;
 import dev.holdfast.client.HoldfastClient;
 import java.io.IOException;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +32,6 @@ import picocli.CommandLine.Option;
     footer = {
       "  holdfast enactor",
       "  holdfast enactor --caller enactor-4 --atomic",
-      "  holdfast enactor --split",
       "  holdfast enactor --delay-before-write 30s --lose-turns 3",
       "  holdfast enactor --target edge-1 --dns-server 192.0.2.53:53 --tsig-key edge-1.key --zone"
           + " eu.example."
@@ -57,9 +57,7 @@ public final class RunEnactor extends ClusterCommand {
   @Option(
       names = "--split",
       description =
-          "If the guard max-endpoints-changed refuses a slice, split the slice in halves,"
-              + " down to single endpoints. The guard then limits each slice, and no longer the"
-              + " whole plan. Default: wait for an override.")
+          "Deprecated, and without effect: the guard max-endpoints-changed judges whole plans.")
   private boolean split;
 
   @Option(
@@ -148,8 +146,12 @@ public final class RunEnactor extends ClusterCommand {
   }
 
   private EnactorOptions options() {
+    if (split) {
+      LoggerFactory.getLogger(RunEnactor.class)
+          .warn("--split has no effect: the guard max-endpoints-changed judges whole plans.");
+    }
     try {
-      return new EnactorOptions(atomic, slice, keep, recheck, split);
+      return new EnactorOptions(atomic, slice, keep, recheck);
     } catch (IllegalArgumentException misuse) {
       throw CommandException.usage(
           "The enactor's options are invalid: %s.".formatted(misuse.getMessage()));

@@ -7,6 +7,8 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.plan.PlanFileOptions;
+import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.Limits;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,7 +43,9 @@ public final class RunPlanner extends ClusterCommand {
 
   private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofMillis(100);
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder of plan files.")
+  @Parameters(
+      paramLabel = "FOLDER",
+      description = "The folder of plan files, or a configuration file of octoDNS.")
   private Path folder;
 
   @Option(
@@ -102,6 +107,9 @@ public final class RunPlanner extends ClusterCommand {
               + " folder.")
   private String name;
 
+  @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
+
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     if (checkInterval.compareTo(SHORTEST_CHECK_INTERVAL) < 0) {
@@ -112,7 +120,14 @@ public final class RunPlanner extends ClusterCommand {
             ? new HealthChecks(checkInterval, checkTimeout)
             : new HealthChecks(checkInterval, checkTimeout, checkAuthority);
     try (PlannerLoop planner =
-        new PlannerLoop(client, plannerName(), folder, interval, settle, checks)) {
+        new PlannerLoop(
+            client,
+            plannerName(),
+            fileOptions.source(folder),
+            interval,
+            settle,
+            checks,
+            resolvers.addresses())) {
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;

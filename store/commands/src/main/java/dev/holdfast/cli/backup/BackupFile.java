@@ -13,12 +13,23 @@ final class BackupFile {
 
   private BackupFile() {}
 
+  /// Whether `file` is `-`, which stands for standard input or output.
+  static boolean isStandardStream(Path file) {
+    return file.toString().equals("-");
+  }
+
+  static String name(Path file) {
+    return isStandardStream(file) ? "Standard input" : file.toString();
+  }
+
   static Backup read(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw CommandException.usage("%s is a folder. Name a backup file.".formatted(file));
     }
     try {
-      return BackupReader.read(file);
+      return isStandardStream(file)
+          ? BackupReader.read(name(file), System.in)
+          : BackupReader.read(file);
     } catch (InvalidBackupException invalid) {
       throw CommandException.refused(invalid.getMessage() + ".");
     }

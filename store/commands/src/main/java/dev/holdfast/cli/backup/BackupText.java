@@ -1,5 +1,6 @@
 package dev.holdfast.cli.backup;
 
+import com.google.protobuf.ListValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import dev.holdfast.cli.console.Table;
@@ -42,7 +43,9 @@ final class BackupText {
                 counts(backup.state()).entrySet().stream()
                     .map(count -> "%s: %d".formatted(count.getKey(), count.getValue()))
                     .collect(Collectors.joining(", ")));
-    return backup.state().zones().all().isEmpty() ? head.strip() : head + zones(backup.state());
+    NeededSecrets needed = NeededSecrets.of(backup.state());
+    String text = needed.isEmpty() ? head : head + "Its keys need %s.\n".formatted(needed);
+    return backup.state().zones().all().isEmpty() ? text.strip() : text + zones(backup.state());
   }
 
   private static String zones(State state) {
@@ -91,6 +94,9 @@ final class BackupText {
             .putFields("stateHash", text(backup.stateHash()))
             .putFields("digest", text(backup.digest()))
             .putFields("octets", text(backup.octets()));
+    ListValue.Builder secrets = ListValue.newBuilder();
+    NeededSecrets.of(backup.state()).uses().keySet().forEach(id -> secrets.addValues(text(id)));
+    fields.putFields("secretIds", Value.newBuilder().setListValue(secrets).build());
     Struct.Builder counts = Struct.newBuilder();
     counts(backup.state())
         .forEach((kind, count) -> counts.putFields(kind.replace(' ', '_'), text(count)));

@@ -12,7 +12,6 @@ import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
@@ -52,7 +51,7 @@ final class ExportZones extends ClusterCommand {
     Backup backup =
         from.isPresent()
             ? BackupFile.read(from.get())
-            : fetched(client, new Progress(console.err()));
+            : SavedFile.fetch(client, reading.message(), new Progress(console.err()));
     Collection<Zone> zones = backup.state().zones().all();
     ZoneFolder.write(folder, zones);
     console.note(
@@ -62,14 +61,5 @@ final class ExportZones extends ClusterCommand {
       LostWeights.in(ZoneFile.of(zone)).ifPresent(lost -> console.note(zone.name() + ": " + lost));
     }
     return ExitCode.DONE;
-  }
-
-  private Backup fetched(HoldfastClient client, Progress progress) throws IOException {
-    Path file = Files.createTempFile("holdfast-", ".backup");
-    try {
-      return SavedFile.fetch(client, reading.message(), file, progress);
-    } finally {
-      Files.delete(file);
-    }
   }
 }

@@ -44,7 +44,7 @@ final class RestoreBackup implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The backup file.")
+  @Parameters(paramLabel = "FILE", description = "The backup file, or - for standard input.")
   private Path file;
 
   @Option(
@@ -67,6 +67,12 @@ final class RestoreBackup implements Callable<Integer> {
               + ".")
   private long leap = Restoration.USUAL_LEAP;
 
+  @Option(
+      names = "--allow-missing-secret",
+      description =
+          "Restore even if a node's secret_file cannot decrypt the keys in the backup. Until that node gets the secret, it cannot sign the affected zones or use the affected TSIG keys.")
+  private boolean allowMissingSecret;
+
   @Override
   public Integer call() throws IOException {
     if (leap < 1 || leap > Restoration.LONGEST_LEAP) {
@@ -77,6 +83,8 @@ final class RestoreBackup implements Callable<Integer> {
     requireOneCluster(nodes);
     Seed seed = Seed.of(BackupFile.read(file), leap);
     Console console = Console.of(spec, OutputFormat.table);
+    NeededSecrets needed = NeededSecrets.of(seed.state());
+    nodes.forEach(node -> checkSecrets(needed, node, console));
     for (NodeConfig node : nodes) {
       plant(seed, node);
       console.out().println("Created %s for %s.".formatted(node.dataFolder(), node.node()));
@@ -84,6 +92,22 @@ final class RestoreBackup implements Callable<Integer> {
     console.out().println(conclusion(seed, nodes.getFirst()));
     console.out().flush();
     return ExitCode.DONE.code();
+  }
+
+  private void checkSecrets(NeededSecrets needed, NodeConfig node, Console console) {
+    NeededSecrets missing = needed.missingIn(node.keys());
+    if (missing.isEmpty()) {
+      return;
+    }
+    String problem =
+        "Node %s cannot decrypt the keys in the backup, because its secret_file lacks %s."
+            .formatted(node.node(), missing);
+    if (!allowMissingSecret) {
+      throw CommandException.refused(
+          problem
+              + " Nothing was created. Add the line that the secret file had when the backup was saved. If that secret is lost, use --allow-missing-secret.");
+    }
+    console.note(problem + " Validating resolvers get SERVFAIL for a zone that it cannot sign.");
   }
 
   private static NodeConfig load(Path config) {

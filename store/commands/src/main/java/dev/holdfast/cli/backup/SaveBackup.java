@@ -26,18 +26,26 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  holdfast backup save monday.backup",
       "  holdfast backup save monday.backup --server 127.0.0.1:7202",
+      "  holdfast backup save - | gzip > monday.backup.gz",
       "  holdfast backup save cut-off.backup --local"
     })
 final class SaveBackup extends ClusterCommand {
 
-  @Parameters(paramLabel = "FILE", description = "The file to create.")
+  @Parameters(paramLabel = "FILE", description = "The file to create, or - for standard output.")
   private Path file;
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
-    Backup backup = SavedFile.save(client, reading.message(), file, new Progress(console.err()));
+    Progress progress = new Progress(console.err());
+    if (BackupFile.isStandardStream(file)) {
+      Backup printed = SavedFile.print(client, reading.message(), progress);
+      new Console(console.err(), console.err(), console.format())
+          .show(BackupText.message(printed), () -> BackupText.of(printed));
+      return ExitCode.DONE;
+    }
+    Backup backup = SavedFile.save(client, reading.message(), file, progress);
     console.show(
         BackupText.message(backup), () -> "Saved %s.%n%s".formatted(file, BackupText.of(backup)));
     return ExitCode.DONE;

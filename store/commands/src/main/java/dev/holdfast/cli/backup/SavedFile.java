@@ -4,8 +4,10 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.client.BackupDownload;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.protocol.Formats;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupReader;
+import dev.holdfast.replica.backup.InvalidBackupException;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.SaveBackupRequest;
 import java.io.BufferedOutputStream;
@@ -63,20 +65,65 @@ final class SavedFile {
     }
   }
 
-  /// A backup fetched into `file`, which is there and empty, and verified.
-  static Backup fetch(HoldfastClient client, ReadOptions read, Path file, Progress progress)
+  /// Writes a backup to standard output, but only after all of it has been checked.
+  static Backup print(HoldfastClient client, ReadOptions read, Progress progress)
       throws IOException {
-    SaveBackupRequest request = SaveBackupRequest.newBuilder().setRead(read).build();
-    try (BackupDownload download = client.backups().save(request);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      OutputStream out = new BufferedOutputStream(new Shown(channel, progress));
+    if (System.console() != null && System.console().isTerminal()) {
+      throw CommandException.usage(
+          "A backup is not text. Redirect the output to a file or to another program.");
+    }
+    try (FileChannel copy = BackupReader.temporaryFile()) {
+      download(client, read, copy, progress);
+      Backup backup = check(copy);
+      Channels.newInputStream(copy.position(0)).transferTo(System.out);
+      if (System.out.checkError()) {
+        throw CommandException.refused(
+            "The backup could not be written to standard output, so the output is incomplete. Check the disk or the receiving program.");
+      }
+      return backup;
+    }
+  }
+
+  /// Fetches and checks a backup without keeping a file.
+  static Backup fetch(HoldfastClient client, ReadOptions read, Progress progress)
+      throws IOException {
+    try (FileChannel copy = BackupReader.temporaryFile()) {
+      download(client, read, copy, progress);
+      return check(copy);
+    }
+  }
+
+  /// A backup fetched into `file`, which is there and empty, and verified.
+  private static Backup fetch(HoldfastClient client, ReadOptions read, Path file, Progress progress)
+      throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      download(client, read, channel, progress);
+      channel.force(true);
+      return check(channel);
+    }
+  }
+
+  private static void download(
+      HoldfastClient client, ReadOptions read, FileChannel file, Progress progress)
+      throws IOException {
+    SaveBackupRequest request =
+        SaveBackupRequest.newBuilder().setRead(read).setNewestFormatVersion(Formats.NEWEST).build();
+    try (BackupDownload download = client.backups().save(request)) {
+      OutputStream out = new BufferedOutputStream(new Shown(file, progress));
       download.writeTo(out);
       out.flush();
-      channel.force(true);
     } finally {
       progress.clear();
     }
-    return BackupReader.read(file);
+  }
+
+  private static Backup check(FileChannel file) throws IOException {
+    try {
+      return BackupReader.read("The backup that the node sent", file);
+    } catch (InvalidBackupException invalid) {
+      throw CommandException.refused(invalid.getMessage() + ".");
+    }
   }
 
   /// Refuses a target that is there already, or has no folder to be in.

@@ -18,16 +18,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Deletes old plans.
+/// Deletes old plans, and forgets deleted names.
 @Command(
     name = "cleanup",
     description = {
-      "Deletes the contents of old plans.",
+      "Deletes the contents of old plans, and forgets old deleted names.",
       "Live records stay, and rollbacks to earlier records still work. A plan that"
           + " still waits to be enacted, or that an outside target holds or has claimed, is"
           + " kept and listed with the reason."
     },
-    footer = {"  holdfast cleanup", "  holdfast cleanup --keep 20 --open-older-than 1h"})
+    footer = {
+      "  holdfast cleanup",
+      "  holdfast cleanup --keep 20 --open-older-than 1h",
+      "  holdfast cleanup --deleted-older-than 1d"
+    })
 public final class CleanUp extends ClusterCommand {
 
   @Option(
@@ -46,6 +50,16 @@ public final class CleanUp extends ClusterCommand {
               + " Default: 24h.")
   private Optional<Duration> openOlderThan = Optional.empty();
 
+  @Option(
+      names = "--deleted-older-than",
+      converter = Durations.class,
+      paramLabel = "TIME",
+      description =
+          "Forget the names that were deleted this long ago, so that they take no more room."
+              + " Their deletion can then no longer be rolled back. Default: 7d, and only in zones"
+              + " with at least 1000 deleted names.")
+  private Optional<Duration> deletedOlderThan = Optional.empty();
+
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override
@@ -53,9 +67,16 @@ public final class CleanUp extends ClusterCommand {
     CleanUpRequest.Builder request =
         CleanUpRequest.newBuilder().setHeader(change.header()).setKeepNewest(keep);
     openOlderThan.map(Times::message).ifPresent(request::setOpenOlderThan);
+    deletedOlderThan.map(Times::message).ifPresent(request::setDeletedOlderThan);
     CleanUpResponse response = client.cleanUp(request.build());
-    console.show(response, () -> text(response));
+    console.show(response, () -> text(response) + forgotten(response));
     return ExitCode.DONE;
+  }
+
+  private String forgotten(CleanUpResponse response) {
+    return response.getForgottenNameCount() == 0 && deletedOlderThan.isEmpty()
+        ? ""
+        : " Forgot %s.".formatted(Texts.counted(response.getForgottenNameCount(), "deleted name"));
   }
 
   private static String text(CleanUpResponse response) {

@@ -6,11 +6,15 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.cli.drift.DriftText;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.v1.FailedEntry;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.Member;
 import dev.holdfast.v1.StatusResponse;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,13 +42,17 @@ final class StatusText {
     reports.forEach(report -> add(report, table));
     StatusResponse furthest = furthest(answers);
     String text =
-        leaderless(Quorum.of(reports))
+        failedEntries(answers)
+            + leaderless(Quorum.of(reports), answers)
             + storeFreeze(furthest)
             + CheckupText.of(answers)
             + table
             + "\n"
             + contents(furthest)
             + freezes(furthest)
+            + drains(furthest)
+            + "\n"
+            + versions(answers)
             + drift(furthest);
     return hash ? text + "\n" + hashes(answers) : text;
   }
@@ -78,6 +86,9 @@ final class StatusText {
   }
 
   private static String role(StatusResponse status) {
+    if (status.hasFailedEntry()) {
+      return "stopped";
+    }
     return switch (status.getRole()) {
       case ROLE_LEADER -> "leader";
       case ROLE_FOLLOWER -> "follower";
@@ -95,8 +106,58 @@ final class StatusText {
         .orElseThrow();
   }
 
-  private static String leaderless(Quorum quorum) {
-    return quorum.isLost() ? "NO LEADER: %s%n%n".formatted(quorum) : "";
+  private static String failedEntries(List<StatusResponse> answers) {
+    String lines =
+        answers.stream()
+            .filter(StatusResponse::hasFailedEntry)
+            .map(StatusText::failedEntry)
+            .collect(Collectors.joining());
+    return lines.isEmpty()
+        ? ""
+        : lines
+            + "A stopped node keeps answering DNS and reads with --local. See 'A log entry cannot be applied' in docs/runbook.md.%n%n"
+                .formatted();
+  }
+
+  private static String failedEntry(StatusResponse status) {
+    FailedEntry entry = status.getFailedEntry();
+    return "STOPPED: %s cannot apply the log entry at index %d%s: %s%n"
+        .formatted(
+            status.getNodeId(),
+            entry.getIndex(),
+            entry.getCommand().isEmpty()
+                ? ""
+                : " (%s by %s)".formatted(entry.getCommand(), entry.getCaller()),
+            entry.getCause());
+  }
+
+  private static String leaderless(Quorum quorum, List<StatusResponse> answers) {
+    if (!quorum.isLost()) {
+      return "";
+    }
+    return answers.stream().anyMatch(StatusResponse::hasFailedEntry)
+        ? "NO LEADER: a stopped node does not vote. Changes and linearizable reads fail.%n%n"
+            .formatted()
+        : "NO LEADER: %s%n%n".formatted(quorum);
+  }
+
+  /// One line for each build that some node runs.
+  private static String versions(List<StatusResponse> answers) {
+    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    for (StatusResponse status : answers) {
+      nodes.computeIfAbsent(version(status), _ -> new ArrayList<>()).add(status.getNodeId());
+    }
+    return nodes.entrySet().stream()
+        .map(build -> "%s: %s.".formatted(String.join(", ", build.getValue()), build.getKey()))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String version(StatusResponse status) {
+    return "version %s, commit %s, reads formats up to %d"
+        .formatted(
+            status.getVersion(),
+            status.getCommit().isEmpty() ? "unknown" : status.getCommit(),
+            status.getNewestFormatVersion());
   }
 
   private static String storeFreeze(StatusResponse status) {
@@ -117,6 +178,12 @@ final class StatusText {
     return frozen.isEmpty() ? "" : " Frozen: %s; see 'holdfast freezes'.".formatted(frozen);
   }
 
+  private static String drains(StatusResponse status) {
+    return counted(status.getDrainCount(), "drain")
+        .map(" In force: %s; see 'holdfast drains'."::formatted)
+        .orElse("");
+  }
+
   private static String drift(StatusResponse status) {
     List<String> lines = DriftText.inShort(status.getDrift());
     return lines.isEmpty()
@@ -130,13 +197,15 @@ final class StatusText {
   }
 
   private static String contents(StatusResponse furthest) {
-    return "%s, %s, %s and %s open; version %s, format %s."
+    return "%s, %s, %s and %s open; format %s."
         .formatted(
             Texts.counted(furthest.getZoneCount(), "zone"),
-            Texts.counted(furthest.getEndpointCount(), "endpoint"),
+            Texts.counted(furthest.getEndpointCount() - furthest.getDeletedNameCount(), "endpoint")
+                + counted(furthest.getDeletedNameCount(), "deleted name")
+                    .map(", "::concat)
+                    .orElse(""),
             Texts.counted(furthest.getSealedPlanCount(), "sealed plan"),
             furthest.getOpenPlanCount(),
-            furthest.getVersion(),
             format(furthest));
   }
 

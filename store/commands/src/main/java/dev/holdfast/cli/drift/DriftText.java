@@ -110,6 +110,7 @@ public final class DriftText {
       case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
       case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
       case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
+      case DRIFT_CAUSE_LOOKUP_FAILED -> "lookup of an ALIAS fails";
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";

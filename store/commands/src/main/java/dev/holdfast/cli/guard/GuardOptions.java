@@ -37,12 +37,13 @@ final class GuardOptions {
 
   @Option(
       names = "--max-endpoints-changed",
-      paramLabel = "N%",
-      converter = Percentages.class,
+      paramLabel = "N%[/TIME]",
+      converter = ChangeLimits.class,
       description =
-          "One change may touch at most this share of the zone's endpoints. This guard"
-              + " cannot be combined with --endpoint.")
-  private Optional<Integer> maxEndpointsChanged = Optional.empty();
+          "One plan or command may change at most this share of the zone's endpoints. With a"
+              + " time such as 1h, all changes within that time count together. Fail-overs and"
+              + " rollbacks are exempt. This guard cannot be combined with --endpoint.")
+  private Optional<GuardSettings> maxEndpointsChanged = Optional.empty();
 
   @Option(
       names = "--ttl-range",
@@ -78,7 +79,7 @@ final class GuardOptions {
     minAddresses.ifPresent(settings::setMinAddresses);
     maxRemoval.ifPresent(settings::setMaxRemovalPercent);
     velocity.ifPresent(settings::setVelocity);
-    maxEndpointsChanged.ifPresent(settings::setMaxEndpointsChangedPercent);
+    maxEndpointsChanged.ifPresent(settings::mergeFrom);
     ttlRange.ifPresent(settings::setTtlRange);
     if (families || noFamilies) {
       settings.setFamilies(families);

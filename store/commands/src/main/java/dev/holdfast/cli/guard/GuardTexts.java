@@ -25,8 +25,13 @@ final class GuardTexts {
                   time(settings.getVelocity().getWindow().getSeconds())));
     }
     if (settings.hasMaxEndpointsChangedPercent()) {
+      String window =
+          settings.hasMaxEndpointsChangedWindow()
+              ? "/" + time(settings.getMaxEndpointsChangedWindow().getSeconds())
+              : "";
       options.add(
-          "--max-endpoints-changed %d%%".formatted(settings.getMaxEndpointsChangedPercent()));
+          "--max-endpoints-changed %d%%%s"
+              .formatted(settings.getMaxEndpointsChangedPercent(), window));
     }
     if (settings.hasTtlRange()) {
       options.add(

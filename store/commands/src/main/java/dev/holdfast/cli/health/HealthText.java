@@ -2,7 +2,9 @@ package dev.holdfast.cli.health;
 
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.cli.drain.DrainText;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.PlannerResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,17 @@ final class HealthText {
   }
 
   /// @param preview what the answers would be if this backend changed, a line for each record set
-  static String of(List<Backend> backends, Function<Backend, List<String>> preview) {
+  static String of(
+      List<Backend> backends, List<DrainInForce> drains, Function<Backend, List<String>> preview) {
+    String pools = pools(backends, preview);
+    return drains.isEmpty()
+        ? pools
+        : pools
+            + "\n\nThese networks are drained, whether their backends are up or down:\n"
+            + DrainText.table(drains);
+  }
+
+  private static String pools(List<Backend> backends, Function<Backend, List<String>> preview) {
     if (backends.isEmpty()) {
       return "No planner reports backends.";
     }

@@ -1,15 +1,25 @@
 package dev.holdfast.cli.health;
 
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.protobuf.MessageOrBuilder;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planner.HealthPreview;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Json;
+import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListBackendsResponse;
+import dev.holdfast.v1.ListDrainsRequest;
+import dev.holdfast.v1.ListDrainsResponse;
+import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +36,7 @@ import picocli.CommandLine.Option;
       "Shows whether the backends of each pool are up or down, and what each planner" + " reports.",
       "A backend is down while more than half of the planners that check it report it"
           + " down. The planners check the backends that their plan files name; see 'holdfast"
-          + " planner --help'."
+          + " planner --help'. The drains that are in force are listed too."
     },
     footer = {
       "  holdfast health",
@@ -56,9 +66,38 @@ public final class ShowHealth extends ClusterCommand {
         plans.isPresent()
             ? new HealthPreview(PlanFolder.read(plans.get()), backends)::afterChangeOf
             : _ -> List.of();
-    console.show(
-        ListBackendsResponse.newBuilder().addAllBackends(backends),
-        () -> HealthText.of(backends, preview));
+    List<DrainInForce> drains = drains(client);
+    console
+        .out()
+        .println(
+            console.isJson() ? json(backends, drains) : HealthText.of(backends, drains, preview));
+    console.out().flush();
     return ExitCode.DONE;
+  }
+
+  private List<DrainInForce> drains(HoldfastClient client) {
+    try {
+      return client
+          .drains()
+          .list(ListDrainsRequest.newBuilder().setRead(reading.message()).build())
+          .toList();
+    } catch (BrokenException failure) {
+      // A cluster has no drains while one of its nodes runs a release without them.
+      if (failure.code() == Status.Code.UNIMPLEMENTED) {
+        return List.of();
+      }
+      throw failure;
+    }
+  }
+
+  /// The response of ListBackends, with the field `drains` of ListDrains beside its own.
+  private static String json(List<Backend> backends, List<DrainInForce> drains) {
+    JsonObject json = parsed(ListBackendsResponse.newBuilder().addAllBackends(backends));
+    json.add("drains", parsed(ListDrainsResponse.newBuilder().addAllDrains(drains)).get("drains"));
+    return new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create().toJson(json);
+  }
+
+  private static JsonObject parsed(MessageOrBuilder message) {
+    return JsonParser.parseString(Json.line(message)).getAsJsonObject();
   }
 }

@@ -1,16 +1,24 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.PageRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -27,18 +35,25 @@ import picocli.CommandLine.Parameters;
           + " refused.",
       "If the plan can be enacted, the last line is a 'plan enact' command with a"
           + " digest of this comparison. That command makes exactly the changes that were"
-          + " shown, or none."
+          + " shown, or none.",
+      "Given plan files instead of a generation, the command compares them with the live"
+          + " records. It makes no plan, and so checks no guards or freezes."
     },
     footer = {
       "  holdfast plan diff 17",
       "  holdfast plan diff 17 --atomic",
+      "  holdfast plan diff plans/",
       "  holdfast plan diff 17 api.eu.example. --override 3",
       "  holdfast plan diff 17 --all --output json"
     })
 final class DiffPlan extends ClusterCommand {
 
-  @Parameters(index = "0", paramLabel = "GEN", description = "The generation (number) of the plan.")
-  private long generation;
+  @Parameters(
+      index = "0",
+      paramLabel = "GEN|FILES",
+      description =
+          "The generation (number) of the plan. Or a plan file, a folder of plan files, or a configuration file of octoDNS.")
+  private String plan;
 
   @Parameters(
       index = "1..*",
@@ -56,11 +71,58 @@ final class DiffPlan extends ClusterCommand {
               + " Default: check each endpoint separately.")
   private boolean atomic;
 
+  @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
+  private long generation;
+
   @Override
-  protected ExitCode run(HoldfastClient client, Console console) {
+  protected ExitCode run(HoldfastClient client, Console console) throws IOException {
+    try {
+      generation = Long.parseLong(plan);
+    } catch (NumberFormatException _) {
+      return diffFiles(client, console, Path.of(plan));
+    }
+    return diffPlan(client, console);
+  }
+
+  private ExitCode diffFiles(HoldfastClient client, Console console, Path place)
+      throws IOException {
+    if (!Files.exists(place)) {
+      throw CommandException.usage(
+          "'%s' is neither the number of a plan nor a file or folder.".formatted(plan));
+    }
+    if (atomic || !overrides.ids().isEmpty()) {
+      throw CommandException.usage("--atomic and --override need the number of a plan.");
+    }
+    PlanSource source = fileOptions.source(place);
+    PlanFileReader reader = new PlanFileReader(client, source, resolvers.addresses(), console);
+    PlannedContents files = reader.besideZones(PlanFolder.read(source));
+    files.remarks().forEach(remark -> console.note(remark.toString()));
+    MissingZones.among(files.zones(), client)
+        .forEach(zone ->
+            console.note(
+                "The store has no zone %s; 'plan submit --create-zones' creates it."
+                    .formatted(zone)));
+    DiffPlanResponse diff =
+        FileDiff.of(named(reader.completed(files)), all, reading.message(), client);
+    console.show(diff, () -> DiffText.ofFiles(diff));
+    return ExitCode.DONE;
+  }
+
+  private PlannedContents named(PlannedContents files) {
+    List<DomainName> owners = names.stream().map(DomainName::ofEndpoint).toList();
+    for (DomainName owner : owners) {
+      if (!files.endpoints().containsKey(owner)) {
+        throw CommandException.refused("The files have no entry for %s".formatted(owner));
+      }
+    }
+    return owners.isEmpty() ? files : files.only(owners);
+  }
+
+  private ExitCode diffPlan(HoldfastClient client, Console console) {
     DiffPlanResponse.Builder whole = DiffPlanResponse.newBuilder();
     do {
       DiffPlanResponse page = client.plans().diff(request(whole.getNextPageToken()));
@@ -68,7 +130,7 @@ final class DiffPlan extends ClusterCommand {
       whole.clearChangeRefusals();
       whole.mergeFrom(page).setNextPageToken(page.getNextPageToken());
     } while (!whole.getNextPageToken().isEmpty());
-    console.show(whole, () -> DiffText.of(generation, whole) + next(whole));
+    console.show(whole, () -> DiffText.of(generation, whole, atomic) + next(whole));
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;
@@ -76,8 +138,7 @@ final class DiffPlan extends ClusterCommand {
 
   /// The command that does what was shown, where there is something to do and it can be done.
   private String next(DiffPlanResponseOrBuilder diff) {
-    boolean refused = atomic && diff.getWouldRefuseCount() > 0;
-    if (diff.getWouldEnactCount() == 0 || diff.getChangeRefusalsCount() > 0 || refused) {
+    if (diff.getWouldEnactCount() == 0 || DiffText.isRefusedAsAWhole(diff, atomic)) {
       return "";
     }
     List<String> words = new ArrayList<>(List.of("holdfast plan enact " + generation));

@@ -23,7 +23,11 @@ public final class DiffText {
     return String.join("\n", lines);
   }
 
-  static String of(long generation, DiffPlanResponseOrBuilder diff) {
+  static boolean isRefusedAsAWhole(DiffPlanResponseOrBuilder diff, boolean atomic) {
+    return diff.getChangeRefusalsCount() > 0 || atomic && diff.getWouldRefuseCount() > 0;
+  }
+
+  static String of(long generation, DiffPlanResponseOrBuilder diff, boolean atomic) {
     List<String> lines = new ArrayList<>();
     diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
     diff.getChangeRefusalsList().stream()
@@ -35,11 +39,12 @@ public final class DiffText {
           "The store lists only the first %d of these refusals. To see others, compare a part of the plan: holdfast plan diff %d NAME..."
               .formatted(Limits.NAMES_PER_CALL, generation));
     }
-    if (diff.getChangeRefusalsCount() > 0) {
+    if (isRefusedAsAWhole(diff, atomic)) {
       lines.add(
-          "With --atomic it would be refused, and nothing would change. For each endpoint"
-              + " separately:");
+          "Plan %d would be refused as a whole, and nothing would change.".formatted(generation));
+      return String.join("\n", lines);
     }
+
     lines.add(
         "Plan %d would go live at %s, is live already at %d, and would be refused at %d."
             .formatted(
@@ -47,6 +52,16 @@ public final class DiffText {
                 Texts.counted(diff.getWouldEnactCount(), "endpoint"),
                 diff.getAlreadyLiveCount(),
                 diff.getWouldRefuseCount()));
+    return String.join("\n", lines);
+  }
+
+  static String ofFiles(DiffPlanResponseOrBuilder diff) {
+    List<String> lines = new ArrayList<>();
+    diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
+    lines.add(
+        "The files would change %s, and are live already at %d. Guards and freezes were not checked."
+            .formatted(
+                Texts.counted(diff.getWouldEnactCount(), "endpoint"), diff.getAlreadyLiveCount()));
     return String.join("\n", lines);
   }
 
@@ -62,6 +77,9 @@ public final class DiffText {
         .filter(record -> !live.contains(record))
         .map("  + "::concat)
         .forEach(lines::add);
+    if (endpoint.getChangesPools() && endpoint.getRefusalsCount() > 0) {
+      lines.add("  ~ other pools");
+    }
     endpoint.getRefusalsList().stream()
         .map(ErrorReport::line)
         .map("  ! "::concat)
@@ -75,7 +93,11 @@ public final class DiffText {
       case OUTCOME_ENACTED ->
           endpoint.getChangesContent()
               ? "would change; live now: " + live
-              : "would only get the new generation; live now: " + live;
+              : (endpoint.getChangesPools()
+                      ? "would get other pools"
+                      : "would only get the new generation")
+                  + "; live now: "
+                  + live;
       case OUTCOME_ALREADY_LIVE -> "is live already";
       case OUTCOME_REFUSED -> "would be refused; live now: " + live;
       case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";

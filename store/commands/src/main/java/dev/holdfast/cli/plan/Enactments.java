@@ -6,8 +6,6 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanResponse;
-import dev.holdfast.v1.Refusal;
-import dev.holdfast.v1.Verdict;
 
 /// Prints the result of enacting a plan.
 final class Enactments {
@@ -21,11 +19,12 @@ final class Enactments {
   /// Prints the verdicts. The exit code is that of a refusal if any endpoint was refused.
   static ExitCode show(Console console, long generation, EnactPlanResponse response) {
     console.show(response, () -> text(generation, response));
-    for (Verdict verdict : response.getVerdictsList()) {
-      for (Refusal refusal : verdict.getRefusalsList()) {
-        console.note(ErrorReport.line(refusal));
-      }
-    }
+    response.getVerdictsList().stream()
+        .flatMap(verdict -> verdict.getRefusalsList().stream())
+        .map(ErrorReport::line)
+        .distinct()
+        .forEach(console::note);
+
     long listed =
         response.getVerdictsList().stream().filter(it -> it.getRefusalsCount() > 0).count();
     if (listed < response.getRefusedCount()) {

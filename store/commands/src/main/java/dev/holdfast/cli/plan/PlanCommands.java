@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       SubmitPlan.class,
       DiffPlan.class,
+      ComparePlanAnswers.class,
       ListPlans.class,
       ShowPlan.class,
       EnactPlan.class,

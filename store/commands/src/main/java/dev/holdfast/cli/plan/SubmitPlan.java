@@ -1,6 +1,7 @@
 package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
@@ -10,6 +11,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Plan;
@@ -17,6 +19,8 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +35,14 @@ import picocli.CommandLine.Parameters;
       "Each file is named after its zone: eu.example.yaml is in the format of octoDNS,"
           + " and eu.example.zone is a zone file. If any file is invalid, no plan is"
           + " submitted.",
+      "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
       "The plan replaces the records of the endpoints that it names, and leaves all"
           + " other endpoints as they are."
     },
     footer = {
       "  holdfast plan submit eu.example.yaml",
       "  holdfast plan submit plans/ --enact --atomic --reason 'new capacity'",
+      "  holdfast plan submit config.yaml --create-zones ns1.example.,ns2.example.",
       "",
       "eu.example.yaml:",
       "  api: {type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}",
@@ -44,7 +50,9 @@ import picocli.CommandLine.Parameters;
     })
 final class SubmitPlan extends ClusterCommand {
 
-  @Parameters(paramLabel = "FILE|FOLDER", description = "A plan file, or a folder of plan files.")
+  @Parameters(
+      paramLabel = "FILE|FOLDER",
+      description = "A plan file, a folder of plan files, or a configuration file of octoDNS.")
   private Path place;
 
   @Option(
@@ -67,6 +75,17 @@ final class SubmitPlan extends ClusterCommand {
               + " text with the name of the file or folder.")
   private Optional<String> reason = Optional.empty();
 
+  @Option(
+      names = "--create-zones",
+      split = ",",
+      paramLabel = "NAME-SERVER",
+      description =
+          "First create the zones of the files that the store lacks, with these name servers."
+              + " NS records at the apex of a file replace them when the plan goes live.")
+  private List<String> nameServers = new ArrayList<>();
+
+  @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+  @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
 
   @Override
@@ -77,12 +96,17 @@ final class SubmitPlan extends ClusterCommand {
     Progress progress = new Progress(console.err());
     progress.show("reading " + place);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
-    PlannedContents contents = PlanFolder.read(place);
+    PlanSource source = fileOptions.source(place);
+    PlanFileReader files = new PlanFileReader(client, source, resolvers.addresses(), console);
+    PlannedContents contents = files.besideZones(PlanFolder.read(source));
     progress.clear();
     contents.remarks().forEach(remark -> console.note(remark.toString()));
     refuseEmpty(contents);
     String why = reason.orElse("plan files in " + place.getFileName());
-    PlanFileReader files = new PlanFileReader(client, place);
+    if (!nameServers.isEmpty()) {
+      createZones(client, console, contents, why);
+    }
+    MissingZones.refuseAtCuts(contents, client);
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
     Plan plan = client.plans().submit(why, files);
     progress.clear();
@@ -92,6 +116,14 @@ final class SubmitPlan extends ClusterCommand {
     }
     console.note(sealed(plan));
     return enactAll(client, console, files, plan, why);
+  }
+
+  private void createZones(
+      HoldfastClient client, Console console, PlannedContents contents, String why) {
+    for (DomainName zone : MissingZones.among(contents.zones(), client)) {
+      MissingZones.create(zone, nameServers, why, client);
+      console.note("Zone %s was created.".formatted(zone));
+    }
   }
 
   private ExitCode enactAll(

@@ -56,7 +56,7 @@ final class ExportKeys extends ClusterCommand {
     Files.createDirectories(folder);
     List<String> files = new ArrayList<>();
     for (ExportedKey key : keys) {
-      files.add(write(key).toString());
+      files.add(write(key, files).toString());
     }
     ListValue.Builder list = ListValue.newBuilder();
     files.forEach(file -> list.addValuesBuilder().setStringValue(file));
@@ -66,8 +66,8 @@ final class ExportKeys extends ClusterCommand {
     return ExitCode.DONE;
   }
 
-  /// Only their owner may read the files.
-  private Path write(ExportedKey exported) throws IOException {
+  /// Only their owner may read the files. A key with the tag of an earlier one gets another name.
+  private Path write(ExportedKey exported, List<String> earlier) throws IOException {
     PrivateKey key =
         new PrivateKey(
             Algorithm.of(exported.getKey().getAlgorithm()).orElseThrow(),
@@ -75,6 +75,9 @@ final class ExportKeys extends ClusterCommand {
     DomainName apex = DomainName.of(zone);
     Dnskey dnskey = key.dnskey(exported.getFlags());
     String name = KeyFile.name(apex, dnskey);
+    if (earlier.contains(folder.resolve(name + ".private").toString())) {
+      name += "-" + earlier.size();
+    }
     AtomicFile.write(
         folder.resolve(name + ".key"), out -> out.write(KeyFile.publicText(apex, dnskey)));
     Path file = folder.resolve(name + ".private");

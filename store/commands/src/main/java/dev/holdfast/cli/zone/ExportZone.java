@@ -58,20 +58,31 @@ final class ExportZone extends ClusterCommand {
         export.forEachRemaining(endpoint ->
             console.showLine(ExportChunk.newBuilder().addEndpoints(endpoint), () -> ""));
       } else {
-        write(ExportedZone.read(export), console);
+        write(ExportedZone.read(export), export.zone().getSigned(), console);
+      }
+      if (export.zone().getSigned()) {
+        console.note(ZoneFileWriter.WITHOUT_SIGNATURES);
       }
     }
     return ExitCode.DONE;
   }
 
-  private void write(ZoneFile exported, Console console) throws IOException {
+  private static void write(ZoneFile exported, boolean isSigned, Appendable out)
+      throws IOException {
+    if (isSigned) {
+      ZoneFileWriter.writeWithoutSignatures(out);
+    }
+    ZoneFileWriter.write(exported, out);
+  }
+
+  private void write(ZoneFile exported, boolean isSigned, Console console) throws IOException {
     if (file.isEmpty()) {
-      ZoneFileWriter.write(exported, console.out());
+      write(exported, isSigned, console.out());
       console.out().flush();
       LostWeights.in(exported).ifPresent(console::note);
       return;
     }
-    AtomicFile.write(file.get(), out -> ZoneFileWriter.write(exported, out));
+    AtomicFile.write(file.get(), out -> write(exported, isSigned, out));
     console.note(
         "Wrote %s with %s to %s."
             .formatted(

@@ -3,6 +3,7 @@ package dev.holdfast.cli.zone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.zone.Signatures;
 
@@ -15,7 +16,7 @@ record FoundZone(String file, ZoneFile zone) {
   /// this very object.
   FoundZone asStored(HoldfastClient client) {
     RecordSets apex = zone.endpoints().getOrDefault(zone.apex(), RecordSets.NONE);
-    return Signatures.unsigned(apex, true) != apex
+    return (Signatures.unsigned(apex, true) != apex || apex.has(Signing.ZONEMD))
             && client.zones().find(zone.apex().toString()).filter(Zone::getSigned).isPresent()
         ? new FoundZone(file, zone.unsigned())
         : this;

@@ -46,7 +46,7 @@ final class SignZone extends ClusterCommand {
       names = "--algorithm",
       paramLabel = "N",
       description =
-          "The signing algorithm: 13 (ECDSA P-256) or 15 (Ed25519). Default: that of the"
+          "The signing algorithm: 8 (RSA/SHA-256), 13 (ECDSA P-256) or 15 (Ed25519). Default: that of the"
               + " key in --ksk, or else 13.")
   private Optional<String> algorithm = Optional.empty();
 
@@ -110,7 +110,7 @@ final class SignZone extends ClusterCommand {
             .setZone(zone)
             .setSettings(settings.message())
             .setAlgorithm(algorithm.map(SignZone::number).orElse(0))
-            .setKeyCount(keys.orElse(0))
+            .setKeyCount(keys.map(SignZone::count).orElse(0))
             .addAllOverrideIds(overrides.ids());
     if (shared || alone) {
       request.setShared(shared);
@@ -133,22 +133,29 @@ final class SignZone extends ClusterCommand {
     if (alone && (shared || otherKeys.isPresent())) {
       throw CommandException.usage("--alone excludes --shared and --other-keys.");
     }
-    if (keys.filter(count -> count != 1 && count != 2).isPresent()) {
-      throw CommandException.usage("--keys is %d; give 1 or 2.".formatted(keys.get()));
-    }
     if (zsk.isPresent() && (ksk.isEmpty() || keys.equals(Optional.of(1)))) {
       throw CommandException.usage("--zsk needs --ksk, and a zone with two keys.");
     }
   }
 
-  private static int number(String text) {
+  /// The number of the algorithm that `--algorithm` names.
+  static int number(String text) {
     return Arrays.stream(Algorithm.values())
         .filter(it -> text.equalsIgnoreCase(it.name()) || text.equals("" + it.number()))
         .findFirst()
         .orElseThrow(() ->
             CommandException.usage(
-                "--algorithm is '%s'; give 13 (ECDSAP256SHA256) or 15 (ED25519).".formatted(text)))
+                "--algorithm is '%s'; give 8 (RSASHA256), 13 (ECDSAP256SHA256) or 15 (ED25519)."
+                    .formatted(text)))
         .number();
+  }
+
+  /// Checks the value of `--keys`.
+  static int count(int keys) {
+    if (keys != 1 && keys != 2) {
+      throw CommandException.usage("--keys is %d; give 1 or 2.".formatted(keys));
+    }
+    return keys;
   }
 
   private static <T> T read(Path file, Function<String, T> parser) throws IOException {

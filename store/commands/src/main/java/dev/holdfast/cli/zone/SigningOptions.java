@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The settings of a signed zone.
@@ -54,7 +55,8 @@ final class SigningOptions {
   @Option(
       names = "--nsec3",
       negatable = true,
-      description = "Use NSEC3 records instead of NSEC records in zone transfers to secondaries.")
+      description =
+          "Use NSEC3 records instead of NSEC records in zone transfers to secondaries. Default: NSEC3 if the zone had it at an earlier signer.")
   private Boolean nsec3;
 
   @Option(
@@ -67,6 +69,22 @@ final class SigningOptions {
               + " and otherwise the servers that the resolver in dns.resolver finds.")
   private List<String> parents = new ArrayList<>();
 
+  @Option(
+      names = "--nxdomain",
+      negatable = true,
+      description =
+          "Answer NXDOMAIN to all clients for a name that does not exist. Default: NOERROR without records, which needs a smaller proof (RFC 9824).")
+  private Boolean nxdomain;
+
+  @Option(
+      names = "--ignore-targets",
+      negatable = true,
+      description =
+          "Ask the parent for a DS record although outside targets, which get no signatures, hold names of the zone. Use this only if no validating resolver asks those targets.")
+  private Boolean ignoreTargets;
+
+  @Mixin private DsTtlOption dsTtl = new DsTtlOption();
+
   SigningSettings message() {
     SigningSettings.Builder message = SigningSettings.newBuilder();
     validity.map(Times::message).ifPresent(message::setValidity);
@@ -74,6 +92,9 @@ final class SigningOptions {
     zskLifetime.map(Times::message).ifPresent(message::setZskLifetime);
     kskLifetime.map(Times::message).ifPresent(message::setKskLifetime);
     Optional.ofNullable(nsec3).ifPresent(message::setNsec3);
+    Optional.ofNullable(nxdomain).ifPresent(message::setNxdomain);
+    Optional.ofNullable(ignoreTargets).ifPresent(message::setIgnoreTargets);
+    dsTtl.message().ifPresent(message::setDsTtl);
     if (!parents.isEmpty()) {
       List<String> named = parents.equals(List.of(AUTOMATIC)) ? List.of() : parents;
       message.setParentServers(ParentServers.newBuilder().addAllAddresses(named));

@@ -28,8 +28,16 @@ final class SigningText {
       lines.add("%s IN DS %s".formatted(signing.getZone(), signing.getDs()));
       lines.add("");
     }
+    if (signing.getCommonCdsCount() > 0) {
+      lines.add("CDS records that the other signer must publish, if it publishes any:");
+      signing
+          .getCommonCdsList()
+          .forEach(ds -> lines.add("%s IN CDS %s".formatted(signing.getZone(), ds)));
+      lines.add("");
+    }
     parent(signing, lines);
     signing.getNextStepsList().forEach(step -> lines.add(step(step)));
+    signing.getWarningsList().forEach(warning -> lines.add("Warning: " + warning));
     if (!signing.getProblem().isEmpty()) {
       lines.add("Problem: %s.".formatted(signing.getProblem()));
     }
@@ -64,6 +72,7 @@ final class SigningText {
       case KEY_STATE_PUBLISHED -> "published";
       case KEY_STATE_ACTIVE -> "active";
       case KEY_STATE_RETIRED -> "retired";
+      case KEY_STATE_SIGNING_ONLY -> "signing only";
       case KEY_STATE_OTHER_SIGNER -> "of another signer";
       case KEY_STATE_UNSPECIFIED, UNRECOGNIZED -> "unknown";
     };
@@ -88,6 +97,9 @@ final class SigningText {
       }
       if (lines.size() == before) {
         lines.add("The parent has no DS, so resolvers do not validate the zone.");
+      }
+      if (signing.getParent().getConfirmed()) {
+        lines.add("An operator has confirmed this; the nodes have not seen it.");
       }
     }
   }

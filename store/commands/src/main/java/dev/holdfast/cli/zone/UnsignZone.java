@@ -2,6 +2,7 @@ package dev.holdfast.cli.zone;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast zone unsign eu.example.",
-      "  holdfast zone unsign eu.example. --now --reason 'moved to another signer'"
+      "  holdfast zone unsign eu.example. --now --override 7 --reason 'moved to another signer'"
     })
 final class UnsignZone extends ClusterCommand {
 
@@ -33,20 +34,23 @@ final class UnsignZone extends ClusterCommand {
       names = "--now",
       description =
           "Delete the keys and signatures at once. Resolvers that still have the DS record"
-              + " then reject the answers of these nodes.")
+              + " then reject the answers of these nodes. If the store knows of a DS record, this needs an override of signed-zone that names the zone.")
   private boolean now;
 
+  @Mixin private DsTtlOption dsTtl = new DsTtlOption();
   @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private OverrideOptions overrides = new OverrideOptions();
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    UnsignZoneRequest request =
+    UnsignZoneRequest.Builder request =
         UnsignZoneRequest.newBuilder()
             .setHeader(change.header())
             .setZone(zone)
             .setAtOnce(now)
-            .build();
-    UnsignZoneResponse response = client.signing().unsign(request);
+            .addAllOverrideIds(overrides.ids());
+    dsTtl.message().ifPresent(request::setDsTtl);
+    UnsignZoneResponse response = client.signing().unsign(request.build());
     console.show(response, () -> SigningText.of(response.getSigning()));
     return ExitCode.DONE;
   }

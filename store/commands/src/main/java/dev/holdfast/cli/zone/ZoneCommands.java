@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       SignZone.class,
       ShowSigning.class,
       RollKey.class,
+      ConfirmDs.class,
       ExportKeys.class,
       UnsignZone.class,
       DeleteZone.class

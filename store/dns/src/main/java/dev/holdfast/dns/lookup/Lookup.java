@@ -79,7 +79,8 @@ public final class Lookup {
           case NameMatch.Data data when !data.source().equals(name) ->
               proofs.noTypeAtWildcard(name, data.source());
           case NameMatch.Data _, NameMatch.EmptyNonTerminal _ -> proofs.noType(name);
-          case NameMatch.Nothing _ -> proofs.noName(name);
+          case NameMatch.Nothing _ ->
+              zone.signing().orElseThrow().policy().nxdomain() ? List.of() : proofs.noName(name);
           case NameMatch.Delegation _, NameMatch.Redirection _ -> List.of();
         };
     return Optional.of(proof)

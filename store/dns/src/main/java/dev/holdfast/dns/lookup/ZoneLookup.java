@@ -56,13 +56,32 @@ final class ZoneLookup {
 
   /// Adds the data of the zone at `name`, and returns the target of an alias.
   private Optional<DomainName> resolve(DomainName name) {
-    return switch (NameSearch.find(zone, name, type)) {
+    NameMatch match = NameSearch.find(zone, name, type);
+    if (leadsToInnerZone(name, match)) {
+      return negative(Rcode.NOERROR, signed -> signed.noType(name));
+    }
+    return switch (match) {
       case NameMatch.Data data -> data(name, data);
       case NameMatch.EmptyNonTerminal _ -> negative(Rcode.NOERROR, signed -> signed.noType(name));
       case NameMatch.Nothing _ -> negative(Rcode.NXDOMAIN, signed -> signed.noName(name));
       case NameMatch.Delegation delegation -> refer(delegation);
       case NameMatch.Redirection redirection -> redirect(name, redirection);
     };
+  }
+
+  /// Whether the zone lacks `name`, although another zone of the store lies at or below it. A zone
+  /// that the nodes sign must neither deny such a name nor answer a query for its DS from a
+  /// wildcard, or resolvers reject the inner zone.
+  private boolean leadsToInnerZone(DomainName name, NameMatch match) {
+    boolean isMissing =
+        match instanceof NameMatch.Nothing
+            || (match instanceof NameMatch.Data data
+                && !data.source().equals(name)
+                && type.equals(RecordType.DS));
+    return isMissing
+        && proofs.isPresent()
+        && zone.signing().isPresent()
+        && CompactProofs.hasZoneWithin(zones, name);
   }
 
   private Optional<DomainName> data(DomainName name, NameMatch.Data data) {

@@ -134,21 +134,14 @@ public final class RequestReader {
   }
 
   /// Reads an OPT record. A message may have only one, and its owner must be the root.
+  ///
+  /// A malformed record still counts as an offer of EDNS. Without an OPT record in the response,
+  /// the client would conclude that this server lacks EDNS (RFC 6891, section 7).
   private boolean readOpt(int owner, int record) {
-    if (octets[owner] != 0 || edns != Edns.ABSENT) {
+    if (edns != Edns.ABSENT) {
       return false;
     }
-    List<EdnsOption> options = new ArrayList<>(2);
-    int option = record + 10;
-    while (option + Wire.OPTION_HEADER_OCTETS <= at) {
-      int data = option + Wire.OPTION_HEADER_OCTETS;
-      int end = data + Wire.u16(octets, option + 2);
-      if (end > at || !EdnsOption.isWellFormed(Wire.u16(octets, option), end - data)) {
-        return false;
-      }
-      options.add(new EdnsOption(Wire.u16(octets, option), Arrays.copyOfRange(octets, data, end)));
-      option = end;
-    }
+    Optional<List<EdnsOption>> options = options(record + 10);
     int flags = Wire.u16(octets, record + 6);
     boolean dnssecOk = (flags & Wire.EDNS_DNSSEC_OK) != 0;
     edns =
@@ -157,8 +150,24 @@ public final class RequestReader {
             Wire.u16(octets, record + 2),
             dnssecOk,
             dnssecOk && (flags & Wire.EDNS_COMPACT_OK) != 0,
-            List.copyOf(options));
-    return option == at;
+            options.orElse(List.of()));
+    return octets[owner] == 0 && options.isPresent();
+  }
+
+  /// The options from `first` to the end of the record; empty if one is malformed.
+  private Optional<List<EdnsOption>> options(int first) {
+    List<EdnsOption> options = new ArrayList<>(2);
+    int option = first;
+    while (option + Wire.OPTION_HEADER_OCTETS <= at) {
+      int data = option + Wire.OPTION_HEADER_OCTETS;
+      int end = data + Wire.u16(octets, option + 2);
+      if (end > at || !EdnsOption.isWellFormed(Wire.u16(octets, option), end - data)) {
+        return Optional.empty();
+      }
+      options.add(new EdnsOption(Wire.u16(octets, option), Arrays.copyOfRange(octets, data, end)));
+      option = end;
+    }
+    return option == at ? Optional.of(List.copyOf(options)) : Optional.empty();
   }
 
   private boolean skipRecords(int count) {

@@ -71,9 +71,10 @@ public final class SignedAnswers {
       return Optional.of(Answer.error(Rcode.SERVFAIL, ExtendedError.of(problem.get())));
     }
     ZoneSigner zoneSigner = new ZoneSigner(signer, zone.get(), mayCompute);
+    boolean keepsNxdomain = query.compactOk() || zoneSigner.signing().policy().nxdomain();
     return Lookup.signedAnswer(zones, query.name(), query.type(), zoneSigner, draw::one)
         .map(draw::from)
-        .map(answer -> query.compactOk() ? answer : Lookup.withoutNxdomain(answer))
+        .map(answer -> keepsNxdomain ? answer : Lookup.withoutNxdomain(answer))
         .map(answer ->
             signer
                 .warning()

@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 /// [RequestHandler], which also answers TCP.
 final class DatagramResponder {
 
-  /// Longer than any valid request; a datagram that is cut off here is malformed.
-  static final int MAX_REQUEST_OCTETS = 2048;
+  /// No datagram is longer. Some clients send even large updates over UDP.
+  static final int MAX_REQUEST_OCTETS = 65_536;
 
   private final byte[] request = new byte[MAX_REQUEST_OCTETS];
   private final byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];

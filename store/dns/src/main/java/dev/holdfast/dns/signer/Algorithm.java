@@ -3,8 +3,9 @@ package dev.holdfast.dns.signer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The algorithms that the nodes sign with. Keys have 32 octets, and signatures 64.
+/// The algorithms that the nodes sign with.
 public enum Algorithm {
+  RSASHA256(8),
   ECDSAP256SHA256(13),
   ED25519(15);
 

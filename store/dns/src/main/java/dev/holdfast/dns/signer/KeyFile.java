@@ -9,7 +9,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.EdECPrivateKey;
+import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.RSAPrivateCrtKeySpec;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -19,6 +21,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bouncycastle.util.BigIntegers;
 
 /// Reads and writes key files: BIND's `.private` and `.key`, and for reading also Knot's `.pem`
@@ -29,7 +33,7 @@ public final class KeyFile {
       Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
 
   private static final String SUPPORTED =
-      "Holdfast signs with algorithms 13 and 15; roll the zone to one of them at its present signer";
+      "Holdfast signs with algorithms 8, 13 and 15; roll the zone to one of them at its present signer";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -38,6 +42,18 @@ public final class KeyFile {
   /// Parentheses may continue the value over several lines.
   private static final Pattern DNSKEY =
       Pattern.compile("(?im)(?:^|\\hDNSKEY)\\h*(\\([^)]*|25[67]\\h+3\\h[^(\\n]*(?:\\([^)]*)?)");
+
+  /// The lines of an RSA key in a `.private` file, in the order of PKCS #1.
+  private static final List<String> RSA_FIELDS =
+      List.of(
+          "Modulus",
+          "PublicExponent",
+          "PrivateExponent",
+          "Prime1",
+          "Prime2",
+          "Exponent1",
+          "Exponent2",
+          "Coefficient");
 
   private KeyFile() {}
 
@@ -58,16 +74,32 @@ public final class KeyFile {
             .orElseThrow(() ->
                 new IllegalArgumentException(
                     "its key has algorithm %s. %s".formatted(number, SUPPORTED)));
-    byte[] octets =
-        base64(
-            field(text, "PrivateKey", "\\S+")
-                .orElseThrow(() -> new IllegalArgumentException("it has no line 'PrivateKey:'")));
+    if (algorithm == Algorithm.RSASHA256) {
+      return rsa(text);
+    }
+    byte[] octets = octets(text, "PrivateKey");
     // BIND writes the number of an ECDSA key without leading zeros.
     return new PrivateKey(
         algorithm,
         algorithm == Algorithm.ECDSAP256SHA256 && octets.length < PrivateKey.OCTETS
             ? padded(new BigInteger(1, octets))
             : octets);
+  }
+
+  private static PrivateKey rsa(String text) {
+    List<BigInteger> n =
+        RSA_FIELDS.stream().map(name -> new BigInteger(1, octets(text, name))).toList();
+    RSAPrivateCrtKeySpec spec =
+        new RSAPrivateCrtKeySpec(
+            n.get(0), n.get(1), n.get(2), n.get(3), n.get(4), n.get(5), n.get(6), n.get(7));
+    return new PrivateKey(Algorithm.RSASHA256, RsaKeys.of(spec).getEncoded());
+  }
+
+  private static byte[] octets(String text, String name) {
+    return base64(
+        field(text, name, "\\S+")
+            .orElseThrow(
+                () -> new IllegalArgumentException("it has no line '%s:'".formatted(name))));
   }
 
   private static Optional<String> field(String text, String name, String value) {
@@ -87,7 +119,12 @@ public final class KeyFile {
     return BigIntegers.asUnsignedByteArray(PrivateKey.OCTETS, number);
   }
 
+  /// A `.pem` file does not name the digest of an RSA key. If the zone uses another one than
+  /// SHA-256, the key gets another tag, and the store refuses it as unknown to resolvers.
   private static PrivateKey pkcs8(byte[] der) {
+    if (decoded("RSA", der).isPresent()) {
+      return new PrivateKey(Algorithm.RSASHA256, der);
+    }
     Object key = decoded("Ed25519", der).or(() -> decoded("EC", der)).orElse(null);
     if (key instanceof EdECPrivateKey edwards) {
       return new PrivateKey(Algorithm.ED25519, edwards.getBytes().orElseThrow());
@@ -139,7 +176,7 @@ public final class KeyFile {
     return """
     Private-key-format: v1.3
     Algorithm: %d (%s)
-    PrivateKey: %s
+    %s
     Created: %4$s
     Publish: %4$s
     Activate: %4$s
@@ -147,7 +184,27 @@ public final class KeyFile {
         .formatted(
             key.algorithm().number(),
             key.algorithm(),
-            Base64.getEncoder().encodeToString(key.toBytes()),
+            key.rsa().map(KeyFile::lines).orElseGet(() -> line("PrivateKey", key.toBytes())),
             TIME.format(since));
+  }
+
+  private static String lines(RSAPrivateCrtKey key) {
+    List<BigInteger> numbers =
+        List.of(
+            key.getModulus(),
+            key.getPublicExponent(),
+            key.getPrivateExponent(),
+            key.getPrimeP(),
+            key.getPrimeQ(),
+            key.getPrimeExponentP(),
+            key.getPrimeExponentQ(),
+            key.getCrtCoefficient());
+    return IntStream.range(0, numbers.size())
+        .mapToObj(i -> line(RSA_FIELDS.get(i), RsaKeys.unsigned(numbers.get(i))))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String line(String name, byte[] octets) {
+    return name + ": " + Base64.getEncoder().encodeToString(octets);
   }
 }

@@ -4,7 +4,9 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.signing.Dnskey;
 import java.math.BigInteger;
 import java.security.SecureRandom;
+import java.security.interfaces.RSAPrivateCrtKey;
 import java.util.Arrays;
+import java.util.Optional;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
@@ -27,6 +29,7 @@ public final class PrivateKey {
   private final Algorithm algorithm;
   private final byte[] octets;
   private final byte[] publicKey;
+  private final Optional<RSAPrivateCrtKey> rsa;
 
   /// A holder class, so that the curve is loaded only when an ECDSA key is used.
   private static final class P256 {
@@ -34,17 +37,23 @@ public final class PrivateKey {
         new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
   }
 
+  /// @param octets 32 octets, or for RSA the key in PKCS #8
   /// @throws IllegalArgumentException if `octets` are not a key of that algorithm
   public PrivateKey(Algorithm algorithm, byte[] octets) {
-    if (!isKey(algorithm, octets)) {
+    this.rsa =
+        Optional.of(octets).filter(_ -> algorithm == Algorithm.RSASHA256).map(RsaKeys::decode);
+    if (rsa.isEmpty() && !isKey(algorithm, octets)) {
       throw new IllegalArgumentException("the octets are no private key for " + algorithm);
     }
     this.algorithm = algorithm;
     this.octets = octets.clone();
-    this.publicKey = publicKey();
+    this.publicKey = rsa.map(RsaKeys::publicKey).orElseGet(this::publicKey);
   }
 
   public static PrivateKey random(Algorithm algorithm) {
+    if (algorithm == Algorithm.RSASHA256) {
+      return new PrivateKey(algorithm, RsaKeys.random());
+    }
     byte[] octets = new byte[OCTETS];
     do {
       RANDOM.nextBytes(octets);
@@ -91,7 +100,15 @@ public final class PrivateKey {
     return Dnskey.of(flags, algorithm.number(), publicKey);
   }
 
+  /// Present for the algorithm RSA/SHA-256.
+  Optional<RSAPrivateCrtKey> rsa() {
+    return rsa;
+  }
+
   byte[] sign(byte[] data) {
+    if (rsa.isPresent()) {
+      return RsaKeys.sign(rsa.get(), data);
+    }
     byte[] signature = new byte[2 * OCTETS];
     if (algorithm == Algorithm.ED25519) {
       Ed25519.sign(octets, 0, publicKey, 0, data, 0, data.length, signature, 0);

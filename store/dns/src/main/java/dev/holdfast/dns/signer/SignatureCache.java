@@ -2,6 +2,7 @@ package dev.holdfast.dns.signer;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// A cache of signatures. Each is stored under the hash of its key and of the signed data, so an
 /// entry never becomes outdated. Safe for use by several threads.
@@ -14,10 +15,17 @@ final class SignatureCache {
   /// and the map's node and slots.
   static final int OCTETS_PER_SIGNATURE = 150;
 
+  /// The length of the signatures for which that holds. Those of RSA are longer.
+  private static final int USUAL_LENGTH = 64;
+
   /// The first 128 bits of a SHA-256.
   record Hash(long first, long second) {}
 
   private final long half;
+
+  /// By how much the signatures in the newer half are longer than usual.
+  private final AtomicLong extraOctets = new AtomicLong();
+
   private volatile Map<Hash, byte[]> newer = new ConcurrentHashMap<>();
   private volatile Map<Hash, byte[]> older = new ConcurrentHashMap<>();
 
@@ -40,7 +48,11 @@ final class SignatureCache {
   void add(Hash hash, byte[] signature) {
     Map<Hash, byte[]> filled = newer;
     filled.put(hash, signature);
-    if (filled.size() >= half) {
+    long extra =
+        signature.length > USUAL_LENGTH
+            ? extraOctets.addAndGet(signature.length - USUAL_LENGTH)
+            : extraOctets.get();
+    if (filled.size() + extra / OCTETS_PER_SIGNATURE >= half) {
       turnOver(filled);
     }
   }
@@ -48,6 +60,7 @@ final class SignatureCache {
   private synchronized void turnOver(Map<Hash, byte[]> filled) {
     if (newer == filled) {
       older = filled;
+      extraOctets.set(0);
       newer = new ConcurrentHashMap<>();
     }
   }

@@ -4,6 +4,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SignatureTimes;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
@@ -48,33 +49,44 @@ public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
   ///   have any owner
   public Optional<RecordSet> sign(DomainName owner, RecordSet set, boolean nameExists) {
     List<Rdata> signatures = new ArrayList<>(2);
-    for (SigningKey key : signing().signers(set.type(), owner.equals(zone.name()))) {
-      byte[] head = head(key, owner, set);
-      byte[] signature = signer.signature(key, data(head, owner, set), nameExists, mayCompute);
-      if (signature == null) {
-        return Optional.empty();
-      }
-      signatures.add(
-          Rdata.of(
-              ByteBuffer.allocate(head.length + signature.length)
-                  .put(head)
-                  .put(signature)
-                  .array()));
+    boolean atApex = owner.equals(zone.name());
+    for (SigningKey key : signing().signers(set.type(), atApex)) {
+      signatures.add(signature(key, key.dnskey(), owner, set, nameExists));
+    }
+    Optional<Dnskey> twin = signing().twin();
+    if (twin.isPresent() && !(atApex && Signing.isOfKeys(set.type()))) {
+      signatures.add(signature(signing().zsk().active(), twin.get(), owner, set, nameExists));
+    }
+    if (signatures.contains(null)) {
+      return Optional.empty();
     }
     return Optional.of(new RecordSet(RecordType.RRSIG, set.ttlSeconds(), signatures));
   }
 
-  private byte[] head(SigningKey key, DomainName owner, RecordSet set) {
+  /// The value of one RRSIG record, or null if it is not cached and may not be computed.
+  ///
+  /// @param named the DNSKEY record of `key` that the signature names
+  private Rdata signature(
+      SigningKey key, Dnskey named, DomainName owner, RecordSet set, boolean nameExists) {
+    byte[] head = head(named, owner, set);
+    byte[] signature = signer.signature(key, data(head, owner, set), nameExists, mayCompute);
+    return signature == null
+        ? null
+        : Rdata.of(
+            ByteBuffer.allocate(head.length + signature.length).put(head).put(signature).array());
+  }
+
+  private byte[] head(Dnskey key, DomainName owner, RecordSet set) {
     SignatureTimes times = signing().times();
     byte[] apex = zone.name().toWire();
     return ByteBuffer.allocate(RRSIG_OCTETS + apex.length)
         .putShort((short) set.type().code())
-        .put((byte) key.dnskey().algorithm())
+        .put((byte) key.algorithm())
         .put((byte) (owner.labelCount() - (owner.isWildcard() ? 1 : 0)))
         .putInt(set.ttlSeconds())
         .putInt((int) times.expiration(owner).getEpochSecond())
         .putInt((int) times.inception(owner).getEpochSecond())
-        .putShort((short) key.dnskey().tag())
+        .putShort((short) key.tag())
         .put(apex)
         .array();
   }

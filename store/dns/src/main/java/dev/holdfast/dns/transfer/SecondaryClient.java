@@ -11,14 +11,18 @@ import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
+import org.xbill.DNS.RRSIGRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
@@ -30,6 +34,7 @@ import org.xbill.DNS.Type;
 public final class SecondaryClient {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final int UDP_OCTETS = 1232;
 
   private final InetAddress source;
   private final TsigKeys keys;
@@ -61,17 +66,32 @@ public final class SecondaryClient {
     return send(message, secondary);
   }
 
-  /// The serial of `zone` at the secondary.
-  CompletionStage<Serial> serial(DomainName zone, SecondaryAddress secondary) {
-    Message query = Message.newQuery(question(zone));
+  /// The SOA record that a secondary answers.
+  ///
+  /// @param signers the tags of the keys that have signed it
+  record AnsweredSoa(Serial serial, List<Integer> signers) {}
+
+  /// Asks the secondary for the SOA of `zone`, with signatures if the nodes sign the zone.
+  CompletionStage<AnsweredSoa> soa(Zone zone, SecondaryAddress secondary) {
+    Message query = Message.newQuery(question(zone.name()));
     query.getHeader().unsetFlag(Flags.RD);
-    return send(query, secondary)
-        .thenApply(response ->
-            response.getSection(Section.ANSWER).stream()
-                .filter(SOARecord.class::isInstance)
-                .map(soa -> Serial.of(((SOARecord) soa).getSerial()))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the answer has no SOA")));
+    if (zone.signing().isPresent()) {
+      query.addRecord(new OPTRecord(UDP_OCTETS, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
+    }
+    return send(query, secondary).thenApply(response -> soa(response.getSection(Section.ANSWER)));
+  }
+
+  private static AnsweredSoa soa(List<Record> answer) {
+    return new AnsweredSoa(
+        answer.stream()
+            .filter(SOARecord.class::isInstance)
+            .map(soa -> Serial.of(((SOARecord) soa).getSerial()))
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException("the answer has no SOA")),
+        answer.stream()
+            .filter(RRSIGRecord.class::isInstance)
+            .map(signature -> ((RRSIGRecord) signature).getFootprint())
+            .toList());
   }
 
   private static Record question(DomainName zone) {

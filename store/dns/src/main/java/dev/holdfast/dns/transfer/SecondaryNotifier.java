@@ -42,6 +42,9 @@ public final class SecondaryNotifier implements AutoCloseable {
   /// Secondaries that are up to date are polled at most ten times a second in total.
   private static final long IDLE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(100);
 
+  private static final String FOREIGN =
+      "it answers with a copy that the nodes have not signed, and its serial keeps it from copying theirs; force a transfer there";
+
   private final Supplier<Zones> zones;
   private final BooleanSupplier active;
   private final Function<DomainName, List<SecondaryAddress>> secondaries;
@@ -74,6 +77,7 @@ public final class SecondaryNotifier implements AutoCloseable {
     private final SecondaryAddress address;
     private Zone zone;
     private Optional<Serial> seen = Optional.empty();
+    private List<Integer> signers = List.of();
     private String problem = "";
     private boolean notify;
     private int attempts;
@@ -95,7 +99,17 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
 
     boolean isCurrent() {
-      return seen.filter(serial -> !zone.serial().isAfter(serial)).isPresent();
+      return seen.filter(serial -> !zone.serial().isAfter(serial)).isPresent() && !isForeign();
+    }
+
+    /// Whether the secondary keeps a copy from elsewhere, because its serial is not behind.
+    boolean isForeign() {
+      if (zone.signing().isEmpty()
+          || seen.filter(serial -> !zone.serial().isAfter(serial)).isEmpty()) {
+        return false;
+      }
+      return seen.get().isAfter(zone.serial())
+          || !signers.contains(zone.signing().get().zsk().active().dnskey().tag());
     }
   }
 
@@ -177,8 +191,8 @@ public final class SecondaryNotifier implements AutoCloseable {
           .whenComplete((_, failure) -> notified(entry, failure));
     } else {
       client
-          .serial(entry.zone.name(), entry.address)
-          .whenComplete((serial, failure) -> answered(entry, serial, failure));
+          .soa(entry.zone, entry.address)
+          .whenComplete((soa, failure) -> answered(entry, soa, failure));
     }
   }
 
@@ -199,7 +213,8 @@ public final class SecondaryNotifier implements AutoCloseable {
     }
   }
 
-  private synchronized void answered(Entry entry, Serial serial, Throwable failure) {
+  private synchronized void answered(
+      Entry entry, SecondaryClient.AnsweredSoa soa, Throwable failure) {
     if (entries.get(entry.id) != entry) {
       return;
     }
@@ -208,7 +223,8 @@ public final class SecondaryNotifier implements AutoCloseable {
       return;
     }
     entry.problem = "";
-    entry.seen = Optional.of(serial);
+    entry.seen = Optional.of(soa.serial());
+    entry.signers = soa.signers();
     if (!entry.isCurrent()) {
       entry.notify = true;
     } else if (!entry.notify) {
@@ -230,7 +246,8 @@ public final class SecondaryNotifier implements AutoCloseable {
               entry.zone.serial(),
               entry.seen,
               Duration.ofNanos(entry.isCurrent() ? 0 : now - entry.behindSince),
-              entry.problem));
+              entry.problem.isEmpty() && entry.isForeign() ? FOREIGN : entry.problem,
+              entry.isForeign()));
     }
     return all;
   }

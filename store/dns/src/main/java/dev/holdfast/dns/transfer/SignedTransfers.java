@@ -8,8 +8,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SignatureTimes;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningKey;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Produces the records for transfers of zones that the nodes sign. All records after the first SOA
 /// are made lazily, on the signer's threads.
@@ -69,12 +72,19 @@ final class SignedTransfers {
     Signing now = zone.signing().orElseThrow();
     return earlier
         .signing()
-        .filter(then -> then.zsk().active().dnskey().equals(now.zsk().active().dnskey()))
+        .filter(then -> recordSigners(then).equals(recordSigners(now)))
         .filter(then -> then.policy().nsec3() == now.policy().nsec3())
         .filter(then -> then.policy().validity().equals(now.policy().validity()))
         .filter(then -> then.keys().stream().allMatch(signer::canUse))
         .filter(_ -> signer(earlier).denialTtlSeconds() == signer(zone).denialTtlSeconds())
         .isPresent();
+  }
+
+  private static List<Dnskey> recordSigners(Signing signing) {
+    return Stream.concat(
+            signing.signers(RecordType.SOA, true).stream().map(SigningKey::dnskey),
+            signing.twin().stream())
+        .toList();
   }
 
   /// The difference between two versions, as IXFR has it (RFC 1995).

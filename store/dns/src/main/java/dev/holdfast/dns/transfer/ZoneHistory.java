@@ -76,7 +76,8 @@ public final class ZoneHistory {
     Zone zone(Zone current) {
       SortedTable<DomainName, Endpoint> endpoints = current.endpoints();
       for (Map.Entry<DomainName, RecordSets> name : names.entrySet()) {
-        Live live = endpoints.get(name.getKey()).live();
+        // The store may have forgotten the name meanwhile. DNS shows only the contents.
+        Live live = current.endpoint(current.name()).orElseThrow().live();
         Live then = new Live(live.generation(), name.getValue(), live.change());
         endpoints = endpoints.plus(name.getKey(), Endpoint.first(then));
       }
@@ -88,7 +89,9 @@ public final class ZoneHistory {
           current.floorsBelow(),
           current.settings().withSigning(signing),
           endpoints,
-          current.answering());
+          current.answering(),
+          current.spent(),
+          current.sweep());
     }
   }
 

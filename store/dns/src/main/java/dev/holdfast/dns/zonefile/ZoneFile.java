@@ -3,6 +3,7 @@ package dev.holdfast.dns.zonefile;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Zone;
@@ -77,11 +78,13 @@ public record ZoneFile(
     return Objects.hash(apex, soa, serial, endpoints);
   }
 
-  /// This file without the records that the nodes make for a zone which they sign.
+  /// This file without the records that the nodes make for a zone which they sign, and without its
+  /// digest, which they do not compute.
   public ZoneFile unsigned() {
     SortedMap<DomainName, RecordSets> rest = new TreeMap<>();
     endpoints.forEach((owner, contents) -> {
       RecordSets unsigned = Signatures.unsigned(contents, owner.equals(apex));
+      unsigned = owner.equals(apex) ? unsigned.without(Signing.ZONEMD) : unsigned;
       if (!unsigned.isEmpty()) {
         rest.put(owner, unsigned);
       }

@@ -22,6 +22,10 @@ import java.util.Map;
 /// addresses with their weights.
 public final class ZoneFileWriter {
 
+  /// What the export of a zone that the nodes sign says, in its first line and to the operator.
+  public static final String WITHOUT_SIGNATURES =
+      "The nodes sign this zone with DNSSEC, and the file has neither keys nor signatures. Resolvers reject a server that answers from it unsigned; 'holdfast zone export-keys' exports the keys.";
+
   private final DomainName apex;
   private final String apexText;
   private final Appendable out;
@@ -44,10 +48,18 @@ public final class ZoneFileWriter {
   /// Writes the current contents of `zone` without copying them first.
   public static void write(Zone zone, Appendable out) throws IOException {
     ZoneFileWriter writer = new ZoneFileWriter(zone.name(), out);
+    if (zone.signing().isPresent()) {
+      writeWithoutSignatures(out);
+    }
     writer.head(zone.soa(), zone.serial().value());
     for (Map.Entry<DomainName, Endpoint> endpoint : zone.endpoints().entrySet()) {
       writer.endpoint(endpoint.getKey(), endpoint.getValue().live().contents());
     }
+  }
+
+  /// Writes [#WITHOUT_SIGNATURES] as a comment.
+  public static void writeWithoutSignatures(Appendable out) throws IOException {
+    out.append("; ").append(WITHOUT_SIGNATURES).append('\n');
   }
 
   private void head(Soa soa, long serial) throws IOException {

@@ -214,20 +214,23 @@ class SignedNestedZonesIT {
   }
 
   /// Permits all names of both zones to lose their addresses: an alias in one may lead to the
-  /// other.
+  /// other. Permits a DS record that fits no key, too: the zones get new keys one after the other.
   private List<Long> overrides() {
+    Command mismatch =
+        new Command.GrantOverride(List.of("signed-zone"), List.of(INNER), Duration.ofMinutes(1), 1);
+    long anyDs = ((Outcome.OverrideGranted) apply(mismatch)).override();
     List<DomainName> names =
         Stream.concat(
                 live(INNER).stream(),
                 live(OUTER).stream().map(name -> name.isWithin(INNER) ? name.in(OUTER) : name))
             .toList();
     if (names.isEmpty()) {
-      return List.of();
+      return List.of(anyDs);
     }
     Command grant =
         new Command.GrantOverride(
             List.of("never-empty"), names, Duration.ofMinutes(1), names.size());
-    return List.of(((Outcome.OverrideGranted) apply(grant)).override());
+    return List.of(anyDs, ((Outcome.OverrideGranted) apply(grant)).override());
   }
 
   private Outcome apply(Command command) {

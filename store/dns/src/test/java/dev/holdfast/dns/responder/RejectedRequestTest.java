@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.CookieOption;
 import org.xbill.DNS.EDNSOption;
+import org.xbill.DNS.GenericEDNSOption;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
@@ -39,6 +40,32 @@ class RejectedRequestTest {
     named[wire.length - 10] = 12;
 
     assertFormatError(named);
+    assertThat(Messages.read(respondTo(named)).getOPT()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 7, 9, 15, 41})
+  void aCookieOfAWrongLengthIsAFormatErrorWithAnOptRecord(int length) {
+    Message query = query("www.example. A");
+    EDNSOption cookie = new GenericEDNSOption(EDNSOption.Code.COOKIE, new byte[length]);
+    query.addRecord(new OPTRecord(1232, 0, 0, 0, cookie), Section.ADDITIONAL);
+
+    Message response = respond(query);
+
+    assertThat(response.getRcode()).isEqualTo(Rcode.FORMERR);
+    assertThat(response.getOPT().getOptions()).isEmpty();
+  }
+
+  @Test
+  void anOptionThatOverrunsItsRecordIsAFormatErrorWithAnOptRecord() {
+    Message query = query("www.example. A");
+    EDNSOption unknown = new GenericEDNSOption(65_001, new byte[0]);
+    query.addRecord(new OPTRecord(1232, 0, 0, 0, unknown), Section.ADDITIONAL);
+    byte[] wire = query.toWire();
+    wire[wire.length - 1] = 1;
+
+    assertFormatError(wire);
+    assertThat(Messages.read(respondTo(wire)).getOPT()).isNotNull();
   }
 
   @ParameterizedTest

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 
 /// Updates take time: other requests are answered meanwhile.
 class LateResponseTest {
@@ -73,6 +76,38 @@ class LateResponseTest {
       assertThat(counts.count("UDP NOERROR")).isEqualTo(1);
       assertThat(counts.count("TCP NOERROR")).isEqualTo(1);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(SocketKind.class)
+  void passesOnALargeUpdateOverUdpCompletely(SocketKind sockets) throws Exception {
+    Message update = UpdateText.message("example.", "add www.example. 60 A 192.0.2.1");
+    Record record = update.getSection(Section.UPDATE).getFirst();
+    for (int i = 0; i < 400; i++) {
+      update.addRecord(record.withName(Name.fromString("n" + i + ".example.")), Section.UPDATE);
+    }
+    CompletableFuture<byte[]> received = new CompletableFuture<>();
+    otherAnswer.complete(null);
+    DnsServerOptions options =
+        DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .withUpdates((request, client) -> {
+              received.complete(request);
+              return late(update.toWire(), client);
+            });
+
+    try (DnsServer server =
+        DnsServer.start(
+            options,
+            () -> Zones.NONE,
+            AnswerPolicy.ALWAYS,
+            TsigKeys.NONE,
+            Signer.withoutSecret(),
+            counts,
+            sockets)) {
+      DnsClient.overUdp(server.addresses().getFirst(), update);
+    }
+
+    assertThat(received.get()).hasSizeGreaterThan(8_000).isEqualTo(update.toWire());
   }
 
   @Test

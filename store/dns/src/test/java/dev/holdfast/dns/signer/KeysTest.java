@@ -68,8 +68,13 @@ class KeysTest {
                     .encodeToString(generator.generateKeyPair().getPrivate().getEncoded()));
 
     assertThatThrownBy(() -> KeyFile.parse(p384)).hasMessageContaining("another algorithm");
-    assertThatThrownBy(() -> KeyFile.parse("Algorithm: 8 (RSASHA256)"))
-        .hasMessageContaining("algorithm 8");
+    assertThatThrownBy(() -> KeyFile.parse("Algorithm: 5 (RSASHA1)"))
+        .hasMessageContaining("algorithm 5");
+    String rsa = KeyFile.privateText(PrivateKey.random(Algorithm.RSASHA256), Instant.EPOCH);
+    assertThatThrownBy(() -> KeyFile.parse(rsa.replaceFirst("Prime1: .*", "Prime1: AQI=")))
+        .hasMessageContaining("damaged");
+    assertThatThrownBy(() -> KeyFile.parse(rsa.replaceFirst("Modulus: .*", "")))
+        .hasMessageContaining("no line 'Modulus:'");
     assertThatThrownBy(() -> KeyFile.parse("example. IN DNSKEY 257 3 13 AQI="))
         .hasMessageContaining("neither a .private file");
     assertThatThrownBy(() -> KeyFile.parse("Algorithm: 13\nPrivateKey: AA=="))
@@ -117,5 +122,15 @@ class KeysTest {
       assertThat(cache.size()).isLessThanOrEqualTo(100);
     }
     assertThat(cache.find(new SignatureCache.Hash(0, 0))).isNull();
+  }
+
+  @Test
+  void longSignaturesTakeMoreOfTheCache() {
+    SignatureCache cache = new SignatureCache(100L * SignatureCache.OCTETS_PER_SIGNATURE);
+
+    for (int i = 0; i < 1000; i++) {
+      cache.add(new SignatureCache.Hash(i, 0), new byte[64 + SignatureCache.OCTETS_PER_SIGNATURE]);
+      assertThat(cache.size()).isLessThanOrEqualTo(50);
+    }
   }
 }

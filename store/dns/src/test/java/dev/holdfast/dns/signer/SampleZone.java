@@ -57,6 +57,26 @@ final class SampleZone {
           "x.wild.moved.example. A",
           LONGEST + " A");
 
+  /// Names that do not exist, and whose neighbours are hard to compute.
+  static final List<String> MISSING =
+      List.of(
+          "nothing.example.",
+          "y.x.nothing.example.",
+          "x.www.example.",
+          "x.b.between.example.",
+          "*.example.",
+          "*\\000.example.",
+          "\\000.example.",
+          "\\000.www.example.",
+          "\\000.between.example.",
+          "www\\000.example.",
+          "between\\000.example.",
+          "insecure\\000.example.",
+          "moved\\000.example.",
+          "wv[.example.",
+          "\\255".repeat(63) + ".example.",
+          LONGEST);
+
   private SampleZone() {}
 
   static Zone zone() {

@@ -6,20 +6,31 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.process.Program;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.KeySteps;
+import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
@@ -29,6 +40,10 @@ import org.xbill.DNS.SimpleResolver;
 /// unbound, `delv` and the zone checkers of BIND and Knot accept what a node signs.
 @Tag("thorough")
 class SignedHereIT {
+
+  /// Zones of the same store that the signed one does not delegate; one is below a wildcard alias.
+  private static final List<String> INNER =
+      List.of("inner.example.", "inner.alias.example.", "inner.empty.example.");
 
   private final SigningServer server = new SigningServer(SigningServer.SECRET);
 
@@ -40,14 +55,19 @@ class SignedHereIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"ECDSAP256SHA256,2", "ED25519,1"})
-  void resolversValidateAllAnswers(Algorithm algorithm, int keys) throws Exception {
+  @CsvSource({"ECDSAP256SHA256,2,false", "ED25519,1,false", "RSASHA256,2,true"})
+  void resolversValidateAllAnswers(Algorithm algorithm, int keys, boolean nxdomain)
+      throws Exception {
     Signing signing = SigningServer.signing(algorithm, keys, false);
-    server.publish(SigningServer.signed(SampleZone.zone(), signing));
-    // A zone of the same store that the signed one does not delegate.
-    TestZones.of("$ORIGIN inner.example.\n$TTL 60\n@ SOA ns host 1 1 1 1 1\n@ NS ns.example.\n")
-        .all()
-        .forEach(server::publish);
+    server.publish(
+        SigningServer.signed(
+            SampleZone.zone(), nxdomain ? SigningServer.withNxdomain(signing) : signing));
+    for (String inner : INNER) {
+      TestZones.of(
+              "$ORIGIN %s\n$TTL 60\n@ SOA ns host 1 1 1 1 1\n@ NS ns.example.\n".formatted(inner))
+          .all()
+          .forEach(server::publish);
+    }
     String key = RdataText.print(RecordType.DNSKEY, signing.ksk().key().dnskey().rdata());
     Path anchor = Files.writeString(folder.resolve("anchor"), "example. DNSKEY " + key + "\n");
     Files.writeString(
@@ -68,8 +88,20 @@ class SignedHereIT {
             .isTrue();
         assertThat(delv(question)).as(question).contains("fully validated");
       }
-      assertThat(ask(unbound, "inner.example. SOA").getRcode()).isEqualTo(Rcode.NOERROR);
-      assertThat(delv("inner.example. SOA")).contains("unsigned answer");
+      for (String inner : INNER) {
+        assertThat(ask(unbound, inner + " SOA").getRcode())
+            .as(unbound.log())
+            .isEqualTo(Rcode.NOERROR);
+        assertThat(delv(inner + " SOA")).as(inner).contains("unsigned answer");
+      }
+      for (String name : nxdomain ? SampleZone.MISSING : List.<String>of()) {
+        Message response = ask(unbound, name + " A");
+        assertThat(response.getRcode())
+            .as("%s%n%s", response, unbound.log())
+            .isEqualTo(Rcode.NXDOMAIN);
+        assertThat(response.getHeader().getFlag(Flags.AD)).as(name).isTrue();
+        assertThat(delv(name + " A")).as(name).contains("fully validated", "nxdomain");
+      }
     }
   }
 
@@ -115,5 +147,46 @@ class SignedHereIT {
         zone = SignedTransferTest.changed(zone, random);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void checkersAcceptTheTransferInEveryStepOfARollOver(int keys) throws Exception {
+    DomainName apex = DomainName.of(SampleZone.APEX);
+    KeySteps first = new KeySteps(apex, SigningServer.signing(Algorithm.ED25519, keys, false));
+    SigningKey next = key(Algorithm.ECDSAP256SHA256, Dnskey.KSK);
+    Zone zone = SampleZone.zone();
+    Instant now = Instant.now();
+    for (Signing signing :
+        List.of(
+            first.roll(key(Algorithm.ED25519, Dnskey.KSK)),
+            first.rollAlgorithm(
+                next, keys == 1 ? next : key(Algorithm.ECDSAP256SHA256, Dnskey.ZSK)))) {
+      while (signing.keys().size() > keys) {
+        zone = SigningServer.signed(zone, signing).nextVersion();
+        server.publish(zone);
+        Files.write(
+            folder.resolve("zone"),
+            server.axfr(SampleZone.APEX).reversed().stream().map(Record::toString).toList());
+        Program.of("kzonecheck", "--dnssec", "on", "-o", SampleZone.APEX, "zone")
+            .in(folder)
+            .output();
+        assertThat(
+                Program.of("dnssec-verify", "-z", "-o", SampleZone.APEX, "zone")
+                    .in(folder)
+                    .output())
+            .contains("Zone fully signed");
+
+        List<Rdata> ds = List.of(signing.ksk().active().dnskey().ds(apex));
+        var seen = new KeySteps.Observation(true, Optional.of(new ParentView(ds, ds, 60)));
+        KeySteps noted = new KeySteps(apex, signing).noting(seen, now);
+        now = now.plus(SigningPolicy.LONGEST_CACHED);
+        signing = noted.advance(seen, now).orElseThrow();
+      }
+    }
+  }
+
+  private static SigningKey key(Algorithm algorithm, int flags) {
+    return SigningServer.SECRET.encrypt(PrivateKey.random(algorithm), flags);
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.dns.signer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -26,6 +27,7 @@ import org.xbill.DNS.ExtendedErrorCodeOption;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSECRecord;
 import org.xbill.DNS.RRset;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -83,6 +85,29 @@ class SignedHereTest {
             server.check();
             assertThat(records(server.ask(question))).as(question).hasToString(overTcp.toString());
           }
+        }
+      }
+    }
+  }
+
+  /// Resolvers deny names from the NSEC records in their caches (RFC 8198).
+  @Test
+  void theProofOfAnNxdomainCoversNoNameThatExists() throws IOException {
+    server.publish(SigningServer.signed(zone, SigningServer.withNxdomain(signing)).nextVersion());
+
+    for (String name : SampleZone.MISSING) {
+      Message response = server.ask(name + " A", ExtendedFlags.DO, true);
+
+      assertThat(response.getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
+      for (Record record : response.getSection(Section.AUTHORITY)) {
+        if (record instanceof NSECRecord proof) {
+          DomainName from = DomainName.fromWire(proof.getName().toWire());
+          DomainName to = DomainName.fromWire(proof.getNext().toWire());
+          assertThat(zone.endpoints().keySet())
+              .as("%s", proof)
+              .noneMatch(
+                  it -> it.compareTo(from) > 0 && (to.equals(zone.name()) || it.compareTo(to) < 0));
+          assertThat(proof.hasType(Type.A)).isEqualTo(zone.contents(from).has(RecordType.A));
         }
       }
     }

@@ -78,6 +78,22 @@ final class SigningServer implements AutoCloseable {
         now);
   }
 
+  /// `signing` with NXDOMAIN for all clients.
+  static Signing withNxdomain(Signing signing) {
+    SigningPolicy was = signing.policy();
+    return signing.with(
+        new SigningPolicy(
+            was.validity(),
+            was.propagation(),
+            was.zskLifetime(),
+            was.kskLifetime(),
+            was.nsec3(),
+            List.of(),
+            Optional.empty(),
+            false,
+            true));
+  }
+
   static Zone signed(Zone zone, Signing signing) {
     return zone.with(zone.settings().withSigning(Optional.of(signing)));
   }

@@ -5,15 +5,26 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.record.Encrypted;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.KeyRole;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.signing.Stage;
+import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
@@ -79,6 +90,27 @@ class SecondaryNotifierTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> notifier.secondaries().getFirst().behind().isZero());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 2026010100})
+  void aSecondaryWithoutTheSignaturesIsNotCurrentWhateverItsSerial(int serial) {
+    secondary.setSerial(serial);
+    Zone zone = atSerial(2).all().iterator().next();
+    Instant now = Instant.now();
+    KeyRole key =
+        KeyRole.of(
+            new SigningKey(Dnskey.of(Dnskey.KSK, 15, new byte[1]), new Encrypted("s", "")), now);
+    Stage stage = Stage.of(Stage.Kind.STARTING, List.of(), Duration.ZERO);
+    Signing signing = Signing.begin(SigningPolicy.DEFAULT, stage, key, key, now);
+
+    zones.set(Zones.NONE.with(zone.with(zone.settings().withSigning(Optional.of(signing)))));
+
+    Secondary copy =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> notifier.secondaries().getFirst(), Secondary::foreign);
+    assertThat(copy.behind()).isPositive();
   }
 
   private static long serial(Message notify) {

@@ -5,6 +5,7 @@ import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +27,7 @@ public final class AppliedStates {
   private final PriorityQueue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
   private volatile Applied applied;
+  private Optional<RuntimeException> closedBy = Optional.empty();
 
   /// @param completions runs what follows the wait for an index, so that it cannot hold up the log
   public AppliedStates(Applied initial, Executor completions) {
@@ -74,6 +76,9 @@ public final class AppliedStates {
       if (now.index() >= index) {
         return CompletableFuture.completedFuture(now);
       }
+      if (closedBy.isPresent()) {
+        return CompletableFuture.failedFuture(closedBy.get());
+      }
       Waiter waiter = new Waiter(index, new CompletableFuture<>());
       waiters.add(waiter);
       return waiter.future();
@@ -85,9 +90,11 @@ public final class AppliedStates {
     return () -> listeners.remove(listener);
   }
 
-  /// Fails all calls that wait for an index, because no further entry will be applied.
+  /// Fails all present and future waits for a later index, because no further entry will be
+  /// applied.
   public void close(RuntimeException reason) {
     synchronized (waiters) {
+      closedBy = Optional.of(reason);
       waiters.forEach(waiter -> waiter.future().completeExceptionally(reason));
       waiters.clear();
     }

@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Applies log entries in their order, on one thread. This is the only place where the state of a
@@ -33,13 +33,13 @@ public final class Applier {
   private final StateSums sums;
   private final FormatGate formats;
   private final HeapForecast heap;
-  private final LongConsumer afterwards;
+  private final EntryAttempts attempts;
 
   /// @param recorder receives each command and its outcome
   /// @param sums receives what each entry did to the state
   /// @param formats receives the version of each entry
   /// @param heap receives each command before it is applied
-  /// @param afterwards receives each applied index, last of all
+  /// @param attempts decides when to give up on an entry
   public Applier(
       AppliedStates publication,
       AppliedMark mark,
@@ -48,7 +48,7 @@ public final class Applier {
       StateSums sums,
       FormatGate formats,
       HeapForecast heap,
-      LongConsumer afterwards) {
+      EntryAttempts attempts) {
     this.publication = publication;
     this.mark = mark;
     this.durable = durable;
@@ -56,7 +56,7 @@ public final class Applier {
     this.sums = sums;
     this.formats = formats;
     this.heap = heap;
-    this.afterwards = afterwards;
+    this.attempts = attempts;
   }
 
   public State state() {
@@ -67,6 +67,16 @@ public final class Applier {
     return publication.applied();
   }
 
+  /// Whether this node has given up on an entry.
+  public boolean hasFailed() {
+    return attempts.failure().isPresent();
+  }
+
+  /// See [EntryAttempts#mayVote].
+  public boolean mayVote() {
+    return attempts.mayVote();
+  }
+
   /// Decodes the bytes of a log entry.
   public LogEntry read(ByteString octets) {
     return LogEntry.decode(octets.asReadOnlyByteBuffer(), formats.newest());
@@ -74,25 +84,52 @@ public final class Applier {
 
   /// Applies the entry at `at` and returns the outcomes of its requests.
   ///
-  /// @throws RuntimeException if this node cannot apply the entry. The node must then stop.
-  public EntryOutcomes apply(LogPosition at, LogEntry entry) throws IOException {
-    long begun = System.nanoTime();
-    formats.met(entry.formatVersion(), () -> "the log entry at " + at);
+  /// @param decoding returns the entry; its failure counts as a failure of the entry
+  /// @throws FailedEntryException if this node has given up on the entry. It must then apply no
+  ///   further entry. After any other exception it must stop.
+  public EntryOutcomes apply(LogPosition at, Supplier<LogEntry> decoding) throws IOException {
     State before = publication.applied().state();
-    State state = before.reaching(entry.formatVersion());
-    List<Reply> replies = new ArrayList<>(entry.requests().size());
-    List<Replica.Step> steps = new ArrayList<>(entry.requests().size());
-    for (Request request : entry.requests()) {
-      heap.before(request.command(), state);
-      Step step = Protocol.apply(state, request, entry.stamp());
-      recorder.record(at.index(), request, state, step);
-      steps.add(new Replica.Step(state, step.state(), step.events()));
-      replies.add(step.reply());
-      state = step.state();
+    Effect effect;
+    try {
+      effect = attempt(at, decoding, before);
+    } catch (FailedEntryException failed) {
+      publication.close(failed);
+      throw failed;
     }
-    publish(at, state, steps);
-    sums.applied(at.index(), before, state);
-    return new EntryOutcomes(at.index(), replies, Duration.ofNanos(System.nanoTime() - begun));
+    publish(at, effect.state(), effect.steps());
+    sums.applied(at.index(), before, effect.state());
+    return new EntryOutcomes(
+        at.index(), effect.replies(), Duration.ofNanos(System.nanoTime() - effect.begunNanos()));
+  }
+
+  private record Effect(
+      State state, List<Replica.Step> steps, List<Reply> replies, long begunNanos) {}
+
+  /// Computes what the entry does. This changes no state, so a failure leaves `before` intact.
+  private Effect attempt(LogPosition at, Supplier<LogEntry> decoding, State before)
+      throws IOException {
+    attempts.begin(at);
+    try {
+      LogEntry entry = decoding.get();
+      long begun = System.nanoTime();
+      formats.met(entry.formatVersion(), () -> "the log entry at " + at);
+      State state = before.reaching(entry.formatVersion());
+      List<Reply> replies = new ArrayList<>(entry.requests().size());
+      List<Replica.Step> steps = new ArrayList<>(entry.requests().size());
+      for (Request request : entry.requests()) {
+        attempts.next(request);
+        heap.before(request.command(), state);
+        Step step = Protocol.apply(state, request, entry.stamp());
+        recorder.record(at.index(), request, state, step);
+        steps.add(new Replica.Step(state, step.state(), step.events()));
+        replies.add(step.reply());
+        state = step.state();
+      }
+      attempts.succeeded();
+      return new Effect(state, steps, replies, begun);
+    } catch (RuntimeException | Error broken) {
+      throw attempts.failed(broken);
+    }
   }
 
   /// Passes over an entry of Raft's own, such as a change of members. It leaves the state as it is,
@@ -117,6 +154,5 @@ public final class Applier {
     mark.write(at);
     publication.publish(at.index(), state, steps);
     durable.follow(publication.applied());
-    afterwards.accept(at.index());
   }
 }

@@ -14,6 +14,10 @@ import java.nio.charset.StandardCharsets;
 /// The form of a backup file: sixteen octets that name it, the manifest, the state as a stream of
 /// records (see [dev.holdfast.replica.codec.StateWriter]), the state's hash, and the SHA-256 of
 /// everything before it.
+///
+/// Manifest, state and hash form a section. A file for an older command has two: the first in that
+/// command's format, and the second with the complete state. The older command checks the digest of
+/// the whole file, and reads only the first section.
 final class BackupFileForm {
 
   static final byte[] MAGIC = "holdfast-backup\n".getBytes(StandardCharsets.US_ASCII);

@@ -10,54 +10,107 @@ import dev.holdfast.replica.codec.StateReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Reads a backup and verifies all of it.
 public final class BackupReader {
 
   private static final int BUFFER_OCTETS = 1 << 16;
 
-  private final Path file;
+  private final String file;
+  private final FileChannel content;
 
-  private BackupReader(Path file) {
+  private BackupReader(String file, FileChannel content) {
     this.file = file;
+    this.content = content;
   }
 
-  /// The backup in `file`.
+  /// The backup in `file`, which may be a pipe.
   ///
   /// @throws InvalidBackupException if it is none, is damaged, or of a format not known here
   /// @throws IOException if the file cannot be read
   public static Backup read(Path file) throws IOException {
-    return new BackupReader(file).backup();
+    if (Files.isRegularFile(file)) {
+      try (FileChannel content = FileChannel.open(file)) {
+        return read(file.toString(), content);
+      }
+    }
+    try (InputStream pipe = Files.newInputStream(file)) {
+      return read(file.toString(), pipe);
+    }
+  }
+
+  /// The backup that `in` delivers. It is copied to a [#temporaryFile] first, because no record is
+  /// decoded before the digest at the end has been checked.
+  ///
+  /// @param name of the source, for messages
+  public static Backup read(String name, InputStream in) throws IOException {
+    try (FileChannel copy = temporaryFile()) {
+      in.transferTo(Channels.newOutputStream(copy));
+      return read(name, copy);
+    }
+  }
+
+  /// The backup in `content`, which stays open.
+  public static Backup read(String name, FileChannel content) throws IOException {
+    return new BackupReader(name, content).backup();
+  }
+
+  /// A new file that loses its name at once, so that no copy of the store outlives the process.
+  public static FileChannel temporaryFile() throws IOException {
+    return FileChannel.open(
+        Files.createTempFile("holdfast-", ".backup"),
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
   }
 
   private Backup backup() throws IOException {
-    long octets = Files.size(file);
+    long octets = content.size();
     requireBackup();
     Digest digest = requireDigest(octets);
     try (InputStream in = open()) {
       in.skipNBytes(BackupFileForm.MAGIC.length);
-      BackupManifest manifest = BackupFileForm.manifest(in);
-      requireFormat(manifest);
-      State state = StateReader.read(in).with(Rules.of(manifest.formatVersion()));
-      byte[] hash = in.readNBytes(Digest.OCTETS);
-      if (hash.length < Digest.OCTETS) {
-        throw new CodecException("it ends before the hash of its state");
-      }
-      Digest expected = Digest.of(hash);
-      Digest found = StateHash.of(state);
-      if (!found.equals(expected)) {
-        throw InvalidBackupException.damaged(
-            file, "its state has the hash %s where it says %s".formatted(found, expected));
-      }
-      requireAgreement(manifest, state);
-      return new Backup(manifest, state, found, digest, octets);
+      Optional<Backup> only = sectionIfLast(in, digest, octets);
+      return only.isPresent() ? only.get() : section(in, digest, octets);
     } catch (CodecException e) {
       throw InvalidBackupException.damaged(file, "its digest is right, but " + e.getMessage());
     }
+  }
+
+  /// Reads a section, and drops its state if another section follows, so that only one needs heap.
+  private Optional<Backup> sectionIfLast(InputStream in, Digest digest, long octets)
+      throws IOException {
+    Backup first = section(in, digest, octets);
+    in.mark(Digest.OCTETS + 1);
+    boolean more = in.readNBytes(Digest.OCTETS + 1).length > Digest.OCTETS;
+    in.reset();
+    return more ? Optional.empty() : Optional.of(first);
+  }
+
+  private Backup section(InputStream in, Digest digest, long octets) throws IOException {
+    BackupManifest manifest = BackupFileForm.manifest(in);
+    requireFormat(manifest);
+    State state = StateReader.read(in).with(Rules.of(manifest.formatVersion()));
+    byte[] hash = in.readNBytes(Digest.OCTETS);
+    if (hash.length < Digest.OCTETS) {
+      throw new CodecException("it ends before the hash of its state");
+    }
+    Digest expected = Digest.of(hash);
+    Digest found = StateHash.of(state);
+    if (!found.equals(expected)) {
+      throw InvalidBackupException.damaged(
+          file, "its state has the hash %s where it says %s".formatted(found, expected));
+    }
+    requireAgreement(manifest, state);
+    return new Backup(manifest, state, found, digest, octets);
   }
 
   private void requireBackup() throws IOException {
@@ -118,6 +171,11 @@ public final class BackupReader {
   }
 
   private InputStream open() throws IOException {
-    return new BufferedInputStream(Files.newInputStream(file), BUFFER_OCTETS);
+    return new BufferedInputStream(Channels.newInputStream(content.position(0)), BUFFER_OCTETS) {
+      @Override
+      public void close() {
+        // The channel is read again.
+      }
+    };
   }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.replica.backup;
 
-import java.nio.file.Path;
-
 /// A file is not a usable backup. The message names the file, the fault, and the next step.
 public final class InvalidBackupException extends RuntimeException {
 
@@ -11,11 +9,11 @@ public final class InvalidBackupException extends RuntimeException {
     super(message);
   }
 
-  static InvalidBackupException of(Path file, String how) {
+  static InvalidBackupException of(String file, String how) {
     return new InvalidBackupException("%s %s".formatted(file, how));
   }
 
-  static InvalidBackupException damaged(Path file, String how) {
+  static InvalidBackupException damaged(String file, String how) {
     return of(file, "is damaged: %s; use another backup".formatted(how));
   }
 }

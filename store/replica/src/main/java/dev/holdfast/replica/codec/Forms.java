@@ -216,7 +216,8 @@ final class Forms {
   /// Values of `type` as messages. A record around one other record is stored as that one.
   static MessageForm message(Class<?> type) {
     if (type.isSealed()) {
-      return new MessageForm(MessageForm.SAME, List.of(numbered(type)));
+      return new MessageForm(
+          MessageForm.SAME, List.of(isChoice(type) ? choice(type, 1) : numbered(type)));
     }
     RecordComponent[] components = type.getRecordComponents();
     RecordParts parts = new RecordParts(type);

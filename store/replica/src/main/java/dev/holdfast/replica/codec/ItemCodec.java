@@ -1,6 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.guard.GuardSettings;
@@ -12,6 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
 
 /// Writes each item of a state completely, changes included. Items that every write touches are
@@ -40,7 +42,10 @@ final class ItemCodec {
     PLANNER_REPORT,
     LAST_SERIAL,
     PROVENANCE,
-    PLANNER_STATUS
+    PLANNER_STATUS,
+    DRAIN,
+    EFFECT,
+    POOLS
   }
 
   private ItemCodec() {}
@@ -80,6 +85,10 @@ final class ItemCodec {
         .count(zone.settings().historyLimit());
     zone.floorsBelow().byApex().forEach((apex, floor) -> form.name(apex).number(floor));
     zone.signing().ifPresent(form::stored);
+    zone.spent().oldestFirst().forEach(form::stored);
+    if (!zone.sweep().equals(Sweep.NEVER)) {
+      form.stored(zone.sweep());
+    }
   }
 
   static void deletedZone(ItemEncoder form, DomainName apex, long floor) {
@@ -122,6 +131,12 @@ final class ItemCodec {
       form.contents(planned);
       types.forEach(type -> form.count(type.code()));
     }
+  }
+
+  /// @param generation of the plan that has the pools; 0 for those of an endpoint
+  static void pools(
+      ItemEncoder form, long generation, DomainName zone, DomainName owner, Pools pools) {
+    of(form, Item.POOLS).number(generation).name(zone).name(owner).stored(pools);
   }
 
   static void plan(ItemEncoder form, Plan plan) {

@@ -1,6 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.State;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
@@ -27,7 +29,7 @@ final class OwnerMerge {
 
   record InZone(DomainName zone, Endpoint endpoint) {}
 
-  record InPlan(long generation, RecordSets contents) {}
+  record InPlan(long generation, RecordSets contents, Optional<Pools> pools) {}
 
   private final PriorityQueue<Cursor> cursors =
       new PriorityQueue<>(
@@ -118,12 +120,14 @@ final class OwnerMerge {
   private static final class PlanCursor extends Cursor {
     private final long generation;
     private final Iterator<Map.Entry<DomainName, RecordSets>> rest;
+    private final Map<DomainName, Pools> pools;
     private RecordSets contents = RecordSets.NONE;
 
     PlanCursor(int ordinal, long generation, PlanContents plan) {
       super(ordinal);
       this.generation = generation;
       this.rest = plan.endpoints().entrySet().iterator();
+      this.pools = plan.pools();
     }
 
     @Override
@@ -139,7 +143,7 @@ final class OwnerMerge {
 
     @Override
     void addTo(Owner owner) {
-      owner.wanted().add(new InPlan(generation, contents));
+      owner.wanted().add(new InPlan(generation, contents, Optional.ofNullable(pools.get(name))));
     }
   }
 }

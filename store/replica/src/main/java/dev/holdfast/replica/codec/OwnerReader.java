@@ -6,6 +6,7 @@ import com.google.protobuf.WireFormat;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.plan.FilesVersion;
@@ -38,6 +39,8 @@ final class OwnerReader {
 
   private static final int FILES = tag(4);
   private static final int BY_HAND = tag(5);
+  private static final int POOLS = tag(6);
+  private static final Form POOL_LIST = Forms.message(Pools.class);
   private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
   private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
   private static final Form REMOVAL = Forms.message(Removals.Removal.class);
@@ -50,6 +53,9 @@ final class OwnerReader {
 
   /// Shared as well: all endpoints of a plan have the same.
   private final Map<FilesVersion, Provenance> versions = new HashMap<>();
+
+  /// Shared too: many names have the same balancers.
+  private final Map<Pools, Pools> knownPools = new HashMap<>();
 
   OwnerReader(ChangeTable changes, StateBuilder building) {
     this.changes = changes;
@@ -130,6 +136,11 @@ final class OwnerReader {
           new Provenance.ByHand(provenance.files(), at(edit.planned(), contents), edit.types());
       tag = in.readTag();
     }
+    Pools pools = Pools.NONE;
+    if (tag == POOLS) {
+      pools = pools(in);
+      tag = in.readTag();
+    }
     requireEnd(tag);
     building.endpoint(
         zone,
@@ -138,21 +149,32 @@ final class OwnerReader {
             lives.getFirst(),
             lives.subList(1, lives.size()),
             removals.isEmpty() ? Removals.NONE : new Removals(removals),
-            provenance));
+            provenance,
+            pools));
+  }
+
+  private Pools pools(CodedInputStream in) throws IOException {
+    Pools read = (Pools) POOL_LIST.read(new WireInput(in, changes));
+    if (knownPools.putIfAbsent(read, read) == null) {
+      building.heap().pools(read);
+    }
+    return knownPools.get(read);
   }
 
   private void wanted(CodedInputStream in, DomainName owner, List<RecordSets> contents)
       throws IOException {
     long generation = 0;
     int place = 0;
+    Pools pools = Pools.NONE;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case 1 -> generation = in.readUInt64();
         case 2 -> place = in.readUInt32();
+        case 3 -> pools = pools(in);
         default -> requireEnd(tag);
       }
     }
-    building.wanted(generation, owner, at(place, contents));
+    building.wanted(generation, owner, at(place, contents), pools);
   }
 
   private Live live(CodedInputStream in, List<RecordSets> contents) throws IOException {

@@ -6,9 +6,11 @@ import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drain.Drains;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
@@ -47,7 +49,8 @@ final class StateBuilder {
 
   private record ZoneInProgress(Zone zone, ByOwner<Endpoint> endpoints) {}
 
-  private record PlanInProgress(StateRecord.PlanHead plan, ByOwner<RecordSets> endpoints) {}
+  private record PlanInProgress(
+      StateRecord.PlanHead plan, ByOwner<RecordSets> endpoints, ByOwner<Pools> pools) {}
 
   /// Values by name, in the order of the stream, which is the order of names.
   private record ByOwner<V>(List<DomainName> owners, List<V> values) {
@@ -84,6 +87,8 @@ final class StateBuilder {
   private Targets targets = Targets.NONE;
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private Freezes freezes = Freezes.NONE;
+  private Drains drains = Drains.NONE;
+  private final List<StateRecord.Effect> effects = new ArrayList<>();
   private TreePMap<Long, GuardOverride> overrides = TreePMap.empty();
   private Access access = Access.NONE;
   private final List<RequestTable.Entry> requests = new ArrayList<>();
@@ -106,9 +111,11 @@ final class StateBuilder {
       }
       case StateRecord.GuardsAt it -> guardsAt(it);
       case StateRecord.PlanHead it ->
-          plans.put(it.generation(), new PlanInProgress(it, new ByOwner<>()));
+          plans.put(it.generation(), new PlanInProgress(it, new ByOwner<>(), new ByOwner<>()));
       case StateRecord.Override(var it) -> overrides = overrides.plus(it.id(), it);
       case StateRecord.Freeze it -> freezes = with(it);
+      case StateRecord.Drained(var drain) -> drains = drains.with(drain);
+      case StateRecord.Effect it -> effects.add(it);
       case StateRecord.Target it -> targets = targets.with(it.target());
       case StateRecord.Report it -> targets = targets.with(with(it));
       case StateRecord.Backends it -> {
@@ -205,7 +212,7 @@ final class StateBuilder {
     in.endpoints().add(owner, endpoint);
   }
 
-  void wanted(long generation, DomainName owner, RecordSets contents) {
+  void wanted(long generation, DomainName owner, RecordSets contents, Pools pools) {
     PlanInProgress in = plans.get(generation);
     if (in == null || in.plan().stage() instanceof StateRecord.Stage.Cleaned) {
       throw new CodecException(
@@ -213,6 +220,9 @@ final class StateBuilder {
     }
     heap.planned();
     in.endpoints().add(owner, contents);
+    if (!pools.isEmpty()) {
+      in.pools().add(owner, pools);
+    }
   }
 
   State state() {
@@ -235,7 +245,8 @@ final class StateBuilder {
         access.enabled(stored.accessEnabled()),
         RequestTable.of(requests, stored.nextSequence(), spentIds),
         new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()),
-        planners());
+        planners(),
+        drains);
   }
 
   private Planners planners() {
@@ -258,13 +269,15 @@ final class StateBuilder {
       built.put(
           name,
           Zone.of(
-              name,
-              zone.soa(),
-              zone.serial(),
-              zone.floor(),
-              zone.floorsBelow(),
-              zone.settings(),
-              in.endpoints().table()));
+                  name,
+                  zone.soa(),
+                  zone.serial(),
+                  zone.floor(),
+                  zone.floorsBelow(),
+                  zone.settings(),
+                  in.endpoints().table())
+              .with(zone.spent())
+              .with(zone.sweep()));
     });
     return Zones.of(SortedTable.copyOf(built))
         .with(new DeletedZones(SortedTable.copyOf(deletedZones), SortedTable.copyOf(lastSerials)));
@@ -273,7 +286,15 @@ final class StateBuilder {
   private Plans plans() {
     SortedMap<Long, Plan> built = new TreeMap<>();
     plans.forEach((generation, in) -> built.put(generation, plan(in)));
-    return Plans.of(TreePMap.fromSortedMap(built));
+    Plans all = Plans.of(TreePMap.fromSortedMap(built));
+    for (StateRecord.Effect it : effects) {
+      if (!(built.get(it.generation()) instanceof Plan.Sealed)) {
+        throw new CodecException(
+            "plan %d has an effect, but is not sealed".formatted(it.generation()));
+      }
+      all = all.with(it.generation(), it.zone(), it.effect());
+    }
+    return all;
   }
 
   private static Plan plan(PlanInProgress in) {
@@ -282,6 +303,7 @@ final class StateBuilder {
     for (var entry : endpoints.entrySet()) {
       octets += PlanContents.octets(entry.getKey(), entry.getValue());
     }
-    return in.plan().plan(endpoints, octets);
+    octets += in.pools().values().stream().mapToLong(Pools::octets).sum();
+    return in.plan().plan(endpoints, in.pools().table(), octets);
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.replica.codec;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.plan.Plan;
@@ -11,7 +12,6 @@ import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.protocol.RequestTable;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
 import java.util.Optional;
@@ -127,6 +127,11 @@ final class StateItems {
     if (!then.equals(now)) {
       pair(then, now, (form, provenance) -> ItemCodec.provenance(form, zone, owner, provenance));
     }
+    Optional<Pools> had = was.map(Endpoint::pools).filter(it -> !it.isEmpty());
+    Optional<Pools> has = is.map(Endpoint::pools).filter(it -> !it.isEmpty());
+    if (!had.equals(has)) {
+      pair(had, has, (form, pools) -> ItemCodec.pools(form, 0, zone, owner, pools));
+    }
     Removals before = was.map(Endpoint::removals).orElse(Removals.NONE);
     Removals after = is.map(Endpoint::removals).orElse(Removals.NONE);
     if (before != after) {
@@ -186,19 +191,28 @@ final class StateItems {
   private void plan(long generation, Optional<Plan> was, Optional<Plan> is) {
     pair(was, is, ItemCodec::plan);
     contents(was)
+        .endpoints()
         .differences(
-            contents(is),
+            contents(is).endpoints(),
             (owner, wanted, nowWanted) ->
                 pair(
                     wanted,
                     nowWanted,
                     (form, sets) -> ItemCodec.wanted(form, generation, owner, sets)));
+    contents(was)
+        .pools()
+        .differences(
+            contents(is).pools(),
+            (owner, had, has) ->
+                pair(
+                    had,
+                    has,
+                    (form, pools) ->
+                        ItemCodec.pools(form, generation, DomainName.ROOT, owner, pools)));
   }
 
-  private static SortedTable<DomainName, RecordSets> contents(Optional<Plan> plan) {
-    return plan.flatMap(StateItems::contents)
-        .map(PlanContents::endpoints)
-        .orElseGet(SortedTable::empty);
+  private static PlanContents contents(Optional<Plan> plan) {
+    return plan.flatMap(StateItems::contents).orElse(PlanContents.NONE);
   }
 
   private static Optional<PlanContents> contents(Plan plan) {

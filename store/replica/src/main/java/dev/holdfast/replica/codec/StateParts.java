@@ -83,6 +83,17 @@ final class StateParts {
         after.access().tokens(),
         (_, token) -> new StateRecord.Credential(token));
     MapDiff.differences(before.planners().byKey(), after.planners().byKey(), parts::planner);
+    parts.map(
+        Item.DRAIN,
+        before.drains().byId(),
+        after.drains().byId(),
+        (_, it) -> new StateRecord.Drained(it));
+    MapDiff.differences(
+        before.plans().effects(),
+        after.plans().effects(),
+        (generation, was, is) ->
+            parts.table(
+                Item.EFFECT, was, is, (zone, it) -> new StateRecord.Effect(generation, zone, it)));
   }
 
   /// A whole report is one entry, as format versions before 6 have it.

@@ -5,17 +5,21 @@ import dev.holdfast.access.Token;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Spending;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.AuditEntry;
 import dev.holdfast.protocol.RequestTable;
@@ -31,6 +35,7 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import java.time.Instant;
@@ -87,7 +92,9 @@ sealed interface StateRecord {
       GuardSettings guards,
       OptionalInt historyLimit,
       List<Floor> floorsBelow,
-      Optional<Signing> signing)
+      Optional<Signing> signing,
+      List<Spending.Step> spent,
+      Optional<Sweep> sweep)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -101,7 +108,9 @@ sealed interface StateRecord {
           zone.floorsBelow().byApex().entrySet().stream()
               .map(it -> new Floor(it.getKey(), it.getValue(), Optional.empty()))
               .toList(),
-          zone.signing());
+          zone.signing(),
+          zone.spent().oldestFirst(),
+          Optional.of(zone.sweep()).filter(it -> !it.equals(Sweep.NEVER)));
     }
 
     Zone zone() {
@@ -109,13 +118,15 @@ sealed interface StateRecord {
       floorsBelow.forEach(it -> floors.put(it.apex(), it.floor()));
       ZoneSettings settings = ZoneSettings.DEFAULT.withGuards(guards).withSigning(signing);
       return Zone.of(
-          name,
-          soa,
-          serial,
-          floor,
-          new FloorsBelow(SortedTable.copyOf(floors)),
-          settings.withHistoryLimit(historyLimit.orElse(settings.historyLimit())),
-          SortedTable.empty());
+              name,
+              soa,
+              serial,
+              floor,
+              new FloorsBelow(SortedTable.copyOf(floors)),
+              settings.withHistoryLimit(historyLimit.orElse(settings.historyLimit())),
+              SortedTable.empty())
+          .with(new Spending(spent))
+          .with(sweep.orElse(Sweep.NEVER));
     }
   }
 
@@ -160,8 +171,11 @@ sealed interface StateRecord {
     }
 
     /// The plan with these endpoints, of which it takes so many octets.
-    Plan plan(SortedTable<DomainName, RecordSets> endpoints, long octets) {
-      PlanContents contents = new PlanContents(endpoints, recordSets, octets, digest);
+    Plan plan(
+        SortedTable<DomainName, RecordSets> endpoints,
+        SortedTable<DomainName, Pools> pools,
+        long octets) {
+      PlanContents contents = new PlanContents(endpoints, recordSets, octets, digest, pools);
       return switch (stage) {
         case Stage.Open(int chunks, var stagedAt) ->
             new Plan.Open(
@@ -202,7 +216,8 @@ sealed interface StateRecord {
       List<LiveAt> lives,
       List<Removals.Removal> removals,
       Optional<FilesVersion> files,
-      Optional<HandEdit> byHand) {}
+      Optional<HandEdit> byHand,
+      Optional<Pools> pools) {}
 
   /// @param planned the place of these contents among those of the owner
   record HandEdit(int planned, List<RecordType> types) {}
@@ -210,7 +225,7 @@ sealed interface StateRecord {
   /// @param contents their place among those of the owner
   record LiveAt(long generation, int contents, Change change) {}
 
-  record Wanted(long generation, int contents) {}
+  record Wanted(long generation, int contents, Optional<Pools> pools) {}
 
   @Stored(5)
   record Override(GuardOverride override) implements StateRecord {}
@@ -318,6 +333,13 @@ sealed interface StateRecord {
 
   @Stored(value = 21, since = 6)
   record BackendResult(String planner, Result result) implements StateRecord {}
+
+  @Stored(value = 22, since = 6)
+  record Drained(Drain drain) implements StateRecord {}
+
+  /// The [PlanEffect] of a sealed plan on a zone.
+  @Stored(value = 23, since = 6)
+  record Effect(long generation, DomainName zone, PlanEffect effect) implements StateRecord {}
 
   /// @param problem empty while the backend is up
   record Result(String check, String problem, List<String> pools, Instant since, int weight) {

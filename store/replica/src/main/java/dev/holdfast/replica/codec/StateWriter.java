@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Writes a state as a stream of records, each after its length. Equal states give equal streams;
 /// see [StateRecord] for the order. [StateReader] is the way back.
@@ -25,17 +26,26 @@ public final class StateWriter {
   private static final Form RECORD = Forms.message(StateRecord.class);
 
   private final OutputStream out;
+  private final Function<StateRecord, Optional<StateRecord>> conversion;
   private final WireOutput octets = new WireOutput(new ChangeTable());
   private long records;
 
-  private StateWriter(OutputStream out) {
+  private StateWriter(OutputStream out, Function<StateRecord, Optional<StateRecord>> conversion) {
+    this.conversion = conversion;
     this.out = out;
   }
 
   /// Writes `state` to `out`, one record at a time, and leaves `out` open.
   public static void write(State state, OutputStream out) throws IOException {
+    write(state, out, Optional::of);
+  }
+
+  /// Writes what `conversion` returns for each record of `state`.
+  static void write(
+      State state, OutputStream out, Function<StateRecord, Optional<StateRecord>> conversion)
+      throws IOException {
     try {
-      new StateWriter(out).writeAll(state);
+      new StateWriter(out, conversion).writeAll(state);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -56,6 +66,10 @@ public final class StateWriter {
   }
 
   private void emit(StateRecord record) {
+    conversion.apply(record).ifPresent(this::put);
+  }
+
+  private void put(StateRecord record) {
     try {
       RECORD.write(record, octets);
       octets.moveTo(out);
@@ -98,11 +112,17 @@ public final class StateWriter {
               : Optional.empty();
       endpoints.add(
           new StateRecord.InZone(
-              in.zone(), lives, endpoint.removals().oldestFirst(), version, edit));
+              in.zone(),
+              lives,
+              endpoint.removals().oldestFirst(),
+              version,
+              edit,
+              Optional.of(endpoint.pools()).filter(it -> !it.isEmpty())));
     }
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()
-            .map(in -> new StateRecord.Wanted(in.generation(), place(in.contents(), contents)))
+            .map(in ->
+                new StateRecord.Wanted(in.generation(), place(in.contents(), contents), in.pools()))
             .toList();
     return new StateRecord.Owner(owner.name(), contents, endpoints, wanted);
   }

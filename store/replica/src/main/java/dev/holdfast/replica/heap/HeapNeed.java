@@ -74,6 +74,7 @@ record HeapNeed(long now, long later, int endpoints) {
     long now = PER_REQUEST + octets;
     for (Command.Desired desired : chunk.endpoints()) {
       now += StateHeap.planned(desired.owner(), desired.contents());
+      now += desired.pools().map(HeapSizes::of).orElse(0L);
     }
     List<Plan.Open> open = state.plans().open();
     long all = chunk.endpoints().size();

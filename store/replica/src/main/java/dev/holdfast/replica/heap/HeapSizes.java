@@ -2,6 +2,7 @@ package dev.holdfast.replica.heap;
 
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -17,7 +18,7 @@ final class HeapSizes {
   static final int LIVE = 24;
 
   /// An endpoint without its contents.
-  static final int ENDPOINT = 24;
+  static final int ENDPOINT = 32;
 
   /// An endpoint that becomes live and shares its record sets with a plan.
   static final long NEW_ENDPOINT = SLOT + ENDPOINT + LIVE;
@@ -50,6 +51,17 @@ final class HeapSizes {
       }
       if (set.isWeighted()) {
         octets += list(set.rdata().size()) + (long) SMALL_OBJECT * set.rdata().size();
+      }
+    }
+    return octets;
+  }
+
+  static long of(Pools pools) {
+    long octets = SMALL_OBJECT + list(pools.inOrder().size());
+    for (Pools.Pool pool : pools.inOrder()) {
+      octets += RECORD_SET + list(pool.values().size());
+      for (Rdata value : pool.values()) {
+        octets += SMALL_OBJECT + array(value.length());
       }
     }
     return octets;

@@ -2,6 +2,7 @@ package dev.holdfast.replica.heap;
 
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
@@ -25,6 +26,11 @@ public final class LoadingHeap {
 
   public void endpoint(Endpoint endpoint) {
     octets += HeapSizes.frame(endpoint) + COLLECTED;
+  }
+
+  /// Pools that no earlier name has had.
+  public void pools(Pools pools) {
+    octets += HeapSizes.of(pools);
   }
 
   /// A name in a plan.

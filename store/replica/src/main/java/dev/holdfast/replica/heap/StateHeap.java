@@ -5,8 +5,10 @@ import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.State;
@@ -14,6 +16,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +30,9 @@ public final class StateHeap {
 
   private State state = State.EMPTY;
   private long endpointsAndPlans;
+
+  /// How many endpoints and names in plans have each object. Many names share their pools.
+  private final Map<Pools, Integer> poolUsers = new IdentityHashMap<>();
 
   /// Measures a whole state.
   public static long of(State state) {
@@ -42,7 +48,7 @@ public final class StateHeap {
     return endpointsAndPlans + others(next);
   }
 
-  private static long difference(State before, State after) {
+  private long difference(State before, State after) {
     Count count = new Count();
     SharedWithPlan sharedBefore = new SharedWithPlan(before.plans());
     SharedWithPlan sharedAfter = new SharedWithPlan(after.plans());
@@ -58,6 +64,8 @@ public final class StateHeap {
                         (owner, gone, added) -> {
                           gone.ifPresent(it -> count.octets -= endpoint(owner, it, sharedBefore));
                           added.ifPresent(it -> count.octets += endpoint(owner, it, sharedAfter));
+                          count.octets +=
+                              pools(gone.map(Endpoint::pools), added.map(Endpoint::pools));
                         }));
     before
         .requests()
@@ -82,7 +90,28 @@ public final class StateHeap {
     return count.octets;
   }
 
-  private static void plan(long generation, State before, State after, Count count) {
+  /// The octets that are added when one user of `gone` becomes a user of `added`.
+  private long pools(Optional<Pools> gone, Optional<Pools> added) {
+    return added.map(it -> use(it, 1)).orElse(0L) + gone.map(it -> use(it, -1)).orElse(0L);
+  }
+
+  private long use(Pools pools, int more) {
+    if (pools.isEmpty()) {
+      return 0;
+    }
+    int users = poolUsers.merge(pools, more, Integer::sum);
+    if (users == 0) {
+      poolUsers.remove(pools);
+    }
+    boolean isFirstOrLast = users == Math.max(more, 0);
+    return isFirstOrLast ? more * (HeapSizes.of(pools) + 2 * HeapSizes.SLOT) : 0;
+  }
+
+  private void plan(long generation, State before, State after, Count count) {
+    PlanContents had = planContents(before.plans().find(generation));
+    PlanContents has = planContents(after.plans().find(generation));
+    had.pools().differences(has.pools(), (_, gone, added) -> count.octets += pools(gone, added));
+    count.octets += (long) HeapSizes.SLOT * (has.pools().size() - had.pools().size());
     SortedTable<DomainName, RecordSets> then = contents(before.plans().find(generation));
     SortedTable<DomainName, RecordSets> now = contents(after.plans().find(generation));
     then.differences(
@@ -155,11 +184,15 @@ public final class StateHeap {
   }
 
   private static SortedTable<DomainName, RecordSets> contents(Optional<Plan> plan) {
+    return planContents(plan).endpoints();
+  }
+
+  private static PlanContents planContents(Optional<Plan> plan) {
     return switch (plan.orElse(null)) {
-      case Plan.Open open -> open.contents().endpoints();
-      case Plan.Sealed sealed -> sealed.contents().endpoints();
-      case Plan.Cleaned _ -> SortedTable.empty();
-      case null -> SortedTable.empty();
+      case Plan.Open open -> open.contents();
+      case Plan.Sealed sealed -> sealed.contents();
+      case Plan.Cleaned _ -> PlanContents.NONE;
+      case null -> PlanContents.NONE;
     };
   }
 
@@ -167,6 +200,7 @@ public final class StateHeap {
     long items = state.planners().entries();
     items += state.requests().bySequence().size() + state.audit().entries().size();
     items += state.plans().byGeneration().size() + state.overrides().size();
+    items += state.drains().byId().size();
     items += state.access().grants().size() + state.access().tokens().size();
     items += state.freezes().zones().size() + state.freezes().endpoints().size();
     for (OutsideTarget target : state.targets().byName().values()) {

@@ -3,6 +3,7 @@ package dev.holdfast.replica.node;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.apply.EntryAttempts;
 import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.ratis.KnownMembers;
@@ -14,12 +15,14 @@ import dev.holdfast.replica.status.StaleFolderCheck;
 import dev.holdfast.replica.storage.AppliedMark;
 import dev.holdfast.replica.storage.FolderOwner;
 import dev.holdfast.replica.storage.KnownNodeIds;
+import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.NodeFolder;
 import dev.holdfast.replica.storage.SeenFolderStates;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.trace.ConsensusRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /// @param seen what this node knows of the folders of other members
 /// @param vitals asks the other members for their status
 /// @param mark how far the log was applied
+/// @param attempts the entry that the node had begun to apply
 /// @param known the members with which this node starts
 /// @param copies continues the comparison with members that answer later
 record PreparedFolder(
@@ -43,6 +47,7 @@ record PreparedFolder(
     SeenFolderStates seen,
     MemberStatusClient vitals,
     AppliedMark mark,
+    EntryAttempts attempts,
     SnapshotFolder snapshots,
     Recovery recovered,
     Configuration known,
@@ -65,6 +70,9 @@ record PreparedFolder(
     AppliedMark mark = parts.add(folder.appliedMark());
     SnapshotFolder snapshots = folder.snapshots();
     Recovery recovered = Recovery.run(folder, snapshots, mark.before());
+    EntryAttempts attempts =
+        parts.add(
+            new EntryAttempts(folder.attempts(), index(mark.before()), index(recovered.end())));
     folder.prepareVotes(recovered.end());
     Configuration known = KnownMembers.prepare(folder, config.node()).orElseGet(config::first);
     StaleFolderCheck copies =
@@ -78,10 +86,15 @@ record PreparedFolder(
         seen,
         vitals,
         mark,
+        attempts,
         snapshots,
         recovered,
         known,
         copies);
+  }
+
+  private static long index(Optional<LogPosition> position) {
+    return position.map(LogPosition::index).orElse(-1L);
   }
 
   private static NodeFolder open(ReplicaConfig config) {
@@ -122,6 +135,6 @@ record PreparedFolder(
 
   ConsensusRecorder.Found found() throws IOException {
     return new ConsensusRecorder.Found(
-        folder().votes().read(), recovered.terms(), mark.before(), known);
+        folder().votes().read(), recovered.terms(), attempts.unfinished().or(mark::before), known);
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.protocol.Request;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
+import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.FormatStanding;
 import dev.holdfast.replica.HeapShortageException;
@@ -18,6 +19,7 @@ import dev.holdfast.replica.SnapshotCounts;
 import dev.holdfast.replica.apply.AppliedStates;
 import dev.holdfast.replica.apply.Applier;
 import dev.holdfast.replica.apply.DurableIndex;
+import dev.holdfast.replica.apply.EntryAttempts;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.AlarmGate;
 import dev.holdfast.replica.checkup.Checkup;
@@ -58,8 +60,10 @@ import dev.holdfast.replica.snapshot.SnapshotService;
 import dev.holdfast.replica.snapshot.SnapshotTaker;
 import dev.holdfast.replica.status.CheckupRounds;
 import dev.holdfast.replica.status.ClockWatch;
+import dev.holdfast.replica.status.MemberProgressWatch;
 import dev.holdfast.replica.status.MemberStatusService;
 import dev.holdfast.replica.storage.FolderState;
+import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.NodeFolder;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.trace.ConsensusRecorder;
@@ -79,6 +83,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -102,6 +107,10 @@ public final class RatisReplica implements Replica {
   /// Tests of rolling upgrades use it.
   private static final String NEWEST_FORMAT = "holdfast.newest-format";
 
+  /// For how many comparisons of the copies a member may be behind without advancing. Members
+  /// report their index with each comparison, and in a quiet cluster with every third one.
+  private static final int STALLED_ROUNDS = 15;
+
   private final ReplicaConfig config;
   private final Parts parts = new Parts();
   private final StoreClock storeClock;
@@ -118,6 +127,8 @@ public final class RatisReplica implements Replica {
   private final HeapBudget heap;
   private final FormatGate formats;
   private final FormatRounds formatRounds;
+  private final EntryAttempts attempts;
+  private final MemberProgressWatch progress;
 
   /// Starts this node's replica. It returns when the node takes part in Raft, which may be before
   /// there is a leader.
@@ -194,7 +205,10 @@ public final class RatisReplica implements Replica {
     if (division.getInfo().isLeaderReady()) {
       batcher.add(pending);
     } else {
-      pending.notDone(standing().whyItDoesNotLead());
+      pending.notDone(
+          failedEntry()
+              .map(entry -> "%s accepts no changes, because %s".formatted(config.node(), entry))
+              .orElseGet(() -> standing().whyItDoesNotLead()));
     }
     return pending.future();
   }
@@ -261,7 +275,29 @@ public final class RatisReplica implements Replica {
 
   @Override
   public NodeStanding standing() {
-    return NodeStanding.of(config.node(), division, contact.since());
+    NodeStanding raft = NodeStanding.of(config.node(), division, contact.since());
+    // A closed Raft server keeps its last role and leader.
+    return failedEntry().isEmpty()
+        ? raft
+        : new NodeStanding(
+            raft.node(),
+            raft.role() == NodeStanding.Role.LEARNER ? raft.role() : NodeStanding.Role.FOLLOWER,
+            raft.term(),
+            Optional.empty(),
+            raft.sinceLeader(),
+            raft.committedIndex());
+  }
+
+  @Override
+  public Optional<FailedEntry> failedEntry() {
+    return attempts.failure();
+  }
+
+  /// Only the leader reports them, because a node that is cut off has outdated indexes of the
+  /// others.
+  @Override
+  public Map<String, Duration> stalledMembers() {
+    return division.getInfo().isLeaderReady() ? progress.stalled() : Map.of();
   }
 
   /// This node's Raft server, for tests that inspect or drive it.
@@ -326,6 +362,11 @@ public final class RatisReplica implements Replica {
           new MemberClocks(config.node(), clock, System::nanoTime, () -> voters());
       storeClock = new StoreClock(clock, System::nanoTime, clocks);
       PreparedFolder data = PreparedFolder.open(config, clocks, stop, parts);
+      attempts = data.attempts();
+      progress =
+          new MemberProgressWatch(
+              member -> data.seen().of(member).map(FolderState::index),
+              config.safeguards().compareEvery().multipliedBy(STALLED_ROUNDS));
       ConsensusRecorder consensus = parts.add(ConsensusTrace.open(config.node(), config.trace()));
       consensus.found(data.found());
       ExecutorService completions = Executors.newVirtualThreadPerTaskExecutor();
@@ -355,7 +396,11 @@ public final class RatisReplica implements Replica {
       snapshotTaker =
           parts.add(
               new SnapshotTaker(
-                  config, data.snapshots(), leases, data.recovered().snapshot(), raft::dropLog));
+                  config,
+                  data.snapshots(),
+                  leases,
+                  data.recovered().snapshot(),
+                  needless -> dropLog(raft, needless)));
       Applier applier =
           new Applier(
               publication,
@@ -365,9 +410,9 @@ public final class RatisReplica implements Replica {
               sums,
               formats,
               new HeapForecast(memory.get().maxOctets()),
-              raft::spreadCommit);
+              attempts);
       NodeChannels ports = new NodeChannels(config.tls());
-      RaftStateMachine machine = stateMachine(config, data, applier, ports, completions);
+      RaftStateMachine machine = stateMachine(config, data, applier, raft, ports, completions);
       OwnAlarms alarms =
           new OwnAlarms(
               config.node(),
@@ -467,6 +512,7 @@ public final class RatisReplica implements Replica {
       ReplicaConfig config,
       PreparedFolder data,
       Applier applier,
+      EmbeddedRaft raft,
       NodeChannels ports,
       ExecutorService completions) {
     SnapshotFetcher fetcher =
@@ -479,17 +525,66 @@ public final class RatisReplica implements Replica {
         data.halt(),
         data.recovered().snapshot(),
         data.known(),
-        (leader, least) -> fetcher.fetch(leader.getAddress(), least));
+        (leader, least) -> fetcher.fetch(leader.getAddress(), least),
+        raft::spreadCommit);
+  }
+
+  /// Raft has closed its log if an entry has failed.
+  private void dropLog(EmbeddedRaft raft, long needless) {
+    if (failedEntry().isEmpty()) {
+      raft.dropLog(needless);
+    }
   }
 
   /// Applies the log as far as it was applied before the stop, and then starts the tasks that keep
   /// the data folder up to date.
   private void follow(PreparedFolder data) throws IOException {
     data.mark().before().ifPresent(at -> Replay.upTo(at, division.getRaftLog(), publication));
+    attempts.unfinished().ifPresent(this::retry);
+    attempts.retried();
+    stopIfFaultIsLocal(data);
     durable.begin();
     data.vitals().sendFolderState(() -> state(data.folder()));
-    data.vitals().listen(it -> data.copies().look(it, data::takeOutOfService));
+    data.vitals()
+        .listen(answers -> {
+          data.copies().look(answers, data::takeOutOfService);
+          progress.look(
+              checkedMembers(config.node()).others().keySet(),
+              durable.applied().index(),
+              System.nanoTime());
+          stopIfFaultIsLocal(data);
+        });
     snapshotTaker.begin();
+  }
+
+  /// Applies the entry that was unfinished at the last stop. It is committed, so this needs no
+  /// leader. If it fails, the node starts with the state before it.
+  private void retry(LogPosition unfinished) {
+    try {
+      Replay.upTo(unfinished, division.getRaftLog(), publication);
+    } catch (CompletionException | IllegalStateException stopped) {
+      if (failedEntry().isEmpty()) {
+        throw stopped;
+      }
+    }
+  }
+
+  /// Stops this node if a majority has applied the entry on which it has given up. The cluster then
+  /// continues without this node, whose answers would get ever older. One other member is not
+  /// enough: it may be the first with a corrected release, and cannot continue alone.
+  private void stopIfFaultIsLocal(PreparedFolder data) {
+    Optional<FailedEntry> failed = failedEntry();
+    if (failed.isEmpty()) {
+      return;
+    }
+    SortedSet<String> voters = voters();
+    if (progress.countApplied(voters, failed.get().index()) > voters.size() / 2) {
+      attempts.allowRetry();
+      data.halt()
+          .now(
+              "a majority of the members has applied an entry that fails here, so check this node's release, heap and hardware; %s"
+                  .formatted(failed.get()));
+    }
   }
 
   private FormatRounds formatRounds(

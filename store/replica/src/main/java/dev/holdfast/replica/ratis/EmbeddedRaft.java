@@ -38,6 +38,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final ReplicaConfig config;
   private final NodeFolder folder;
   private final BooleanSupplier lostNothing;
+  private final FatalErrorHandler halt;
   private final RaftGroup group;
   private final RaftThreads threads;
   private final ClientId client = ClientId.randomId();
@@ -47,6 +48,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final ConsensusObserver observer;
   private volatile RaftServer server;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
+  private Optional<LogSync> logSync = Optional.empty();
   private Optional<ConnectionRenewal> renewal = Optional.empty();
 
   /// @param known the members this node begins with
@@ -62,6 +64,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.config = config;
     this.folder = folder;
     this.lostNothing = lostNothing;
+    this.halt = halt;
     this.group = RaftSettings.group(config.cluster(), known);
     this.threads = new RaftThreads(config.node(), halt);
     this.commits = new CommitNotifier(config.node());
@@ -78,6 +81,9 @@ public final class EmbeddedRaft implements AutoCloseable {
     requireSpace();
     ProcessExits.keepToOurselves();
     machine.report(observer);
+    LogSync sync = new LogSync(folder, () -> division.map(RaftServer.Division::getRaftLog), halt);
+    logSync = Optional.of(sync);
+    machine.useLogHooks(sync);
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -86,8 +92,9 @@ public final class EmbeddedRaft implements AutoCloseable {
             offered,
             new LeaderFailureDetector(() -> division),
             serializer,
-            this::synced,
+            sync,
             lostNothing,
+            machine::mayVote,
             observer));
     config
         .tls()
@@ -110,6 +117,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
     division = Optional.of(started);
+    sync.started();
     renewal = Optional.of(new ConnectionRenewal(server, started, commits::followers));
     return started;
   }
@@ -158,10 +166,6 @@ public final class EmbeddedRaft implements AutoCloseable {
   /// The newest term this node knows; empty before it has started.
   public Optional<Long> term() {
     return division.map(it -> it.getInfo().getCurrentTerm());
-  }
-
-  private long synced() {
-    return division.map(it -> it.getRaftLog().getFlushIndex()).orElse(-1L);
   }
 
   /// The Raft addresses of the other voters, by id, from Raft's current configuration.
@@ -213,5 +217,8 @@ public final class EmbeddedRaft implements AutoCloseable {
         server.close();
       }
     });
+    if (logSync.isPresent()) {
+      logSync.get().close();
+    }
   }
 }

@@ -13,50 +13,59 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks Raft's log before Ratis reads it, and removes a last entry that a power cut has torn.
+/// Checks Raft's log before Ratis reads it, and removes the entries of a write that a power cut has
+/// interrupted.
 ///
-/// The defect is that `LogSegment.readSegmentFile` does not distinguish a torn entry from other
-/// damage. Depending on its `CorruptionPolicy`, it either refuses the whole log or drops everything
-/// after the damage.
+/// The defect is that `LogSegment.readSegmentFile` does not distinguish an interrupted write from
+/// other damage. Depending on its `CorruptionPolicy`, it either refuses the whole log or drops
+/// everything after the damage.
 ///
-/// A torn entry was never acknowledged, so this class keeps a copy of the file and cuts the entry
-/// off. An entry counts as torn only if it is the last one, only zeros follow it, and this node had
-/// not applied it. Any other damage may affect acknowledged entries, and the node refuses to start.
+/// Ratis writes entries into space that it has filled with zeros, and acknowledges them when their
+/// sync has returned. Until then, the disk may store their sectors in any order. A sector that
+/// still has its zeros therefore shows that the sync never returned, so that neither the broken
+/// entry nor any later one was acknowledged. This class then keeps a copy of the file and cuts
+/// these entries off.
 ///
-/// Known limit: a power cut can keep a later page of one sync and lose an earlier page. The node
-/// then refuses to start, although it has lost no acknowledged entry.
-final class LogCheck {
+/// A faulty disk can produce zeros too. So the node refuses to start if anything shows that the
+/// broken entry was synced: the applied index, the [SyncedMark], or entries of a later sync.
+/// Without a valid mark, only a last entry is cut off.
+public final class LogCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
 
   private static final String REJOIN = "; it cannot be trusted; " + StorageException.WAY_BACK;
 
   private final long applied;
+  private final OptionalLong synced;
   private final List<LogPosition> terms = new ArrayList<>();
 
-  private LogCheck(long applied) {
+  private LogCheck(long applied, OptionalLong synced) {
     this.applied = applied;
+    this.synced = synced;
   }
 
-  /// Checks the log in `folder`, and repairs it if its last entry was torn.
+  /// Checks the log in `folder`, and repairs it if its last write was interrupted.
   ///
   /// @param applied the last position that this node is known to have applied
+  /// @param synced the [SyncedMark] of the last run
   /// @return the entries in the log, if any
   /// @throws StorageException if the log is damaged
-  static Optional<Extent> run(Path folder, Optional<LogPosition> applied) {
+  static Optional<Extent> run(Path folder, Optional<LogPosition> applied, OptionalLong synced) {
     try {
       LogSegments segments = LogSegments.in(folder);
       segments.requireNoGap();
-      LogCheck check = new LogCheck(applied.map(LogPosition::index).orElse(-1L));
+      LogCheck check = new LogCheck(applied.map(LogPosition::index).orElse(-1L), synced);
       long last = -1;
       for (LogSegments.Segment closed : segments.closed()) {
         last = check.requireWhole(closed);
       }
       for (LogSegments.Segment open : segments.open()) {
-        last = check.lastOf(open);
+        last = check.repair(open);
       }
       return segments.all().isEmpty() || last < segments.all().getFirst().first()
           ? Optional.empty()
@@ -64,6 +73,16 @@ final class LogCheck {
     } catch (IOException e) {
       throw new StorageException("the Raft log in %s cannot be read: %s".formatted(folder, e), e);
     }
+  }
+
+  /// The last entry that a start would keep of an open log file with this content. The simulation
+  /// calls this after its power cuts.
+  ///
+  /// @param first the index of the file's first entry
+  /// @throws StorageException if a node would refuse to start
+  public static long lastKept(byte[] content, long first, long applied, long synced) {
+    var segment = new LogSegments.Segment(Path.of("log_inprogress_" + first), first, first - 1);
+    return new LogCheck(applied, OptionalLong.of(synced)).scan(segment, content).last();
   }
 
   /// A closed segment was synchronised before it was closed: nothing in it can be torn.
@@ -88,22 +107,43 @@ final class LogCheck {
     terms.add(new LogPosition(entry.term(), entry.index()));
   }
 
-  /// The index of the last whole entry of an open segment, or the index before the segment if it
-  /// has no whole entry.
-  private long lastOf(LogSegments.Segment segment) throws IOException {
-    byte[] octets = Files.readAllBytes(segment.file());
+  /// Returns the index of the last entry that stays in an open segment.
+  ///
+  /// The file is synced in any case. A killed process can leave entries that are only in the
+  /// operating system's cache, and Ratis takes all entries that it reads at its start as synced.
+  private long repair(LogSegments.Segment segment) throws IOException {
+    Scan scan = scan(segment, Files.readAllBytes(segment.file()));
+    if (scan.tornAt().isPresent()) {
+      cutOff(segment, scan.tornAt().getAsInt(), scan.last() + 1);
+    }
+    try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {
+      channel.force(true);
+    }
+    FileSync.directory(segment.file().getParent());
+    return scan.last();
+  }
+
+  /// @param last the last entry before any damage, or the index before the segment
+  /// @param tornAt the offset at which an interrupted write is to be cut off
+  private record Scan(long last, OptionalInt tornAt) {}
+
+  private Scan scan(LogSegments.Segment segment, byte[] octets) {
     LogFrames frames = new LogFrames(octets);
     long last = segment.last();
     if (!frames.hasHeader()) {
       requireUnbegun(segment, octets);
-      return last;
+      return new Scan(last, OptionalInt.empty());
     }
     int at = LogFrames.HEADER.length;
     while (!frames.isZeroFrom(at)) {
       Optional<LogFrames.Frame> frame = frames.at(at);
       if (frame.isEmpty()) {
-        cutOff(segment, frames, at, last + 1);
-        return last;
+        Optional<String> evidence = evidenceOfDamage(frames, at, last + 1);
+        if (evidence.isPresent()) {
+          throw damaged(
+              segment, at, "entry %d is broken, and %s".formatted(last + 1, evidence.get()));
+        }
+        return new Scan(last, OptionalInt.of(at));
       }
       if (frame.get().index() != last + 1) {
         throw damaged(
@@ -115,7 +155,35 @@ final class LogCheck {
       at = frame.get().end();
       last++;
     }
-    return last;
+    return new Scan(last, OptionalInt.empty());
+  }
+
+  /// Why the broken entry `index` at the offset `at` may have been acknowledged; empty if its write
+  /// was interrupted.
+  private Optional<String> evidenceOfDamage(LogFrames frames, int at, long index) {
+    if (index <= applied) {
+      return Optional.of("this node had already applied it");
+    }
+    if (index <= synced.orElse(-1)) {
+      return Optional.of("this node had already synced it");
+    }
+    OptionalLong highest = frames.highestIndexBehind(at);
+    if (highest.orElse(index) - index >= RaftSettings.MOST_ENTRIES_PER_SYNC) {
+      return Optional.of("entries of a later sync follow it");
+    }
+    boolean unwritten = frames.hasUnwrittenSector(at);
+    if (unwritten && synced.isPresent()) {
+      return Optional.empty();
+    }
+    if (highest.isPresent()) {
+      return Optional.of("whole ones follow it");
+    }
+    if (!frames.declaredEnd(at).map(frames::isZeroFrom).orElse(true)) {
+      return Optional.of("is not the last");
+    }
+    return unwritten || frames.endsWithin(at)
+        ? Optional.empty()
+        : Optional.of("all parts of it were written");
   }
 
   /// Ratis deletes a segment that has only the beginning of a header. Any other content without a
@@ -127,32 +195,18 @@ final class LogCheck {
     }
   }
 
-  private void cutOff(LogSegments.Segment segment, LogFrames frames, int at, long index)
-      throws IOException {
-    if (index <= applied) {
-      throw damaged(
-          segment, at, "entry %d is broken, and this node had already applied it".formatted(index));
-    }
-    if (frames.anyBehind(at)) {
-      throw damaged(segment, at, "entry %d is broken, and whole ones follow it".formatted(index));
-    }
-    Optional<Integer> end = frames.declaredEnd(at);
-    if (end.isPresent() && !frames.isZeroFrom(end.get())) {
-      throw damaged(segment, at, "entry %d is broken, and is not the last".formatted(index));
-    }
+  private static void cutOff(LogSegments.Segment segment, int at, long index) throws IOException {
     Path copy = segment.file().resolveSibling("torn-" + segment.file().getFileName());
     Files.copy(segment.file(), copy, StandardCopyOption.REPLACE_EXISTING);
     try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {
       channel.truncate(at);
-      channel.force(true);
     }
-    FileSync.directory(segment.file().getParent());
     LOG.warn(
-        "The last entry of the Raft log, {}, was torn at octet {} of {} and had not been"
-            + " acknowledged: it was cut off. The file as it was is kept as {}",
-        index,
+        "The last write of the Raft log was interrupted at octet {} of {}. The entries from {} on"
+            + " had not been acknowledged, and were cut off. The file as it was is kept as {}",
         at,
         segment.file(),
+        index,
         copy);
   }
 

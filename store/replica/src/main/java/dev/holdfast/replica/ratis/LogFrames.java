@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -17,6 +20,9 @@ final class LogFrames {
 
   /// Every entry begins with the tag of its term.
   private static final byte TERM_TAG = 0x08;
+
+  /// The smallest unit that a disk writes as a whole.
+  private static final int SECTOR_BYTES = 512;
 
   private static final int CRC_OCTETS = Integer.BYTES;
   private static final int MAX_LENGTH_OCTETS = 5;
@@ -83,7 +89,11 @@ final class LogFrames {
   }
 
   boolean isZeroFrom(int offset) {
-    for (int i = offset; i < octets.length; i++) {
+    return isZero(offset, octets.length);
+  }
+
+  private boolean isZero(int from, int to) {
+    for (int i = from; i < to; i++) {
       if (octets[i] != 0) {
         return false;
       }
@@ -91,14 +101,48 @@ final class LogFrames {
     return true;
   }
 
-  /// Whether a whole frame begins anywhere behind `offset`.
-  boolean anyBehind(int offset) {
-    for (int i = offset + 1; i < octets.length; i++) {
+  /// The offset of the first whole frame that begins at `from` or later.
+  OptionalInt nextWhole(int from) {
+    for (int i = from; i < octets.length; i++) {
       if (octets[i] != 0 && beginsLikeAnEntry(i) && at(i).isPresent()) {
-        return true;
+        return OptionalInt.of(i);
       }
     }
+    return OptionalInt.empty();
+  }
+
+  /// The highest index of a whole frame behind `offset`.
+  OptionalLong highestIndexBehind(int offset) {
+    LongStream.Builder indexes = LongStream.builder();
+    for (OptionalInt next = nextWhole(offset + 1); next.isPresent(); ) {
+      Frame frame = at(next.getAsInt()).orElseThrow();
+      indexes.add(frame.index());
+      next = nextWhole(frame.end());
+    }
+    return indexes.build().max();
+  }
+
+  /// Whether a sector of the broken frame at `offset` still has the zeros that were there before
+  /// the frame was written. The first sector may have earlier frames before its zeros.
+  boolean hasUnwrittenSector(int offset) {
+    // A damaged length may reach into the zeros at the end of the file.
+    int end =
+        Math.min(
+            declaredEnd(offset).orElse(offset + MAX_LENGTH_OCTETS),
+            nextWhole(offset + 1).orElse(octets.length));
+    for (int from = offset; from < end; ) {
+      int to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;
+      if (isZero(from, Math.min(to, octets.length))) {
+        return true;
+      }
+      from = to;
+    }
     return false;
+  }
+
+  /// Whether the data of the file ends within the broken frame at `offset`, before its checksum.
+  boolean endsWithin(int offset) {
+    return declaredEnd(offset).map(end -> isZeroFrom(end - CRC_OCTETS)).orElse(true);
   }
 
   private boolean beginsLikeAnEntry(int offset) {

@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -34,24 +33,27 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final Set<String> ownNames;
   private final LeaderFailureDetector failureDetector;
   private final RaftCallSerializer serializer;
-  private final LongSupplier synced;
+  private final LogSync logSync;
   private final BooleanSupplier lostNothing;
+  private final BooleanSupplier mayVote;
   private final ConsensusObserver observer;
 
   /// @param portThreads the threads that serve the port
   /// @param own the services offered beside Raft
   /// @param failureDetector watches the calls over which leaders send entries
   /// @param serializer serialises entries and requests for votes
-  /// @param synced returns the last index of this node's log that is on the disk
+  /// @param logSync tracks which entries of this node's log are on the disk
   /// @param lostNothing whether this node's folder is known to be complete
+  /// @param mayVote whether this node answers requests for its vote
   /// @param observer records how Ratis has processed the entries
   RaftPortFilter(
       RaftPortThreads portThreads,
       List<ServerServiceDefinition> own,
       LeaderFailureDetector failureDetector,
       RaftCallSerializer serializer,
-      LongSupplier synced,
+      LogSync logSync,
       BooleanSupplier lostNothing,
+      BooleanSupplier mayVote,
       ConsensusObserver observer) {
     this.portThreads = portThreads;
     this.own = List.copyOf(own);
@@ -61,8 +63,9 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
             .collect(Collectors.toUnmodifiableSet());
     this.failureDetector = failureDetector;
     this.serializer = serializer;
-    this.synced = synced;
+    this.logSync = logSync;
     this.lostNothing = lostNothing;
+    this.mayVote = mayVote;
     this.observer = observer;
   }
 
@@ -93,10 +96,17 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private <Q, R> ServerCall.Listener<Q> raft(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
+    if (method.equals(VOTE) && !mayVote.getAsBoolean()) {
+      call.close(
+          Status.UNAVAILABLE.withDescription("this node is busy with a log entry that may fail"),
+          new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
     if (method.equals(APPEND)) {
+      ServerCall.Listener<Q> ratis =
+          next.startCall(new SyncedReplies<>(call, logSync::synced), headers);
       return failureDetector.follow(
-          serializer.before(
-              observer.follow(next.startCall(new SyncedReplies<>(call, synced), headers))));
+          serializer.before(observer.follow(new CommitLimit<>(ratis, logSync::unreplaced))));
     }
     return method.equals(VOTE)
         ? serializer.before(next.startCall(new FirstVotes<>(call, lostNothing), headers))

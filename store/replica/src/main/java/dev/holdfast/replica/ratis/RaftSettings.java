@@ -27,6 +27,9 @@ public final class RaftSettings {
   /// An entry above this would make the leader step down; requests are capped well below.
   private static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf("4MB");
 
+  /// [LogCheck] relies on this limit for logs of the last run, which may be of an older release.
+  static final int MOST_ENTRIES_PER_SYNC = 128;
+
   private RaftSettings() {}
 
   public static UUID groupId(String cluster) {
@@ -75,13 +78,15 @@ public final class RaftSettings {
     // Safety depends on this: composed appends run in another thread, outside the lock of
     // RaftCallSerializer. They also cost a third of the throughput.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // The other policy drops everything after the damage. LogCheck has removed a torn last entry.
+    // The other policy drops everything after the damage. LogCheck has removed a torn write.
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     RaftServerConfigKeys.Log.setUseMemory(properties, false);
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-    RaftServerConfigKeys.Log.setForceSyncNum(properties, 128);
+    RaftServerConfigKeys.Log.setForceSyncNum(properties, MOST_ENTRIES_PER_SYNC);
+    // Ratis then asks for the result of the hook `flush` after the sync, which LogSync relies on.
+    RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
     SizeInBytes segment = SizeInBytes.valueOf(retention.segmentBytes());
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, segment);
     if (segment.getSize() < RaftServerConfigKeys.Log.PREALLOCATED_SIZE_DEFAULT.getSize()) {
@@ -121,6 +126,11 @@ public final class RaftSettings {
     // Repeated requests are known by the replicated request table, not by this cache.
     RaftServerConfigKeys.RetryCache.setExpiryTime(
         properties, TimeDuration.valueOf(15, TimeUnit.SECONDS));
+    // A leader sends this index to its followers as the commit index. With the applied index, no
+    // follower gets to apply an entry that ends the leader's process, so one of them keeps
+    // answering.
+    RaftServerConfigKeys.Read.ReadIndex.setType(
+        properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
   }
 
   private static void network(RaftProperties properties, ReplicaConfig config) {

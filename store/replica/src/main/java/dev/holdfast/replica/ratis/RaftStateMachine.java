@@ -3,7 +3,7 @@ package dev.holdfast.replica.ratis;
 import dev.holdfast.replica.FatalErrorHandler;
 import dev.holdfast.replica.apply.Applier;
 import dev.holdfast.replica.apply.EntryOutcomes;
-import dev.holdfast.replica.codec.LogEntry;
+import dev.holdfast.replica.apply.FailedEntryException;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.snapshot.SnapshotTaker;
 import dev.holdfast.replica.storage.LogPosition;
@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -49,6 +52,9 @@ import org.apache.ratis.util.ProtoUtils;
 /// After a failure, Ratis logs the error and continues. `StateMachineUpdater.applyLog` skips an
 /// entry whose future has failed, and `SegmentedRaftLogWorker.run` fails all later writes while the
 /// node remains the leader. These hooks stop the node instead.
+///
+/// An entry that cannot be applied is the exception, because it probably fails at every member. The
+/// hook then only throws, upon which Ratis closes itself, and the rest of the node continues.
 public final class RaftStateMachine extends BaseStateMachine {
 
   private static final String REMOVED =
@@ -56,6 +62,7 @@ public final class RaftStateMachine extends BaseStateMachine {
 
   private static final Duration REASON_WAIT = Duration.ofSeconds(5);
 
+  private static final Duration CLOSE_WAIT = Duration.ofSeconds(30);
   private static final String CLOSED_ITSELF =
       "the Raft server closed itself; its log above says why";
 
@@ -70,13 +77,16 @@ public final class RaftStateMachine extends BaseStateMachine {
   private final BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch;
   private final IncomingSnapshot coming = new IncomingSnapshot(this::fetchNewer);
   private volatile Map<String, String> members;
-  private final LogFolderSync folderSync;
+  private final LongConsumer applied;
+  private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean closing;
+  private DataApi logHooks;
   private ConsensusObserver observer;
 
   /// @param loaded the snapshot whose state `applier` starts from
   /// @param known the members this node begins with
   /// @param fetch gets the newest snapshot of a leader, if it is of a given index or a later one
+  /// @param applied receives each applied index, after Ratis has counted it as applied
   public RaftStateMachine(
       NodeFolder folder,
       SnapshotFolder snapshots,
@@ -85,7 +95,9 @@ public final class RaftStateMachine extends BaseStateMachine {
       FatalErrorHandler halt,
       Optional<Snapshot> loaded,
       Configuration known,
-      BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch) {
+      BiFunction<RaftPeerProto, Long, CompletableFuture<Optional<Snapshot>>> fetch,
+      LongConsumer applied) {
+    this.applied = applied;
     this.folder = folder;
     this.snapshots = snapshots;
     this.snapshotTaker = snapshotTaker;
@@ -94,7 +106,6 @@ public final class RaftStateMachine extends BaseStateMachine {
     this.loaded = loaded;
     this.fetch = fetch;
     this.members = addresses(known);
-    this.folderSync = new LogFolderSync(folder.raftCurrent());
   }
 
   // Starting and stopping.
@@ -102,6 +113,20 @@ public final class RaftStateMachine extends BaseStateMachine {
   /// Called before Ratis starts.
   void report(ConsensusObserver observer) {
     this.observer = observer;
+  }
+
+  /// Called before Ratis starts.
+  void useLogHooks(DataApi hooks) {
+    this.logHooks = hooks;
+  }
+
+  @Override
+  public DataApi data() {
+    return logHooks;
+  }
+
+  boolean mayVote() {
+    return applier.mayVote();
   }
 
   /// Ratis calls this when it has opened its files, and before it contacts any other node.
@@ -117,7 +142,13 @@ public final class RaftStateMachine extends BaseStateMachine {
   }
 
   /// Announces a regular stop. If Ratis closes without this announcement, that is a failure.
-  public void expectClose() {
+  ///
+  /// After a failed entry, this first waits until Ratis has closed itself. A close from another
+  /// thread would wait for ever for the apply thread.
+  public void expectClose() throws InterruptedException {
+    if (applier.hasFailed() && !closed.await(CLOSE_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+      halt.now("the Raft server did not close after a failed log entry");
+    }
     closing = true;
   }
 
@@ -136,6 +167,7 @@ public final class RaftStateMachine extends BaseStateMachine {
       });
     }
     super.close();
+    closed.countDown();
   }
 
   /// Ratis closes a single group of its server for only one reason: the node asked for votes, and
@@ -196,16 +228,26 @@ public final class RaftStateMachine extends BaseStateMachine {
     try {
       var octets = entry.getStateMachineLogEntry().getLogData();
       long start = THREADS.getCurrentThreadCpuTime();
-      LogEntry read =
-          transaction.getStateMachineContext() instanceof Proposal proposal
-              ? proposal.entry()
-              : applier.read(octets);
-      EntryOutcomes replies = applier.apply(at, read);
+      EntryOutcomes replies =
+          applier.apply(
+              at,
+              () ->
+                  transaction.getStateMachineContext() instanceof Proposal proposal
+                      ? proposal.entry()
+                      : applier.read(octets));
       long nanos = THREADS.getCurrentThreadCpuTime() - start;
       updateLastAppliedTermIndex(at.term(), at.index());
+      applied.accept(at.index());
       snapshotTaker.applied(
           at, applier.state(), replies.replies().size(), octets.size(), nanos, members);
       return CompletableFuture.completedFuture(replies);
+    } catch (FailedEntryException failed) {
+      if (closing) {
+        // A Raft server that is closing would wait for this entry for ever.
+        throw stopped(failed.getMessage(), failed);
+      }
+      closing = true;
+      throw failed;
     } catch (IOException | RuntimeException | Error broken) {
       throw stopped("the log entry at %s could not be applied".formatted(at), broken);
     }
@@ -216,6 +258,7 @@ public final class RaftStateMachine extends BaseStateMachine {
     try {
       applier.skip(new LogPosition(term, index));
       super.notifyTermIndexUpdated(term, index);
+      applied.accept(index);
     } catch (IOException e) {
       throw stopped("progress up to index %d could not be noted".formatted(index), e);
     }
@@ -260,23 +303,6 @@ public final class RaftStateMachine extends BaseStateMachine {
         "its term and its vote could not be written; check the disk", Optional.of(cause));
   }
 
-  /// Ratis calls this before it syncs the log and acknowledges the new entries.
-  @Override
-  public CompletableFuture<Void> flush(long index) {
-    try {
-      folderSync.beforeSync();
-      return CompletableFuture.completedFuture(null);
-    } catch (IOException e) {
-      throw stopped("the Raft folder could not be synchronised; check the disk", e);
-    }
-  }
-
-  @Override
-  public CompletableFuture<Void> truncate(long index) {
-    folderSync.beforeTruncate();
-    return CompletableFuture.completedFuture(null);
-  }
-
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
     stopUnlessClosing("the Raft log could not be written; check the disk", Optional.of(cause));
@@ -306,16 +332,16 @@ public final class RaftStateMachine extends BaseStateMachine {
       RoleInfoProto role, TermIndex firstInLog) {
     RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
     long first = firstInLog.getIndex();
-    long applied = getLastAppliedTermIndex().getIndex();
+    long last = getLastAppliedTermIndex().getIndex();
     if (first == 0 && log().getNextIndex() == 0) {
       return fetch.apply(leader, first).thenApply(this::toInstall);
     }
-    if (applied >= first) {
-      log().updateSnapshotIndex(applied);
+    if (last >= first) {
+      log().updateSnapshotIndex(last);
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.completedFuture(
-        toInstall(coming.ifHere(leader, Math.max(first - 1, applied + 1)).filter(this::isAhead)));
+        toInstall(coming.ifHere(leader, Math.max(first - 1, last + 1)).filter(this::isAhead)));
   }
 
   /// Fetches the newest snapshot of `leader`, if it reaches at least the index `least`.
@@ -367,6 +393,7 @@ public final class RaftStateMachine extends BaseStateMachine {
       Snapshot fetched = snapshotTaker.announce().orElseThrow();
       if (fetched.at().index() != applier.applied().index()) {
         applier.install(fetched.at(), snapshots.content(fetched));
+        applied.accept(fetched.at().index());
       }
       setLastAppliedTermIndex(termIndex(fetched.at()));
       observer.installed(fetched.at());

@@ -12,12 +12,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The data that a node starts from: the newest readable snapshot, provided that the log continues
 /// from it without a gap. Together, snapshot and log must reach at least as far as the node had
-/// applied; otherwise acknowledged entries are lost.
+/// applied and synced; otherwise acknowledged entries are lost.
 ///
 /// @param formatVersion of the state
 /// @param snapshot the one whose state this is; none where the log reaches back to the beginning
@@ -39,11 +40,22 @@ public record Recovery(
   /// @throws StorageException if log and snapshots are incomplete
   public static Recovery run(
       NodeFolder folder, SnapshotFolder snapshots, Optional<LogPosition> applied) {
-    Optional<LogCheck.Extent> log = LogCheck.run(folder.raftCurrent(), applied);
+    OptionalLong synced = syncedMark(folder);
+    Optional<LogCheck.Extent> log = LogCheck.run(folder.raftCurrent(), applied, synced);
     Recovery recovered = newestReadable(snapshots, log);
-    requireReach(folder, recovered, applied);
+    applied.ifPresent(it -> requireReach(folder, recovered, "applied", it.index()));
+    synced.ifPresent(index -> requireReach(folder, recovered, "synced", index));
     log.filter(recovered::isPast).ifPresent(needless -> dropLog(folder, needless));
     return recovered;
+  }
+
+  private static OptionalLong syncedMark(NodeFolder folder) {
+    try {
+      return SyncedMark.read(folder);
+    } catch (IOException e) {
+      throw new StorageException(
+          "the Raft log in %s cannot be read: %s".formatted(folder.raftCurrent(), e), e);
+    }
   }
 
   private boolean isPast(LogCheck.Extent log) {
@@ -130,13 +142,12 @@ public record Recovery(
     }
   }
 
-  private static void requireReach(
-      NodeFolder folder, Recovery recovered, Optional<LogPosition> applied) {
+  private static void requireReach(NodeFolder folder, Recovery recovered, String done, long index) {
     long reach = recovered.end().map(LogPosition::index).orElse(-1L);
-    if (applied.isPresent() && applied.get().index() > reach) {
+    if (index > reach) {
       throw new StorageException(
-          "the Raft log in %s ends with entry %d, but this node had applied entry %d: a part of the log is gone%s"
-              .formatted(folder.raftCurrent(), reach, applied.get().index(), REJOIN));
+          "the Raft log in %s ends with entry %d, but this node had %s entry %d: a part of the log is gone%s"
+              .formatted(folder.raftCurrent(), reach, done, index, REJOIN));
     }
   }
 }

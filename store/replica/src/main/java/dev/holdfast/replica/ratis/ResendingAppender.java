@@ -1,9 +1,11 @@
 package dev.holdfast.replica.ratis;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.Timestamp;
 
 /// Sends the last entry to a follower again if its acknowledgement was lost.
@@ -14,10 +16,15 @@ import org.apache.ratis.util.Timestamp;
 /// commit them. That entry may never come, because changes wait for the entries before them, and a
 /// new leader waits for its first entry.
 ///
-/// Known limit: an entry that other followers have committed is not sent again. The leader then
-/// counts this follower as behind until the next change, and a transfer of leadership to it times
-/// out.
+/// A follower refuses an entry that it knows to be committed. For such entries, the commit index
+/// that the follower reports counts as the acknowledgement. A transfer of leadership waits for it.
+///
+/// A node can be elected while a truncation of its log is still queued. Ratis would then count the
+/// leader's own disk for entries that it lacks, as [LogSync] explains. So this appender sends only
+/// heartbeats until the truncation is done.
 final class ResendingAppender extends GrpcLogAppender {
+
+  private static final long TRUNCATION_POLL_MILLIS = 5;
 
   /// The index of the entry whose reply was lost, or -1. Only the appender's thread uses this field
   /// and the next.
@@ -36,6 +43,7 @@ final class ResendingAppender extends GrpcLogAppender {
   /// processed.
   @Override
   public boolean shouldSendAppendEntries() {
+    acknowledgeCommittedEntries();
     long last = getRaftLog().getNextIndex() - 1;
     if (!lacksReplyTo(last)) {
       unanswered = -1;
@@ -49,8 +57,41 @@ final class ResendingAppender extends GrpcLogAppender {
     return super.shouldSendAppendEntries();
   }
 
-  /// Committed entries are left out, because no change waits for them, and a follower refuses an
-  /// entry that it knows to be committed.
+  /// A follower commits only entries that match the leader's and are on its disk. This never
+  /// commits anything, because it counts only entries that the leader has committed already.
+  private void acknowledgeCommittedEntries() {
+    FollowerInfo follower = getFollower();
+    long held = Math.min(follower.getCommitIndex(), getRaftLog().getLastCommittedIndex());
+    if (held < follower.getNextIndex()
+        && !hasPendingDataRequests()
+        && follower.updateMatchIndex(held)) {
+      getLeaderState().onFollowerSuccessAppendEntries(follower);
+    }
+  }
+
+  /// Applies [CommitLimit] at the leader too, for followers of a release that lacks it.
+  @Override
+  public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    AppendEntriesRequestProto request =
+        super.newAppendEntriesRequest(callId, heartbeat || isTruncating());
+    return request == null ? null : CommitLimit.toMatchingEntries(request);
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return !isTruncating() && super.hasAppendEntries();
+  }
+
+  @Override
+  public long getWaitTimeMs() {
+    return isTruncating() ? TRUNCATION_POLL_MILLIS : super.getWaitTimeMs();
+  }
+
+  private boolean isTruncating() {
+    return getServer().getStateMachine().data() instanceof LogSync log && log.isTruncating();
+  }
+
   private boolean lacksReplyTo(long last) {
     FollowerInfo follower = getFollower();
     return follower.getMatchIndex() < last

@@ -20,8 +20,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /// Ratis acknowledges them at once, even if they are still in the queue for the disk. The leader
 /// could then commit an entry that a power cut removes from this node.
 ///
-/// Known limit: while a truncation of the log is queued, Ratis' flush index still refers to the old
-/// entries. An entry that replaces one of them and arrives twice is then acknowledged too early.
+/// Ratis can also report a commit index that its disk has not reached. This class lowers it,
+/// because [ResendingAppender] takes it as an acknowledgement.
 ///
 /// @param <Q> the type of the leader's requests
 /// @param <R> the type of the replies
@@ -41,7 +41,8 @@ final class SyncedReplies<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Replies to entries stay in order. Heartbeats pass, because the leader waits for them.
   @Override
-  public synchronized void sendMessage(R reply) {
+  public synchronized void sendMessage(R original) {
+    R reply = withSyncedCommitIndex(original);
     if (isHeartbeat(reply) || waiting.isEmpty() && isSynced(reply)) {
       super.sendMessage(reply);
     } else {
@@ -50,6 +51,14 @@ final class SyncedReplies<Q, R> extends SimpleForwardingServerCall<Q, R> {
         LATER.execute(this::sendSynced);
       }
     }
+  }
+
+  @SuppressWarnings("unchecked")
+  private R withSyncedCommitIndex(R reply) {
+    long limit = synced.getAsLong();
+    return reply instanceof AppendEntriesReplyProto answer && answer.getFollowerCommit() > limit
+        ? (R) answer.toBuilder().setFollowerCommit(limit).build()
+        : reply;
   }
 
   private synchronized void sendSynced() {

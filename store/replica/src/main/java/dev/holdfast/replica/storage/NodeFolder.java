@@ -273,6 +273,10 @@ public final class NodeFolder implements AutoCloseable {
     return AppliedMark.open(folder.resolve("applied"));
   }
 
+  public AttemptFile attempts() throws IOException {
+    return AttemptFile.open(folder.resolve("applying"));
+  }
+
   private Path condemned() {
     return folder.resolve("out-of-service");
   }

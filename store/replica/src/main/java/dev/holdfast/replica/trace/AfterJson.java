@@ -28,6 +28,9 @@ final class AfterJson {
   /// The new state of every endpoint that changed, if only in its generation.
   private final SequencedMap<DomainName, Endpoint> changed = new LinkedHashMap<>();
 
+  /// The deleted names that the store has removed from a zone that still exists.
+  private final List<DomainName> forgotten = new ArrayList<>();
+
   private AfterJson(JsonWriter json, State before, Step step) {
     this.json = json;
     this.before = before;
@@ -41,6 +44,9 @@ final class AfterJson {
     json.name("revision").value(step.state().revision());
     json.name("last_generation").value(step.state().lastGeneration());
     writer.endpoints();
+    if (!writer.forgotten.isEmpty()) {
+      CommandJson.names(json.name("forgotten"), writer.forgotten);
+    }
     writer.overrides();
     return writer.changed.keySet();
   }
@@ -50,7 +56,13 @@ final class AfterJson {
         .orElseGet(SortedTable::empty)
         .differences(
             is.map(Zone::endpoints).orElseGet(SortedTable::empty),
-            (owner, _, now) -> now.ifPresent(endpoint -> changed.put(owner, endpoint)));
+            (owner, _, now) -> {
+              if (now.isPresent()) {
+                changed.put(owner, now.get());
+              } else if (is.isPresent()) {
+                forgotten.add(owner);
+              }
+            });
   }
 
   private void endpoints() throws IOException {

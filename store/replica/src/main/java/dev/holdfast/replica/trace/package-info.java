@@ -17,8 +17,8 @@
 /// - `outcome` has `accepted`, `repeat`, `changed`, and `refusals` with `rule`, `subject`, `limit`
 ///   and `figure`.
 /// - `after` has `revision`, `last_generation`; changed `endpoints` with `generation`, `content`
-///   and `history`; changed `overrides`; by command `plan`, `contents`, `cleaned`, `zone`,
-///   `frozen`, `held`, `claimed_until`.
+///   and `history`; changed `overrides`; deleted names that were `forgotten`, if any; by command
+///   `plan`, `contents`, `cleaned`, `zone`, `frozen`, `held`, `claimed_until`.
 /// - `end` has `reason` (`closed`, `full`, `fell-behind`) and `events`.
 ///
 /// Record sets are not recorded. A content has a `digest` (32 hexadecimal digits) and what guards

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Network;
 import dev.holdfast.guard.TtlRange;
@@ -78,6 +79,9 @@ final class Samples {
     if (type == int.class || type == Integer.class) {
       return random.nextInt(1, 1 << random.nextInt(1, 31));
     }
+    if (type == OptionalInt.class) {
+      return percent();
+    }
     if (type == boolean.class) {
       return random.nextBoolean();
     }
@@ -124,6 +128,9 @@ final class Samples {
     }
     if (type == Serial.class) {
       return new Serial(random.nextInt() | 1);
+    }
+    if (type == Pools.Pool.class) {
+      return new Pools.Pool(RecordType.A, random.nextInt(3_600), addresses().rdata());
     }
     if (type == Network.class) {
       return Network.of("192.0.%d.0/24".formatted(random.nextInt(256)));

@@ -2,13 +2,19 @@ package dev.holdfast.replica.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.State;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.Story;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +47,44 @@ class StateHeapTest {
     assertThat(carried.moveTo(plans.state()))
         .isEqualTo(StateHeap.of(plans.state()))
         .isGreaterThan(planned);
+  }
+
+  @Test
+  void countsPoolsThatNamesShareOnce() {
+    long none = withPools(_ -> Pools.NONE);
+    long shared = withPools(_ -> poolOf(1));
+    long own = withPools(StateHeapTest::poolOf);
+
+    assertThat(shared - none).isBetween(100L * HeapSizes.SLOT, 100L * HeapSizes.SLOT + 200);
+    assertThat(own - shared).isGreaterThan(99 * HeapSizes.of(poolOf(1)));
+  }
+
+  private static Pools poolOf(int last) {
+    return new Pools(
+        List.of(
+            new Pools.Pool(
+                RecordType.A, 60, List.of(Rdata.of(new byte[] {10, 0, 0, (byte) last})))));
+  }
+
+  /// The size of a state with an open plan of 100 names. It also checks that the pools leave the
+  /// count with their plan.
+  private static long withPools(IntFunction<Pools> pools) {
+    Plans plans = new Plans();
+    plans.apply(new Command.OpenPlan());
+    long plan = plans.state().lastGeneration();
+    plans.apply(
+        new Command.StageRecordSets(
+            plan,
+            0,
+            IntStream.range(0, 100)
+                .mapToObj(
+                    i -> new Command.Desired(Story.endpoint(i), RecordSets.NONE, pools.apply(i)))
+                .toList()));
+    StateHeap carried = new StateHeap();
+    long octets = carried.moveTo(plans.state());
+    plans.apply(new Command.AbandonPlan(plan));
+    assertThat(carried.moveTo(plans.state())).isEqualTo(StateHeap.of(plans.state()));
+    return octets;
   }
 
   /// The figure decides which requests are admitted. It is that of a JVM with compact object

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -89,7 +90,9 @@ class LogSegmentFuzzTest {
 
   private Optional<LogCheck.Extent> run(long applied) {
     return LogCheck.run(
-        folder, applied < 0 ? Optional.empty() : Optional.of(new LogPosition(1, applied)));
+        folder,
+        applied < 0 ? Optional.empty() : Optional.of(new LogPosition(1, applied)),
+        OptionalLong.of(-1));
   }
 
   private static List<Long> readByRaft(Path file) throws IOException {

@@ -158,9 +158,9 @@ final class ValueTypes {
   }
 
   private static boolean flag(String text) {
-    return switch (text) {
-      case "true" -> true;
-      case "false" -> false;
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on" -> true;
+      case "false", "no", "off" -> false;
       default ->
           throw new IllegalArgumentException("'%s' is neither true nor false".formatted(text));
     };

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,20 @@ final class Variables {
   /// Variables that Kubernetes sets in every container for a service named `holdfast`.
   private static final Pattern KUBERNETES =
       Pattern.compile(".*_SERVICE_HOST|.*_SERVICE_PORT(_.*)?|.*_PORT(_[0-9]+_(TCP|UDP|SCTP).*)?");
+
+  /// Variables of the other commands and of the launcher. An operator's shell has them set, and
+  /// they are no mistakes however much they resemble a key.
+  private static final Set<String> OF_COMMANDS =
+      Set.of(
+          "HOLDFAST_CALLER",
+          "HOLDFAST_CA_FILE",
+          "HOLDFAST_CERT_FILE",
+          "HOLDFAST_INVOKED",
+          "HOLDFAST_JAVA_OPTIONS",
+          "HOLDFAST_JDKS_UNDER",
+          "HOLDFAST_KEY_FILE",
+          "HOLDFAST_SERVERS",
+          "HOLDFAST_TOKEN_FILE");
 
   private static final Pattern PLACE = Pattern.compile("_([0-9]+)_");
 
@@ -60,7 +75,7 @@ final class Variables {
 
   /// The error of a variable that is an unknown key; empty for variables of others.
   private static Optional<String> unknown(String name) {
-    if (KUBERNETES.matcher(name).matches()) {
+    if (OF_COMMANDS.contains(name) || KUBERNETES.matcher(name).matches()) {
       return Optional.empty();
     }
     List<String> known =

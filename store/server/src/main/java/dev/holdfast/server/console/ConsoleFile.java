@@ -24,6 +24,7 @@ record ConsoleFile(String contentType, byte[] octets) {
           "plan.js",
           "pools.js",
           "audit.js",
+          "drains.js",
           "drift.js",
           "timeline.js");
 

@@ -269,8 +269,9 @@ public final class DriftSurvey {
   /// The caller may have no role for another zone, so its name and size are left out.
   private String sentence(Refusal refusal, NameState name) {
     boolean isOfOtherZone =
-        refusal.rule().equals(MaxEndpointsChanged.RULE)
-            && !refusal.subject().equals(name.zone().orElseThrow().name().toString());
+        refusal instanceof Refusal.GuardBroken broken
+            && broken.rule().equals(MaxEndpointsChanged.RULE)
+            && !broken.name().equals(name.zone().orElseThrow().name());
     return isOfOtherZone
         ? "the plan changes too many endpoints of another zone at once (%s)"
             .formatted(refusal.rule())

@@ -28,7 +28,7 @@ final class PlanTrials {
     /// The first refusal of each name.
     private final Map<String, Refusal> bySubject = new HashMap<>();
 
-    /// The refusals of the whole slice, each because of one zone.
+    /// The refusals of the whole slice, each because of one zone. Only formats before 6 have them.
     private final List<Refusal> whole = new ArrayList<>();
 
     private boolean isTried;
@@ -65,7 +65,7 @@ final class PlanTrials {
               generation, new Command.Scope.Named(names), Command.Mode.INDEPENDENT, List.of());
       for (Refusal refusal :
           Protocol.apply(state, Request.of("", command), now).reply().outcome().refusals()) {
-        if (refusal.rule().equals(MaxEndpointsChanged.RULE)) {
+        if (!state.isReconciling() && refusal.rule().equals(MaxEndpointsChanged.RULE)) {
           whole.add(refusal);
         } else {
           bySubject.putIfAbsent(refusal.subject(), refusal);

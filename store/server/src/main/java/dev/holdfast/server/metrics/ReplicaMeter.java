@@ -1,5 +1,6 @@
 package dev.holdfast.server.metrics;
 
+import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.checkup.Alarm;
@@ -103,6 +104,24 @@ public final class ReplicaMeter {
     bindBounds(replica, registry);
     bindCheckup(replica, registry);
     bindClock(replica, registry);
+    bindProgress(replica, registry);
+  }
+
+  private static void bindProgress(Replica replica, MeterRegistry registry) {
+    gauge(
+        "holdfast.failed.entry.index",
+        "Index of the log entry that the node cannot apply, or 0 if there is none. The node"
+            + " answers DNS from the state before that entry",
+        replica,
+        r -> r.failedEntry().map(FailedEntry::index).orElse(0L),
+        registry);
+    gauge(
+        "holdfast.stalled.members",
+        "At the leader, the members that have been behind for 15 s without applying any log"
+            + " entry. It is 0 at the other nodes",
+        replica,
+        r -> r.stalledMembers().size(),
+        registry);
   }
 
   private static void bindClock(Replica replica, MeterRegistry registry) {

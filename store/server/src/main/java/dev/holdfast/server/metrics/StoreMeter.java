@@ -2,6 +2,7 @@ package dev.holdfast.server.metrics;
 
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.zone.Zone;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToDoubleFunction;
@@ -12,6 +13,18 @@ public final class StoreMeter {
   private StoreMeter() {}
 
   public static void bind(Replica replica, MeterRegistry registry) {
+    Gauge.builder(
+            "holdfast.drains",
+            replica,
+            r -> r.applied().state().drains().inForce(r.clock().now()).size())
+        .description("Drains in force")
+        .register(registry);
+    Gauge.builder(
+            "holdfast.deleted.names",
+            replica,
+            r -> r.applied().state().zones().all().stream().mapToLong(Zone::deleted).sum())
+        .description("Deleted names that the store remembers until clean-up forgets them")
+        .register(registry);
     freezes("store", freezes -> freezes.store().isPresent() ? 1 : 0, replica, registry);
     freezes("zone", freezes -> freezes.zones().size(), replica, registry);
     freezes("endpoint", freezes -> freezes.endpoints().size(), replica, registry);

@@ -56,19 +56,22 @@ final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
             .setCluster(cluster)
             .setTakenAt(Times.message(manifest.takenAt()))
             .build();
-    ResponseStream.start("SaveBackup", observer, out -> save(manifest, moment, backup, out));
+    int readable = request.getNewestFormatVersion();
+    ResponseStream.start(
+        "SaveBackup", observer, out -> save(manifest, moment, readable, backup, out));
   }
 
   private static void save(
       BackupManifest manifest,
       ReadState moment,
+      int readable,
       BackupHeader header,
       ResponseStream<SaveBackupResponse> out) {
     if (!out.send(SaveBackupResponse.newBuilder().setBackup(header).build())) {
       return;
     }
     try (OutputStream pieces = new Pieces(out)) {
-      BackupWriter.write(manifest, moment.state(), pieces);
+      BackupWriter.write(manifest, moment.state(), readable, pieces);
     } catch (ReceiverGoneException gone) {
       // The receiver has left.
     } catch (IOException impossible) {

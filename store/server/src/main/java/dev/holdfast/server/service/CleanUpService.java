@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Deletes plans that are no longer needed.
 final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
@@ -36,6 +37,7 @@ final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
     observer.onNext(
         CleanUpResponse.newBuilder()
             .setHeader(cleaned.header())
+            .setForgottenNameCount(cleaned.outcome().forgotten())
             .addAllCleanedGenerations(cleaned.outcome().cleaned())
             .addAllSpared(cleaned.outcome().spared().stream().map(CleanUpService::spared).toList())
             .build());
@@ -51,7 +53,15 @@ final class CleanUpService extends CleanUpServiceGrpc.CleanUpServiceImplBase {
                 request.getOpenOlderThan(),
                 Duration.ZERO,
                 Limits.LONGEST)
-            : OPEN_OLDER_THAN);
+            : OPEN_OLDER_THAN,
+        request.hasDeletedOlderThan()
+            ? Optional.of(
+                Times.duration(
+                    Field.of("deleted_older_than"),
+                    request.getDeletedOlderThan(),
+                    Duration.ZERO,
+                    Limits.LONGEST))
+            : Optional.empty());
   }
 
   private static SparedPlan spared(Outcome.SparedPlan plan) {

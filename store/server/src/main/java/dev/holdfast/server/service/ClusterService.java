@@ -14,6 +14,7 @@ import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.server.Version;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.FreezeMessages;
@@ -87,10 +88,20 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
             .addAllSecretIds(secret.get().ids())
             .setLeaderContactAge(Times.message(standing.sinceLeader()))
             .setVersion(version)
+            .setCommit(Version.COMMIT)
             .setUptime(Times.message(Duration.ofNanos(System.nanoTime() - startedNanos)));
     checkup(replica.checkup(), status);
     clock(replica.clock(), status);
     replica.heapWarning().ifPresent(status::setHeapWarning);
+    replica
+        .failedEntry()
+        .ifPresent(entry ->
+            status
+                .getFailedEntryBuilder()
+                .setIndex(entry.index())
+                .setCommand(entry.command())
+                .setCaller(entry.caller())
+                .setCause(entry.cause()));
     FormatStanding formats = replica.formats();
     status
         .setFormatVersion(formats.inUse())
@@ -98,6 +109,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         .setFormatWaitsFor(formats.waitingFor());
     count(state, status);
     freezes(state.freezes(), status);
+    status.setDrainCount(state.drains().inForce(replica.clock().now()).size());
     dnsReplies
         .get()
         .forEach((rcode, count) -> status.addDnsRepliesBuilder().setRcode(rcode).setCount(count));
@@ -142,8 +154,10 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   private static void count(State state, StatusResponse.Builder status) {
     int endpoints = 0;
+    long deleted = 0;
     for (Zone zone : state.zones().all()) {
       endpoints += zone.endpoints().size();
+      deleted += zone.deleted();
     }
     int open = 0;
     int sealed = 0;
@@ -159,6 +173,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     status
         .setZoneCount(state.zones().byName().size())
         .setEndpointCount(endpoints)
+        .setDeletedNameCount(deleted)
         .setSealedPlanCount(sealed)
         .setOpenPlanCount(open);
   }

@@ -134,7 +134,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
 
   private Membership membership(Configuration configuration) {
     return MembershipMessages.membership(
-        configuration, replica.members().progress(), replica.standing());
+        configuration, replica.members().progress(), replica.stalledMembers(), replica.standing());
   }
 
   private interface Operation<T> {

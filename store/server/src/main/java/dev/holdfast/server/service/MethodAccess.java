@@ -17,6 +17,7 @@ import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.BackupServiceGrpc;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
+import dev.holdfast.v1.DrainServiceGrpc;
 import dev.holdfast.v1.ExportKeysRequest;
 import dev.holdfast.v1.ExportZoneRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
@@ -183,6 +184,10 @@ final class MethodAccess {
     reads(
         GuardServiceGrpc.getListGuardsMethod(),
         (ListGuardsRequest request) -> zone("zone", request.getZone()));
+    // Each planner needs the drains that concern its names, so the service selects them itself.
+    put(DrainServiceGrpc.getListDrainsMethod(), ANYTHING);
+    put(DrainServiceGrpc.getWatchDrainsMethod(), ANYTHING);
+    put(DrainServiceGrpc.getSurveyDrainMethod(), ANYTHING);
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);

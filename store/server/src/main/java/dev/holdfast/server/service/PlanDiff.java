@@ -59,9 +59,10 @@ record PlanDiff(
     List<Refusal> whole = new ArrayList<>();
     List<Refusal> single = new ArrayList<>();
     for (Refusal refusal : refusals) {
-      boolean ofOne =
-          !refusal.rule().equals(MaxEndpointsChanged.RULE)
-              && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
+      boolean isOfZone =
+          refusal.rule().equals(MaxEndpointsChanged.RULE)
+              && (command.mode() == Command.Mode.ATOMIC || !moment.state().isReconciling());
+      boolean ofOne = !isOfZone && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
       (ofOne ? single : whole).add(refusal);
     }
     return new PlanDiff(
@@ -109,13 +110,20 @@ record PlanDiff(
             .setName(owner.toString())
             .setPlanned(EndpointMessages.planned(owner, planned))
             .setOutcome(outcome(endpoint, refusals))
-            .setChangesContent(!live.equals(planned));
+            .setChangesContent(!live.equals(planned))
+            .setChangesPools(endpoint.filter(found -> widensPools(owner, found)).isPresent());
     endpoint.ifPresent(
         found -> diff.setLive(EndpointMessages.live(zone.get().name(), owner, found.live())));
     for (Refusal refusal : refusals) {
       diff.addRefusals(Refusals.message(refusal, command, state()));
     }
     return diff.build();
+  }
+
+  private boolean widensPools(DomainName owner, Endpoint endpoint) {
+    Plan.Sealed plan = (Plan.Sealed) state().plans().find(command.generation()).orElseThrow();
+    return endpoint.live().generation() < plan.generation()
+        && endpoint.pools().widens(plan.poolsAfter(owner, endpoint.pools()));
   }
 
   private List<Refusal> refusals(DomainName owner) {

@@ -69,7 +69,9 @@ final class PlanDiffs {
   }
 
   private static boolean changesOrIsRefused(EndpointDiff diff) {
-    return diff.getChangesContent() || diff.getOutcome() == Verdict.Outcome.OUTCOME_REFUSED;
+    return diff.getChangesContent()
+        || diff.getChangesPools()
+        || diff.getOutcome() == Verdict.Outcome.OUTCOME_REFUSED;
   }
 
   private PlanDiff judged(ReadState moment, Command.EnactPlan command) {

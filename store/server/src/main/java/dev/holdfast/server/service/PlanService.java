@@ -186,18 +186,21 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
     private final ServerCallStreamObserver<StageRecordSetsResponse> response;
     private final Queue<Supplier<Changes.Accepted<Outcome.RecordSetsStaged>>> underWay =
         new ArrayDeque<>(UNDER_WAY);
+    private final boolean storesPools;
     private OptionalLong plan = OptionalLong.empty();
 
     ChunkStream(Changes changes, ServerCallStreamObserver<StageRecordSetsResponse> response) {
       this.changes = changes;
       this.response = response;
+      // A node whose state is behind would drop the pools. The planner then states them again.
+      this.storesPools = changes.state().isReconciling();
       response.disableAutoRequest();
       response.request(1);
     }
 
     @Override
     public void onNext(StageRecordSetsRequest chunk) {
-      Command.StageRecordSets command = PlanRequests.stage(chunk);
+      Command.StageRecordSets command = PlanRequests.stage(chunk, storesPools);
       plan.ifPresent(earlier -> checkSamePlan(earlier, command));
       plan = OptionalLong.of(command.generation());
       if (underWay.size() == UNDER_WAY) {

@@ -61,7 +61,10 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     Function<DomainName, EndpointStatus> statuses =
         EndpointStatus.reader(moment.state(), moment.now());
     boolean plansEverywhere = plans(moment.state(), Area.store());
-    var response = InspectEndpointsResponse.newBuilder().setHeader(headers.of(moment));
+    var response =
+        InspectEndpointsResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .setStoresPools(moment.state().isReconciling());
     long bytes = 0;
     for (DomainName owner : owners) {
       var status =

@@ -92,6 +92,7 @@ public final class Services {
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
+            new DrainService(changes, reads, headers, node),
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, node.targetDelays()),
             new BackendService(changes, reads, headers, node.backends()),
@@ -142,6 +143,7 @@ public final class Services {
             PlanService.CHANGING,
             CleanUpService.CHANGING,
             FreezeService.CHANGING,
+            DrainService.CHANGING,
             GuardService.CHANGING,
             OverrideService.CHANGING,
             TargetService.CHANGING,
@@ -155,6 +157,7 @@ public final class Services {
     return names(
         Stream.of(
             FreezeService.CHANGING,
+            DrainService.CHANGING,
             OverrideService.CHANGING,
             AccessService.CHANGING,
             MembershipService.CHANGING,

@@ -12,7 +12,9 @@ import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.signing.NewKeys;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.SigningMessages;
@@ -21,6 +23,10 @@ import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.v1.CancelRolloverRequest;
+import dev.holdfast.v1.CancelRolloverResponse;
+import dev.holdfast.v1.ConfirmDsRequest;
+import dev.holdfast.v1.ConfirmDsResponse;
 import dev.holdfast.v1.ExportKeysRequest;
 import dev.holdfast.v1.ExportKeysResponse;
 import dev.holdfast.v1.GetSigningRequest;
@@ -30,13 +36,16 @@ import dev.holdfast.v1.RollKeyResponse;
 import dev.holdfast.v1.SignZoneRequest;
 import dev.holdfast.v1.SignZoneResponse;
 import dev.holdfast.v1.SigningServiceGrpc;
+import dev.holdfast.v1.SigningSettings;
 import dev.holdfast.v1.UnsignZoneRequest;
 import dev.holdfast.v1.UnsignZoneResponse;
 import dev.holdfast.zone.Zone;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +58,10 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
       List.of(
           SigningServiceGrpc.getSignZoneMethod(),
           SigningServiceGrpc.getRollKeyMethod(),
-          SigningServiceGrpc.getUnsignZoneMethod());
+          SigningServiceGrpc.getCancelRolloverMethod(),
+          SigningServiceGrpc.getConfirmDsMethod(),
+          SigningServiceGrpc.getUnsignZoneMethod(),
+          SigningServiceGrpc.getExportKeysMethod());
 
   private static final Logger LOG = LoggerFactory.getLogger(SigningService.class);
 
@@ -84,16 +96,21 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
   }
 
   private KeyChange start(DomainName zone, SignZoneRequest request, SigningRequests asked) {
-    SigningPolicy policy = SigningRequests.policy(request.getSettings(), SigningPolicy.DEFAULT);
+    SigningPolicy policy =
+        SigningRequests.policy(withProofsOf(zone, request.getSettings()), SigningPolicy.DEFAULT);
     List<Long> overrides = Field.overrides(request.getOverrideIdsList());
     ClusterSecret secret = encryption.secret(changes, zone);
     Algorithm algorithm = asked.algorithm().orElse(Algorithm.ECDSAP256SHA256);
+    NewKeys keys =
+        new NewKeys(secret, algorithm, Stream.concat(asked.otherKeys().stream(), published(zone)));
+    Optional<SigningKey> givenZsk = asked.zsk().map(key -> keys.given(key, Dnskey.ZSK));
     SigningKey ksk =
-        secret.encrypt(asked.ksk().orElseGet(() -> PrivateKey.random(algorithm)), Dnskey.KSK);
+        asked
+            .ksk()
+            .map(key -> keys.given(key, Dnskey.KSK))
+            .orElseGet(() -> keys.random(Dnskey.KSK));
     SigningKey zsk =
-        asked.keyCount().orElse(2) == 1
-            ? ksk
-            : secret.encrypt(asked.zsk().orElseGet(() -> PrivateKey.random(algorithm)), Dnskey.ZSK);
+        asked.keyCount().orElse(2) == 1 ? ksk : givenZsk.orElseGet(() -> keys.random(Dnskey.ZSK));
     return new KeyChange.SignZone(
         zone,
         policy,
@@ -103,6 +120,21 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         asked.otherKeys(),
         changes.timeOfDay(),
         overrides);
+  }
+
+  /// A zone that was signed with NSEC3 keeps it, so that nobody can list it at its secondaries.
+  private SigningSettings withProofsOf(DomainName zone, SigningSettings given) {
+    return !given.hasNsec3() && changes.state().zones().contents(zone).has(RecordType.NSEC3PARAM)
+        ? given.toBuilder().setNsec3(true).build()
+        : given;
+  }
+
+  /// The keys of an earlier signer among the records of the zone.
+  private Stream<Dnskey> published(DomainName zone) {
+    return changes.state().zones().contents(zone).find(RecordType.DNSKEY).stream()
+        .flatMap(set -> set.rdata().stream())
+        .filter(Dnskey::isOne)
+        .map(Dnskey::new);
   }
 
   private KeyChange settings(
@@ -127,7 +159,8 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         SigningRequests.policy(request.getSettings(), signing.policy()),
         asked
             .shared()
-            .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others));
+            .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others),
+        overrides(request.getOverrideIdsList()));
   }
 
   @Override
@@ -135,15 +168,11 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
     DomainName zone = zone(request.getZone());
     changes.require(Role.OPERATOR, Area.zone(zone));
     Signing signing = signing(changes.state(), zone).orElseThrow(() -> notSigned(zone));
-    if (signing.hasOneKey() && !request.getKsk()) {
-      throw Field.of("ksk").invalid("is needed: the zone has one key, which the parent knows");
-    }
-    Algorithm algorithm = Algorithm.of(signing.ksk().key().dnskey().algorithm()).orElseThrow();
-    SigningKey next =
-        encryption
-            .secret(changes, zone)
-            .encrypt(PrivateKey.random(algorithm), request.getKsk() ? Dnskey.KSK : Dnskey.ZSK);
-    Command roll = new Command.ChangeKeys(new KeyChange.RollKey(zone, next));
+    Command roll =
+        new Command.ChangeKeys(
+            request.getAlgorithm() == 0 && request.getKeyCount() == 0
+                ? rollOne(zone, request, signing)
+                : rollAll(zone, request, signing));
     var made = changes.make(request, roll, Outcome.KeysChanged.class);
     observer.onNext(
         RollKeyResponse.newBuilder()
@@ -153,10 +182,78 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
     observer.onCompleted();
   }
 
+  private KeyChange rollOne(DomainName zone, RollKeyRequest request, Signing signing) {
+    if (signing.hasOneKey() && !request.getKsk()) {
+      throw Field.of("ksk").invalid("is needed: the zone has one key, which the parent knows");
+    }
+    NewKeys keys =
+        NewKeys.of(encryption.secret(changes, zone), NewKeys.algorithm(signing), signing);
+    return new KeyChange.RollKey(
+        zone, keys.random(request.getKsk() ? Dnskey.KSK : Dnskey.ZSK), request.getCompromised());
+  }
+
+  private KeyChange rollAll(DomainName zone, RollKeyRequest request, Signing signing) {
+    if (request.getKsk() || request.getCompromised()) {
+      throw Field.of(request.getKsk() ? "ksk" : "compromised")
+          .invalid("cannot be combined with algorithm or key_count, which replace all keys");
+    }
+    Algorithm algorithm =
+        request.getAlgorithm() == 0
+            ? NewKeys.algorithm(signing)
+            : SigningRequests.algorithm(Field.of("algorithm"), request.getAlgorithm());
+    int count = Field.of("key_count").number(request.getKeyCount(), 0, 2);
+    NewKeys keys = NewKeys.of(encryption.secret(changes, zone), algorithm, signing);
+    SigningKey ksk = keys.random(Dnskey.KSK);
+    boolean oneKey = count == 0 ? signing.hasOneKey() : count == 1;
+    return new KeyChange.RollAlgorithm(zone, ksk, oneKey ? ksk : keys.random(Dnskey.ZSK));
+  }
+
+  @Override
+  public void cancelRollover(
+      CancelRolloverRequest request, StreamObserver<CancelRolloverResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    Command cancel = new Command.ChangeKeys(new KeyChange.CancelRollover(zone, request.getKsk()));
+    var made = changes.make(request, cancel, Outcome.KeysChanged.class);
+    observer.onNext(
+        CancelRolloverResponse.newBuilder()
+            .setHeader(made.header())
+            .setSigning(message(made.after(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void confirmDs(ConfirmDsRequest request, StreamObserver<ConfirmDsResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    if (!request.hasPublishedKey() && !request.getGone()) {
+      throw Field.of("published_key").invalid("is missing, and gone is not true");
+    }
+    OptionalInt key =
+        request.hasPublishedKey()
+            ? OptionalInt.of(Field.of("published_key").number(request.getPublishedKey(), 0, 0xffff))
+            : OptionalInt.empty();
+    Optional<Duration> ttl =
+        SigningRequests.dsTtl(Field.of("ds_ttl"), request.hasDsTtl(), request.getDsTtl());
+    Command confirm = new Command.ChangeKeys(new KeyChange.ConfirmDs(zone, key, ttl));
+    var made = changes.make(request, confirm, Outcome.KeysChanged.class);
+    observer.onNext(
+        ConfirmDsResponse.newBuilder()
+            .setHeader(made.header())
+            .setSigning(message(made.after(), zone))
+            .build());
+    observer.onCompleted();
+  }
+
   @Override
   public void unsignZone(UnsignZoneRequest request, StreamObserver<UnsignZoneResponse> observer) {
     DomainName zone = zone(request.getZone());
-    Command unsign = new Command.ChangeKeys(new KeyChange.UnsignZone(zone, request.getAtOnce()));
+    Command unsign =
+        new Command.ChangeKeys(
+            new KeyChange.UnsignZone(
+                zone,
+                request.getAtOnce(),
+                SigningRequests.dsTtl(Field.of("ds_ttl"), request.hasDsTtl(), request.getDsTtl()),
+                overrides(request.getOverrideIdsList())));
     var made = changes.make(request, unsign, Outcome.KeysChanged.class);
     observer.onNext(
         UnsignZoneResponse.newBuilder()
@@ -194,9 +291,19 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
           .setAlgorithm(plain.algorithm().number())
           .setOctets(ByteString.copyFrom(plain.toBytes()));
     }
+    if (changes.state().isReconciling()) {
+      changes.make(
+          new Command.ChangeKeys(new KeyChange.ExportKeys(zone)), Outcome.KeysChanged.class);
+    }
     LOG.warn("{} exported the private keys of {}", CallerInterceptor.name(), zone);
     observer.onNext(response.setHeader(headers.of(moment)).build());
     observer.onCompleted();
+  }
+
+  /// Before format 6 no rule needs an override here, and the log has no place for one.
+  private List<Long> overrides(List<Long> ids) {
+    List<Long> checked = Field.overrides(ids);
+    return changes.state().isReconciling() ? checked : List.of();
   }
 
   private RuntimeException notSigned(DomainName zone) {
@@ -213,6 +320,6 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
   }
 
   private dev.holdfast.v1.Signing message(State state, DomainName zone) {
-    return SigningMessages.signing(zone, signing(state, zone), changes.now());
+    return SigningMessages.signing(state, zone, changes.now());
   }
 }

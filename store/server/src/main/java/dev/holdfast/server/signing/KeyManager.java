@@ -2,9 +2,7 @@ package dev.holdfast.server.signing;
 
 import dev.holdfast.access.Token;
 import dev.holdfast.contract.RepeatedWork;
-import dev.holdfast.dns.signer.Algorithm;
 import dev.holdfast.dns.signer.ClusterSecret;
-import dev.holdfast.dns.signer.PrivateKey;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Formats;
@@ -29,6 +27,7 @@ import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SteadyTime;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,24 +127,26 @@ public final class KeyManager implements AutoCloseable {
   }
 
   private KeyChange advance(State state, Zone zone, Signing signing) {
-    Optional<String> laggard = propagation.laggard(zone, signing.version(), this::members);
+    Optional<String> laggard =
+        Propagation.withoutSignatures(state, zone)
+            .or(() ->
+                propagation
+                    .laggard(zone, signing.version(), this::members)
+                    .map(KeyManager::waitingFor));
     ParentWatch.Result parent =
         laggard
-            .map(server -> new ParentWatch.Result(Optional.empty(), waitingFor(server)))
+            .map(problem -> new ParentWatch.Result(Optional.empty(), problem))
             .orElseGet(() -> parent(state, zone.name(), signing));
     List<Integer> due = dueKeys(new KeySteps(zone.name(), signing));
     Optional<String> lacking = due.isEmpty() ? Optional.empty() : withoutSecret();
-    Algorithm algorithm = Algorithm.of(signing.ksk().key().dnskey().algorithm()).orElseThrow();
+    NewKeys fresh = NewKeys.of(keys.secret(), NewKeys.algorithm(signing), signing);
     return new KeyChange.AdvanceSigning(
         zone.name(),
         replica.clock().timeOfDay(),
         steady(),
         signing.version(),
         new KeySteps.Observation(laggard.isEmpty(), parent.view()),
-        due.stream()
-            .filter(_ -> lacking.isEmpty())
-            .map(flags -> keys.secret().encrypt(PrivateKey.random(algorithm), flags))
-            .toList(),
+        due.stream().filter(_ -> lacking.isEmpty()).map(fresh::random).toList(),
         lacking.map("no new key can be made: %s"::formatted).orElse(parent.problem()));
   }
 
@@ -172,13 +173,34 @@ public final class KeyManager implements AutoCloseable {
       return parents.poll(apex, signing);
     }
     long revision = parent.get().endpoint(apex).map(it -> it.live().change().revision()).orElse(0L);
-    Optional<RecordSet> ds = parent.get().contents(apex).find(RecordType.DS);
-    List<Rdata> values = ds.map(RecordSet::rdata).orElse(List.of());
-    ParentView view = new ParentView(values, values, ds.map(RecordSet::ttlSeconds).orElse(0));
+    List<Rdata> values =
+        parent.get().contents(apex).find(RecordType.DS).map(RecordSet::rdata).orElse(List.of());
+    ParentView view =
+        new ParentView(values, values, ParentDs.longestTtlSeconds(state.zones(), apex));
+    boolean isAwaited =
+        switch (signing.stage().kind()) {
+          case SIGNED -> !view.knows(apex, signing.ksk().active().dnskey());
+          case ENDING -> !values.isEmpty();
+          case STARTING, SHARED -> false;
+        };
+    String problem = isAwaited ? unchangeable(state, parent.get(), apex) : "";
     return propagation
         .laggard(parent.get(), revision, this::members)
         .map(server -> new ParentWatch.Result(Optional.empty(), waitingFor(server)))
-        .orElse(new ParentWatch.Result(Optional.of(view), ""));
+        .orElse(new ParentWatch.Result(Optional.of(view), problem));
+  }
+
+  /// Why the store cannot change the DS in a parent that it holds; empty if it can.
+  private static String unchangeable(State state, Zone parent, DomainName apex) {
+    if (Signatures.areIn(parent)) {
+      return "the parent %s is signed elsewhere; change the DS there and import it"
+          .formatted(parent.name());
+    }
+    return ParentDs.freeze(state, apex)
+        .map(freeze ->
+            "the DS in the parent %s cannot change while %s is frozen"
+                .formatted(parent.name(), freeze.area()))
+        .orElse("");
   }
 
   /// Why some member might not be able to decrypt what this node encrypts.

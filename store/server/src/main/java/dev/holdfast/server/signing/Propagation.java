@@ -4,9 +4,16 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.outside.OutsideTarget;
+import dev.holdfast.outside.Targets;
+import dev.holdfast.protocol.ParentDs;
+import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.signing.Signing;
+import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +26,7 @@ import java.util.function.Supplier;
 
 /// Finds out whether all servers of a zone answer with a change. A node without a quorum and a
 /// secondary that cannot transfer both go on answering, so no fixed delay would be safe.
-final class Propagation {
+public final class Propagation {
 
   private record Step(DomainName zone, long revision) {}
 
@@ -46,6 +53,37 @@ final class Propagation {
     this.secondaries = secondaries;
   }
 
+  /// Why a zone must not ask for its first DS yet: a server that never gets its signatures answers
+  /// for it. The store has no addresses of such servers, so it cannot ask them.
+  public static Optional<String> withoutSignatures(State state, Zone zone) {
+    Signing signing = zone.signing().orElseThrow();
+    if (signing.stage().kind() != Stage.Kind.STARTING) {
+      return Optional.empty();
+    }
+    if (ParentDs.isFollowed(state, zone.name())) {
+      return Optional.of(
+          "waiting for 'holdfast zone take-over', because the followed primary does not get the signatures of the nodes");
+    }
+    return targetWithoutSignatures(state.targets(), state.zones(), zone);
+  }
+
+  static Optional<String> targetWithoutSignatures(Targets targets, Zones zones, Zone zone) {
+    boolean isIgnored = zone.signing().orElseThrow().policy().ignoresTargets();
+    return targets.all().stream()
+        .filter(target -> !isIgnored && holdsNamesOf(target, zones, zone))
+        .findFirst()
+        .map(target ->
+            "outside target %s holds names of the zone, and gets no signatures. Forget the target, or run 'holdfast zone sign --ignore-targets' if no validating resolver asks it"
+                .formatted(target.name()));
+  }
+
+  private static boolean holdsNamesOf(OutsideTarget target, Zones zones, Zone zone) {
+    return target.holds().tailMap(zone.name(), true).keySet().stream()
+        .takeWhile(owner -> owner.isWithin(zone.name()))
+        .anyMatch(owner ->
+            zones.enclosing(owner).filter(it -> it.name().equals(zone.name())).isPresent());
+  }
+
   /// A server that may still answer for `zone` from a state before `revision`, or empty if there is
   /// none.
   Optional<String> laggard(Zone zone, long revision, Supplier<MemberReports> members) {
@@ -63,7 +101,7 @@ final class Propagation {
             .or(() -> members.get().behind(revision).map("node %s"::formatted))
             .or(() ->
                 configured.apply(zone.name()).stream()
-                    .filter(address -> !has(zone.name(), address, serial))
+                    .filter(address -> !has(zone, address, serial))
                     .findFirst()
                     .map(address -> "secondary " + HostAndPort.of(address)));
     if (laggard.isEmpty()) {
@@ -72,12 +110,16 @@ final class Propagation {
     return laggard;
   }
 
-  private boolean has(DomainName zone, InetSocketAddress address, Serial serial) {
+  /// A serial says nothing about a secondary that did not copy it from the nodes. A secondary may
+  /// sign an unsigned zone itself, and then has serials of its own.
+  private boolean has(Zone zone, InetSocketAddress address, Serial serial) {
     if (copies.isEmpty()) {
       copies = Optional.of(secondaries.get().stream().collect(groupingBy(Secondary::zone)));
     }
-    return copies.get().getOrDefault(zone, List.of()).stream()
+    return copies.get().getOrDefault(zone.name(), List.of()).stream()
         .filter(copy -> copy.address().equals(address))
+        .filter(copy ->
+            zone.signing().isEmpty() || (!copy.foreign() && !serial.isAfter(copy.current())))
         .anyMatch(copy -> copy.serial().filter(held -> !serial.isAfter(held)).isPresent());
   }
 

@@ -37,7 +37,7 @@ public final class AccessMessages {
     };
   }
 
-  private static AccessScope scope(Scope scope) {
+  static AccessScope scope(Scope scope) {
     AccessScope.Builder message = AccessScope.newBuilder();
     return switch (scope) {
       case Scope.WholeStore() -> message.setStore(true).build();

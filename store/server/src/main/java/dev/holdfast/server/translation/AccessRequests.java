@@ -36,7 +36,7 @@ public final class AccessRequests {
   }
 
   private static Grant grant(String principal, AccessRole role, AccessScope scope) {
-    return new Grant(principal(principal), role(role), scope(scope));
+    return new Grant(principal(principal), role(role), scope(Field.of("scope"), scope));
   }
 
   private static Principal principal(String name) {
@@ -61,8 +61,7 @@ public final class AccessRequests {
     };
   }
 
-  private static Scope scope(AccessScope scope) {
-    Field field = Field.of("scope");
+  static Scope scope(Field field, AccessScope scope) {
     return switch (scope.getScopeCase()) {
       case STORE -> {
         if (!scope.getStore()) {

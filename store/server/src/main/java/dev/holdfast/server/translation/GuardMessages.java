@@ -33,6 +33,7 @@ public final class GuardMessages {
     settings.maxRemovalPercent().ifPresent(message::setMaxRemovalPercent);
     settings.velocity().map(GuardMessages::velocity).ifPresent(message::setVelocity);
     settings.maxEndpointsChangedPercent().ifPresent(message::setMaxEndpointsChangedPercent);
+    settings.changeWindow().map(Times::message).ifPresent(message::setMaxEndpointsChangedWindow);
     settings.ttlRange().map(GuardMessages::range).ifPresent(message::setTtlRange);
     settings.bothFamilies().ifPresent(message::setFamilies);
     settings.allowedNetworks().map(GuardMessages::networks).ifPresent(message::setAllowedNetworks);
@@ -131,7 +132,11 @@ public final class GuardMessages {
   private static Optional<String> maxEndpointsChanged(GuardSettings settings) {
     return text(
         settings.maxEndpointsChangedPercent(),
-        "at most %d %% of the zone's endpoints changed at once");
+        "at most %d %% of the zone's endpoints changed "
+            + settings
+                .changeWindow()
+                .map(window -> "within " + DurationText.text(window))
+                .orElse("at once"));
   }
 
   private static Optional<String> text(OptionalInt limit, String format) {

@@ -66,7 +66,24 @@ public final class GuardRequests {
                 networks(
                     field.child("allowed_networks").child("networks"),
                     message.getAllowedNetworks().getNetworksList()))
-            : Optional.empty());
+            : Optional.empty(),
+        changeWindow(field.child("max_endpoints_changed_window"), message));
+  }
+
+  private static Optional<Duration> changeWindow(
+      Field field, dev.holdfast.v1.GuardSettings message) {
+    if (!message.hasMaxEndpointsChangedWindow()) {
+      return Optional.empty();
+    }
+    if (!message.hasMaxEndpointsChangedPercent()) {
+      throw field.invalid("needs max_endpoints_changed_percent");
+    }
+    return Optional.of(
+        Times.duration(
+            field,
+            message.getMaxEndpointsChangedWindow(),
+            SHORTEST_WINDOW,
+            VelocityLimit.LONGEST_WINDOW));
   }
 
   private static OptionalInt percent(Field field, int unsigned) {

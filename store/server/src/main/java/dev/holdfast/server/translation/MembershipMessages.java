@@ -6,7 +6,9 @@ import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.Progress;
 import dev.holdfast.v1.MemberProgress;
 import dev.holdfast.v1.Membership;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Members as messages.
@@ -15,8 +17,12 @@ public final class MembershipMessages {
   private MembershipMessages() {}
 
   /// @param progress of the members that have answered the leader
+  /// @param stalled the members that make no progress, and for how long
   public static Membership membership(
-      Configuration configuration, List<Progress> progress, NodeStanding standing) {
+      Configuration configuration,
+      List<Progress> progress,
+      Map<String, Duration> stalled,
+      NodeStanding standing) {
     Membership.Builder message =
         Membership.newBuilder()
             .setVersion(configuration.version())
@@ -30,12 +36,16 @@ public final class MembershipMessages {
                 member(
                     member,
                     configuration,
-                    progress.stream().filter(it -> it.id().equals(member.id())).findFirst())));
+                    progress.stream().filter(it -> it.id().equals(member.id())).findFirst(),
+                    Optional.ofNullable(stalled.get(member.id())))));
     return message.build();
   }
 
   private static MemberProgress member(
-      Member member, Configuration configuration, Optional<Progress> progress) {
+      Member member,
+      Configuration configuration,
+      Optional<Progress> progress,
+      Optional<Duration> stalled) {
     MemberProgress.Builder message =
         MemberProgress.newBuilder()
             .setNodeId(member.id())
@@ -44,6 +54,7 @@ public final class MembershipMessages {
             .setGrpcAddress(member.grpc())
             .setDnsAddress(member.dns())
             .setHttpAddress(member.http());
+    stalled.map(Times::message).ifPresent(message::setStalledFor);
     progress.ifPresent(known -> {
       if (known.heard()) {
         message

@@ -1,14 +1,18 @@
 package dev.holdfast.server.translation;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.StageRecordSetsRequest;
@@ -21,12 +25,41 @@ public final class PlanRequests {
 
   private PlanRequests() {}
 
-  public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
+  /// @param storesPools whether the format of the cluster has pools; otherwise they are left out
+  public static Command.StageRecordSets stage(StageRecordSetsRequest request, boolean storesPools) {
     List<Command.Desired> endpoints = endpoints(request.getEndpointsList());
+    for (int i = 0; storesPools && i < endpoints.size(); i++) {
+      List<PlannedPool> pools = request.getEndpoints(i).getPoolsList();
+      if (!pools.isEmpty()) {
+        Command.Desired plain = endpoints.get(i);
+        Field field = Field.of("endpoints").at(i).child("pools");
+        endpoints.set(i, new Command.Desired(plain.owner(), plain.contents(), pools(field, pools)));
+      }
+    }
     return new Command.StageRecordSets(
         Field.of("generation").generation(request.getGeneration()),
         Field.of("chunk_index").number(request.getChunkIndex(), 0, Integer.MAX_VALUE),
         endpoints);
+  }
+
+  private static Pools pools(Field field, List<PlannedPool> messages) {
+    List<Pools.Pool> pools = new ArrayList<>(messages.size());
+    for (int i = 0; i < messages.size(); i++) {
+      PlannedPool message = messages.get(i);
+      RecordSet set =
+          RecordSetReader.recordSet(
+              field.at(i),
+              dev.holdfast.v1.RecordSet.newBuilder()
+                  .setType(message.getType())
+                  .setTtlSeconds(message.getTtlSeconds())
+                  .addAllValues(message.getValuesList())
+                  .build());
+      if (!set.type().isAddress() && !set.type().equals(RecordType.CNAME)) {
+        throw field.at(i).child("type").invalid("only A, AAAA and CNAME can have pools");
+      }
+      pools.add(new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata()));
+    }
+    return new Pools(pools);
   }
 
   /// The planned contents in `messages`, in their order.

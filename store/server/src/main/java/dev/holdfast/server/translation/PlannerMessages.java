@@ -1,9 +1,11 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
@@ -18,9 +20,11 @@ import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.HandEdit;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanSource;
+import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.WaitingPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -89,7 +93,10 @@ public final class PlannerMessages {
             .addAllRecordSets(recordSets(status.live()))
             .setRemovableAddresses(status.removable())
             .addAllTypesOwnedByNodes(types(status.ownedByNodes()))
+            .addAllPools(pools(status.pools()))
+            .setLeastAddresses(status.leastAddresses())
             .setApex(status.isApex());
+    status.zone().ifPresent(zone -> message.setZoneLabelCount(zone.labelCount()));
     if (!(status.provenance() instanceof Provenance.Unknown)) {
       message.setFilesVersion(files(status.provenance().files()));
     }
@@ -108,8 +115,23 @@ public final class PlannerMessages {
                     .setFilesVersion(files(plan.origin().files()))
                     .setKeepsHandEdits(plan.origin().keepsHandEdits())
                     .setOpenedRevision(plan.openedAt())
+                    .addAllPools(pools(plan.pools()))
+                    .setHeld(plan.isHeld())
                     .addAllRecordSets(recordSets(plan.contents()))));
     return message.build();
+  }
+
+  private static List<PlannedPool> pools(Pools pools) {
+    List<PlannedPool> messages = new ArrayList<>(pools.inOrder().size());
+    for (Pools.Pool pool : pools.inOrder()) {
+      PlannedPool.Builder message =
+          PlannedPool.newBuilder()
+              .setType(TypeText.print(pool.type()))
+              .setTtlSeconds(pool.ttlSeconds());
+      pool.values().forEach(value -> message.addValues(RdataText.print(pool.type(), value)));
+      messages.add(message.build());
+    }
+    return messages;
   }
 
   /// Without their name, which the caller has sent.
@@ -169,6 +191,7 @@ public final class PlannerMessages {
       case DRIFT_CAUSE_REMOVAL_LIMITED -> Drift.Cause.REMOVAL_LIMITED;
       case DRIFT_CAUSE_FILE_ERROR -> Drift.Cause.FILE_ERROR;
       case DRIFT_CAUSE_NOT_PROPOSED -> Drift.Cause.NOT_PROPOSED;
+      case DRIFT_CAUSE_LOOKUP_FAILED -> Drift.Cause.LOOKUP_FAILED;
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
           DRIFT_CAUSE_FROZEN,
           DRIFT_CAUSE_REFUSED_BY_GUARD,

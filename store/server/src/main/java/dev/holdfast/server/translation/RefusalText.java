@@ -6,6 +6,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Guard.Violation;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.record.DomainName;
@@ -47,6 +48,10 @@ public final class RefusalText {
 
     Sentence then(String step) {
       return new Sentence(problem, showsRule, step);
+    }
+
+    Sentence until(String time) {
+      return new Sentence(problem + " until " + time, showsRule, nextStep);
     }
 
     Sentence withoutRule() {
@@ -194,6 +199,10 @@ public final class RefusalText {
                   "%s is no guard that an override can lift; those are %s",
                   it.guard(), list(it.liftable()))
               .then("Name only those");
+      case Refusal.NoSuchDrain it ->
+          text("drain %d is not in force", it.drain()).then("List the drains to see which are");
+      case Refusal.TooManyDrains it ->
+          text("%d drains would be in force", it.found()).over(Limit.DRAINS, it.most());
       case Refusal.OverrideUnknown it ->
           text("there is no override %d", it.override())
               .then("List the overrides to see which exist");
@@ -280,14 +289,15 @@ public final class RefusalText {
                   "%s can publish %d keys of another signer, all of algorithm %d; it has"
                       + " key %d of algorithm %d",
                   it.zone(), it.most(), it.algorithm(), it.key(), it.keyAlgorithm())
-              .then("Roll the zone to algorithm 13 or 15 at that signer, and sign with the same");
+              .then(
+                  "Roll the zone to algorithm 8, 13 or 15 at that signer, and sign with the same");
 
       // Zones that the nodes sign.
       case Refusal.NotSigned it ->
           text("Holdfast does not sign %s", it.zone()).then("'holdfast zone sign' signs it");
       case Refusal.SignedAlready it ->
           text("%s is signed already, with other keys or another algorithm", it.zone())
-              .then(UNSIGN);
+              .then("Replace its keys with 'holdfast zone roll', which also takes --algorithm");
       case Refusal.StillSigned it ->
           text("%s is signed, and its parent may have a DS", it.zone()).then(UNSIGN);
       case Refusal.OtherValidity it ->
@@ -297,6 +307,41 @@ public final class RefusalText {
               .then(UNSIGN);
       case Refusal.KeyStepUnderWay it ->
           text("no key of %s can be rolled: %s", it.zone(), it.text().figure())
+              .then("'holdfast zone signing' shows the next step");
+      case Refusal.DsWithoutKey it ->
+          text(
+                  "resolvers would reject zone %s: its parent's DS names key %s, and %s",
+                  it.zone().plain(),
+                  list(it.ds()),
+                  it.keys().isEmpty()
+                      ? "the zone would not be signed"
+                      : "its keys would be signed by key " + list(it.keys()))
+              .then(
+                  "Correct or delete the DS record first, or grant an override that names %s"
+                      .formatted(it.zone().plain()));
+      case Refusal.DsStillCached it ->
+          text("resolvers may still have the DS record of %s, and would reject the zone", it.zone())
+              .then(
+                  "Unsign it without --now, or grant an override that names %s"
+                      .formatted(it.zone()));
+      case Refusal.EqualKeyTags it ->
+          text(
+                  "two keys of %s would have the tag %d, and some resolvers try only one of them",
+                  it.zone(), it.tag())
+              .then("Use another key");
+      case Refusal.UnsignsOtherSigner it ->
+          text(
+                  "another signer shares %s, and unsigning would ask the parent to delete its DS"
+                      + " record too",
+                  it.zone())
+              .then(
+                  "Add --now to leave the zone to that signer, or first run 'holdfast zone sign"
+                      + " --alone'");
+      case Refusal.NoRollover it ->
+          text("%s has no such roll-over, or its old key is already withdrawn", it.zone())
+              .then("'holdfast zone signing' shows the keys");
+      case Refusal.DsNotAwaited it ->
+          text("%s asks its parent for %s, and nothing else", it.zone(), it.text().limit())
               .then("'holdfast zone signing' shows the next step");
       case Refusal.NoSecret it ->
           text("the keys of %s need the cluster's secret, and %s", it.zone(), it.problem())
@@ -433,7 +478,7 @@ public final class RefusalText {
     };
   }
 
-  private static Sentence guard(Refusal.GuardBroken broken) {
+  private Sentence guard(Refusal.GuardBroken broken) {
     DomainName name = broken.name();
     String setting = broken.setBy() == Refusal.SetBy.ENDPOINT ? "its own setting" : "the zone";
     String changeIt = "Change the endpoint's record sets, or grant %s an override".formatted(name);
@@ -471,9 +516,20 @@ public final class RefusalText {
                   .then(changeIt);
           case Violation.TooManyChanged it ->
               text(
-                      "%d of %d endpoints of zone %s would change at once; the zone allows %d %%",
+                      "%d of %d endpoints of zone %s would change together; the zone allows %d %%",
                       it.endpoints(), it.answering(), name, it.percent())
-                  .then("Enact it in smaller slices, or grant %s an override".formatted(name));
+                  .then("Check that this is meant; if it is, grant %s an override".formatted(name));
+          case Violation.OverBudget it ->
+              text(
+                      "zone %s has had %d changes within %s, and %d more would exceed its budget of %d %% of %d endpoints",
+                      name,
+                      it.spent(),
+                      DurationText.text(it.window()),
+                      it.endpoints(),
+                      it.percent(),
+                      it.answering())
+                  .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
+                  .then("Wait until then, or grant %s an override".formatted(name));
           case Violation.TtlOutOfRange it ->
               text(
                       "the TTL of %s at %s would be %d seconds; %s allows %d to %d seconds",
@@ -497,6 +553,7 @@ public final class RefusalText {
         };
     return broken
         .changed()
+        .filter(_ -> !broken.rule().equals(MaxEndpointsChanged.RULE))
         .map(changed ->
             text("%s changes with %s: %s", name, changed, sentence.problem())
                 .then(sentence.nextStep()))

@@ -65,11 +65,11 @@ public record SigningRequests(
         others);
   }
 
-  private static Algorithm algorithm(Field field, int number) {
+  public static Algorithm algorithm(Field field, int number) {
     return Algorithm.of(number)
         .orElseThrow(() ->
             field.invalid(
-                "is %s; Holdfast signs with 13 (ECDSA P-256) and 15 (Ed25519)"
+                "is %s; Holdfast signs with 8 (RSA/SHA-256), 13 (ECDSA P-256) and 15 (Ed25519)"
                     .formatted(Integer.toUnsignedString(number))));
   }
 
@@ -123,7 +123,18 @@ public record SigningRequests(
         given.hasNsec3() ? given.getNsec3() : before.nsec3(),
         given.hasParentServers()
             ? servers(field.child("parent_servers"), given.getParentServers().getAddressesList())
-            : before.parentServers());
+            : before.parentServers(),
+        dsTtl(field.child("ds_ttl"), given.hasDsTtl(), given.getDsTtl()).or(before::dsTtl),
+        given.hasIgnoreTargets() ? given.getIgnoreTargets() : before.ignoresTargets(),
+        given.hasNxdomain() ? given.getNxdomain() : before.nxdomain());
+  }
+
+  /// The TTL of the DS that a request states.
+  public static Optional<Duration> dsTtl(
+      Field field, boolean given, com.google.protobuf.Duration message) {
+    return Optional.of(message)
+        .filter(_ -> given)
+        .map(it -> Times.duration(field, it, Duration.ofSeconds(1), SigningPolicy.LONGEST_CACHED));
   }
 
   private static Duration lifetime(Field field, com.google.protobuf.Duration message) {

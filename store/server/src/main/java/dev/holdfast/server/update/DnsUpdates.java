@@ -4,6 +4,9 @@ import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.HostAndPort;
 import dev.holdfast.dns.lookup.ExtendedError;
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.message.Edns;
+import dev.holdfast.dns.message.Request;
+import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
@@ -177,9 +180,15 @@ public final class DnsUpdates implements UpdateHandler {
 
     private UpdateResponse() {}
 
-    /// The response to a message that cannot be read beyond its header.
+    /// The response to a message that cannot be read. It has an OPT record if the message has one,
+    /// because the client would otherwise conclude that this server lacks EDNS.
     static byte[] malformed(byte[] request) {
-      return header((request[0] & 0xff) << 8 | request[1] & 0xff, Rcode.FORMERR).toWire();
+      Message response = header((request[0] & 0xff) << 8 | request[1] & 0xff, Rcode.FORMERR);
+      if (RequestReader.read(request) instanceof Request.Rejected read
+          && read.edns() instanceof Edns.Offered) {
+        response.addRecord(new OPTRecord(Transport.UDP_PAYLOAD_OCTETS, 0, 0), Section.ADDITIONAL);
+      }
+      return response.toWire();
     }
 
     /// Clients with EDNS get the reason as an Extended DNS Error (RFC 8914).

@@ -1,6 +1,7 @@
 // Nodes, alarms, drift, DNS load, and what happened in the last hour.
 import { LOCAL, all, call } from './api.js';
 import { follow } from './audit.js';
+import { drained, readDrains } from './drains.js';
 import { summary } from './drift.js';
 import { badge, cut, duration, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
 const { div, h1, li, p, ul } = tags;
@@ -69,6 +70,7 @@ export function start(_, set) {
     poll(readNodes, (found, error) => set({ nodes: found, error })),
     poll(() => waiting(settled), (waitingPlans, plansError) => set({ waitingPlans, plansError })),
     poll(() => all('FreezeService/ListFreezes', { read: LOCAL }, 'freezes', FREEZES_SHOWN), (freezes, freezesError) => set({ freezes, freezesError })),
+    poll(readDrains, (drains, drainsError) => set({ drains, drainsError })),
     poll(() => all('TargetService/ListTargets', { read: LOCAL }, 'targets'), (targets, targetsError) => set({ targets, targetsError })),
     follow({ since: new Date(Date.now() - HOUR).toISOString() },
       (entries, incomplete) => set({ entries, incomplete, auditError: null }), auditError => set({ auditError })),
@@ -157,7 +159,7 @@ export function view(data) {
   const alarms = warnings(nodes || {});
   return div({},
     h1({}, 'Overview'),
-    status && !error && p({}, `Zones: ${status.zoneCount || 0}, endpoints: ${status.endpointCount || 0}, revision: ${status.revision || 0}`),
+    status && !error && p({}, `Zones: ${status.zoneCount || 0}, endpoints: ${(status.endpointCount || 0) - (status.deletedNameCount || 0)}, revision: ${status.revision || 0}`),
     alarms.length > 0 && div({ class: 'problem', role: 'alert' }, ul({}, alarms.map(alarm => li({}, alarm)))),
     part('Nodes', loaded(nodes, error, nodeTable)),
     part('Drift', loaded(status, error, () => summary(status.drift || {}))),
@@ -167,6 +169,7 @@ export function view(data) {
       grid('Frozen', ['what', 'by', 'reason', 'when'], entries.map(frozen), 'Nothing'),
       cut(more, `The first ${entries.length} freezes are shown. 'holdfast freezes' lists all.`),
     ])),
+    drained(data.drains, data.drainsError),
     part('Waiting plans', loaded(waitingPlans, plansError, ({ plans, unchecked }) => [
       grid('Waiting plans', ['plan', 'sealed', 'endpoints to go', 'author', 'reason'], plans.map(waitingPlan), 'None'),
       cut(unchecked, `The newest ${SHOWN} are shown. Older sealed plans that may wait too: ${unchecked}. 'holdfast plan list --state sealed' lists them.`),

@@ -1,5 +1,6 @@
 // The backends that planners check, by pool.
 import { LOCAL, all, call } from './api.js';
+import { drained, readDrains } from './drains.js';
 import { badge, cut, difference, endpointLink, grid, loaded, part, problem, records, tags, when } from './parts.js';
 const { div, h1, span } = tags;
 
@@ -35,6 +36,7 @@ export function start(_, set) {
     try {
       const { entries: backends, more } = await all('BackendService/ListBackends', { read: LOCAL }, 'backends', SHOWN);
       set({ backends, more, error: null });
+      set(await readDrains().then(drains => ({ drains, drainsError: null }), drainsError => ({ drainsError })));
       set(await answers(backends).then(live => ({ live, liveError: null }), liveError => ({ live: {}, liveError })));
     } catch (error) {
       set({ error });
@@ -91,12 +93,15 @@ function nextChange(live, backends) {
   return difference([{ ...live, weights: null }], [{ ...live, weights: null, values: [...unchecked, ...chosen] }]);
 }
 
-// `partial` is true if some backends of the pool may be missing from `backends`.
-function answer(pool, backends, live, partial) {
+// Why the next change cannot be predicted from the health of the backends, if it cannot.
+const unknown = (more, drains) => more && 'Unknown, because not all backends are shown'
+  || drains && drains.entries.length > 0 && 'Unknown, because a drain is in force';
+
+function answer(pool, backends, live, whyUnknown) {
   const [name, type] = recordOf(pool);
   const set = (live[name] || []).find(found => found.type === type);
   return set && grid(`Answer of ${pool}`, ['endpoint', 'live', 'next change'],
-    [[endpointLink(name), records([set]), partial ? 'Unknown, because not all backends are shown' : nextChange(set, backends)]]);
+    [[endpointLink(name), records([set]), whyUnknown || nextChange(set, backends)]]);
 }
 
 // The pools in the order of their names, each with its backends.
@@ -113,14 +118,15 @@ function byPool(backends) {
   return [...pools.keys()].sort().map(pool => [pool, pools.get(pool)]);
 }
 
-export const view = ({ backends, more, live = {}, error, liveError }) => div({},
+export const view = ({ backends, more, live = {}, error, liveError, drains, drainsError }) => div({},
   h1({}, 'Pools'),
+  Boolean(drainsError || drains && drains.entries.length) && drained(drains, drainsError),
   loaded(backends, error, () => [
     problem(liveError),
     cut(more, `Only the first ${backends.length} backends are shown, so pools may be missing or incomplete. 'holdfast health' lists all.`),
     backends.length === 0 && grid('Pools', [], [], 'No planner reports backends'),
     byPool(backends).map(([pool, members]) => part(pool,
-      answer(pool, members, live, more),
+      answer(pool, members, live, unknown(more, drains)),
       grid(pool, ['check', 'state', 'last hour', 'weight', 'reports', 'next'], members.map(backend => [
         backend.check, backend.down ? badge('bad', 'down') : badge('good', 'up'), health(backend),
         backend.weight || '–', reports(backend), next(backend),

@@ -113,6 +113,16 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void switchesTakeAllSpellingsOfYaml() {
+    for (String on : List.of("true", "True", "yes", "ON")) {
+      assertThat(load(Map.of(), "initialise=" + on).config().mayInitialise()).isTrue();
+    }
+    for (String off : List.of("false", "FALSE", "No", "off")) {
+      assertThat(load(Map.of(), "initialise=" + off).config().mayInitialise()).isFalse();
+    }
+  }
+
+  @Test
   void reportsTheErrorsOfAllSourcesTogether() {
     assertProblems(
         Map.of(

@@ -213,7 +213,7 @@ class NodeConfigTest {
           thread: 2
         limits:
           calls: many
-        initialise: yes
+        initialise: maybe
         """,
         "file:1: cluster: 'a b' is not a valid name; use 1 to 63 letters, digits, - and _",
         "file:1: data: is missing",
@@ -228,7 +228,7 @@ class NodeConfigTest {
         "file:11: dns.max_age: 'soon' is not a duration; write one such as 500ms, 2s, 10m, 24h or 7d",
         "file:12: dns.thread: is an unknown key; did you mean 'threads'?",
         "file:14: limits.calls: 'many' is not a whole number from 1 to 100000",
-        "file:15: initialise: 'yes' is neither true nor false");
+        "file:15: initialise: 'maybe' is neither true nor false");
   }
 
   @Test

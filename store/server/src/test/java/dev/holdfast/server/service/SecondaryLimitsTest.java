@@ -34,7 +34,8 @@ class SecondaryLimitsTest {
           new Serial(2),
           Optional.of(new Serial(1)),
           Duration.ofSeconds(9),
-          "");
+          "",
+          false);
 
   private State state = State.EMPTY;
 

@@ -188,8 +188,22 @@ final class RefusalSamples {
           new Refusal.Text(
               "frozen", "a.example.", "no freeze in force", "TYPE257 2026-01-01T10:00Z"),
           new Refusal.Withheld("frozen", "a.example."),
+          new Refusal.NoSuchDrain(41),
+          new Refusal.TooManyDrains(1_000, 1_001),
+          byZone(
+              ZONE,
+              new Violation.OverBudget(
+                  20, Duration.ofHours(1), 3, 19, 100, Instant.parse("2025-10-19T20:42:00Z"))),
           new Refusal.RoleMissing("planner-1", Role.PLANNER, Optional.empty(), List.of()),
           new Refusal.PlanChangedNothing(),
+          new Refusal.DsWithoutKey(ZONE, List.of(1042), List.of()),
+          new Refusal.DsWithoutKey(ZONE, List.of(1042), List.of(77)),
+          new Refusal.DsStillCached(ZONE),
+          new Refusal.EqualKeyTags(ZONE, 77),
+          new Refusal.UnsignsOtherSigner(ZONE),
+          new Refusal.NoRollover(ZONE),
+          new Refusal.DsNotAwaited(ZONE, List.of(77)),
+          new Refusal.DsNotAwaited(ZONE, List.of()),
           new Refusal.TooManyChecks("planner-1", 250_000, 250_001),
           new Refusal.TooManyNamesForEnactors(100_000, 100_001),
           new Refusal.NoSuchPlanner("planner-1"),

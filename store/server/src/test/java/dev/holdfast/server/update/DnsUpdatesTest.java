@@ -9,12 +9,18 @@ import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import io.grpc.Status;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.EDNSOption;
+import org.xbill.DNS.GenericEDNSOption;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.Update;
 
 /// Updates that arrive faster than they are executed do not pile up in memory.
@@ -43,6 +49,19 @@ class DnsUpdatesTest {
     DnsUpdates updates = new DnsUpdates(new TsigVerifier(TsigKeys.NONE), _ -> false, transaction);
 
     assertThat(send(updates)).isCompletedWithValueMatching(reply -> reply.rcode() == Rcode.REFUSED);
+  }
+
+  @Test
+  void answersAMalformedCookieWithAnOptRecord() throws IOException {
+    Update update = new Update(Name.fromConstantString("example."));
+    EDNSOption cookie = new GenericEDNSOption(EDNSOption.Code.COOKIE, new byte[7]);
+    update.addRecord(new OPTRecord(1232, 0, 0, 0, cookie), Section.ADDITIONAL);
+    DnsUpdates updates = new DnsUpdates(new TsigVerifier(TsigKeys.NONE), _ -> false, transaction);
+
+    Reply.Message reply = updates.answer(update.toWire(), CLIENT).join();
+
+    assertThat(reply.rcode()).isEqualTo(Rcode.FORMERR);
+    assertThat(new Message(reply.octets()).getOPT()).isNotNull();
   }
 
   @Test

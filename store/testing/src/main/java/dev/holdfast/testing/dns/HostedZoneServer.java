@@ -16,26 +16,58 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The part of the Route 53 API that Holdfast uses, on a loopback port. It is written from the
 /// public API reference and the SDK's model; it is not Amazon's service, checks no signatures, and
 /// may differ from the service where these two are silent.
+///
+/// It throttles requests and changes with the two token buckets of an account, as described in
+/// "Throttling for Amazon Route 53 API requests".
 public final class HostedZoneServer implements AutoCloseable {
 
   private static final int PAGE = 100;
 
   private static final String ZONES = "/2013-04-01/hostedzone/";
+  private static final Pattern ACTION = Pattern.compile("<Action>(\\w+)</Action>");
 
   private final HttpServer server;
   private final SortedMap<String, Hosted> zones = new TreeMap<>();
   private final Queue<String> errors = new ArrayDeque<>();
   private final Map<String, Integer> pending = new HashMap<>();
+  private final Bucket requestTokens = new Bucket(50, 10);
+  private final Bucket changeTokens = new Bucket(1_500, 100);
+  private LongSupplier nanoTime = System::nanoTime;
+  private long refilledAt = System.nanoTime();
   private int requests;
+  private int throttled;
   private int changes;
   private int polls;
 
   private record Hosted(HostedRecordSets records, boolean isPrivate) {}
+
+  private static final class Bucket {
+    private final double capacity;
+    private final double perSecond;
+    private double tokens;
+
+    Bucket(double capacity, double perSecond) {
+      this.capacity = capacity;
+      this.perSecond = perSecond;
+      this.tokens = capacity;
+    }
+
+    void refill(long nanos) {
+      tokens = Math.min(capacity, tokens + nanos / 1e9 * perSecond);
+    }
+
+    /// The margin allows for rounding, because clients wait exactly until they have enough.
+    boolean has(long cost) {
+      return tokens + 1e-3 >= cost;
+    }
+  }
 
   private HostedZoneServer(HttpServer server) {
     this.server = server;
@@ -84,18 +116,61 @@ public final class HostedZoneServer implements AutoCloseable {
     return requests;
   }
 
+  /// How many requests have exceeded a limit of the account.
+  public synchronized int throttled() {
+    return throttled;
+  }
+
+  /// Refills the buckets by another clock.
+  public synchronized void useClock(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.refilledAt = nanoTime.getAsLong();
+  }
+
+  /// Uses up the account's changes, as another program of the account can.
+  public synchronized void exhaustChanges() {
+    refill();
+    changeTokens.tokens = 0;
+  }
+
+  private void refill() {
+    long now = nanoTime.getAsLong();
+    requestTokens.refill(now - refilledAt);
+    changeTokens.refill(now - refilledAt);
+    refilledAt = now;
+  }
+
   /// Whether a request is to be refused, and was.
-  private boolean isRefused(HttpExchange exchange) throws IOException {
+  ///
+  /// @param cost the tokens for the changes in the request
+  private boolean isRefused(HttpExchange exchange, long cost) throws IOException {
     requests++;
-    if (errors.isEmpty()) {
-      return false;
+    if (!errors.isEmpty()) {
+      error(exchange, errors.remove(), "Try again later");
+      return true;
     }
-    error(exchange, errors.remove(), "Try again later");
-    return true;
+    refill();
+    if (!requestTokens.has(1) || !changeTokens.has(cost)) {
+      throttled++;
+      error(exchange, "Throttling", "Rate exceeded");
+      return true;
+    }
+    requestTokens.tokens--;
+    changeTokens.tokens -= cost;
+    return false;
+  }
+
+  /// A creation and a deletion cost one token each, and an UPSERT costs two.
+  private static long cost(byte[] body) {
+    return ACTION
+        .matcher(new String(body, StandardCharsets.UTF_8))
+        .results()
+        .mapToLong(action -> action.group(1).equals("UPSERT") ? 2 : 1)
+        .sum();
   }
 
   private synchronized void zones(HttpExchange exchange) throws IOException {
-    if (isRefused(exchange)) {
+    if (isRefused(exchange, 0)) {
       return;
     }
     StringBuilder found = new StringBuilder();
@@ -119,7 +194,7 @@ public final class HostedZoneServer implements AutoCloseable {
 
   private synchronized void recordSets(HttpExchange exchange) throws IOException {
     byte[] body = exchange.getRequestBody().readAllBytes();
-    if (isRefused(exchange)) {
+    if (isRefused(exchange, cost(body))) {
       return;
     }
     String id = exchange.getRequestURI().getPath().substring(ZONES.length()).split("/")[0];
@@ -140,7 +215,7 @@ public final class HostedZoneServer implements AutoCloseable {
   }
 
   private synchronized void change(HttpExchange exchange) throws IOException {
-    if (!isRefused(exchange)) {
+    if (!isRefused(exchange, 0)) {
       String id = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
       pending.computeIfPresent(id, (_, left) -> left - 1);
       answer(exchange, 200, status("GetChangeResponse", id));

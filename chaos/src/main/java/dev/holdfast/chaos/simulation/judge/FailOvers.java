@@ -1,0 +1,30 @@
+package dev.holdfast.chaos.simulation.judge;
+
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.NameState;
+import java.util.Optional;
+
+/// Recognises fail-overs without the store's own check. Only A records have pools here, and all
+/// have the same TTL.
+final class FailOvers {
+  private FailOvers() {}
+
+  /// Whether the command is a health plan that only moves the name within its stored pools.
+  static boolean is(State before, Command command, NameState name, RecordSets next) {
+    Optional<RecordSet> addresses = next.find(RecordType.A);
+    return command instanceof Command.EnactPlan enact
+        && before.plans().find(enact.generation()).orElse(null) instanceof Plan.Sealed plan
+        && plan.isOfHealth()
+        && addresses.isPresent()
+        && next.without(RecordType.A).equals(name.contents().without(RecordType.A))
+        && name.pools().inOrder().stream()
+            .flatMap(pool -> pool.values().stream())
+            .toList()
+            .containsAll(addresses.get().rdata());
+  }
+}

@@ -1,0 +1,149 @@
+package dev.holdfast.spec.conformance;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.FP64;
+import tlc2.value.IValue;
+import tlc2.value.impl.LazyValue;
+import util.ToolIO;
+import util.UniqueString;
+
+/// Compares a module that has a small store of its own with the state machine.
+///
+/// In every reachable state, each step of the module must lead the state machine to the same value
+/// of the operator `Compared`. If an action is not a step although its operator `Sends…` holds, the
+/// state machine must refuse the command, and so keep that value.
+final class ModuleComparison {
+  /// @param taken the actions that were steps
+  /// @param refused the actions that were refused
+  record Result(int states, Set<String> taken, Set<String> refused, Optional<String> difference) {}
+
+  private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {}
+
+  private record Visit<S>(TLCState spec, S machine, String path) {}
+
+  private final Tool tool;
+  private final List<Call> calls;
+
+  /// The fingerprints of the visited states; TLC's states have no hash code.
+  private final Set<Long> seen = new HashSet<>();
+
+  private final Set<String> taken = new TreeSet<>();
+  private final Set<String> refused = new TreeSet<>();
+
+  private ModuleComparison(Tool tool) {
+    this.tool = tool;
+    this.calls = Arrays.stream(tool.getActions()).map(this::call).toList();
+  }
+
+  /// @param machine makes the counterpart from the constants of the configuration
+  static Result of(String configuration, Function<Map<String, Object>, Counterpart<?>> machine) {
+    ToolIO.setMode(ToolIO.TOOL);
+    ToolIO.reset();
+    FP64.Init();
+    forgetSymbols();
+    try (SpecFolder folder = SpecFolder.of(configuration)) {
+      ModuleComparison comparison =
+          new ModuleComparison(new FastTool(module(configuration), configuration, folder));
+      Optional<String> difference = comparison.search(machine.apply(comparison.constants()));
+      return new Result(comparison.seen.size(), comparison.taken, comparison.refused, difference);
+    } finally {
+      forgetSymbols();
+    }
+  }
+
+  /// TLC keeps the position of each variable and definition in a static table of names. A position
+  /// from one module would give the same name a wrong meaning in the next.
+  private static void forgetSymbols() {
+    UniqueString.internTbl.toMap().values().forEach(name -> name.setLoc(-1));
+  }
+
+  static String module(String configuration) {
+    return configuration.split("_", 2)[0];
+  }
+
+  private <S> Optional<String> search(Counterpart<S> machine) {
+    Queue<Visit<S>> open = new ArrayDeque<>();
+    open.add(new Visit<>(tool.getInitStates().elementAt(0), machine.start(), ""));
+    seen.add(open.element().spec().fingerPrint());
+    while (!open.isEmpty()) {
+      Visit<S> visit = open.remove();
+      for (Call call : calls) {
+        StateVec steps = tool.getNextStates(call.action(), visit.spec());
+        if (steps.isEmpty() && !isSent(call, visit.spec())) {
+          continue;
+        }
+        (steps.isEmpty() ? refused : taken).add(call.name());
+        TLCState spec = steps.isEmpty() ? visit.spec() : steps.elementAt(0);
+        spec.deepNormalize();
+        S next = machine.after(visit.machine(), call.name(), call.arguments());
+        String path = "%s%s%s%n".formatted(visit.path(), call.name(), call.arguments());
+        Object expected =
+            TlcValues.plain(tool.eval(definition("Compared").getBody(), Context.Empty, spec));
+        Object found = machine.compared(next);
+        if (!expected.equals(found)) {
+          return Optional.of("%sspec:    %s%nmachine: %s".formatted(path, expected, found));
+        }
+        if (seen.add(spec.fingerPrint())) {
+          open.add(new Visit<>(spec, next, path));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isSent(Call call, TLCState state) {
+    OpDefNode sends = definition("Sends" + call.name());
+    if (sends == null) {
+      return false;
+    }
+    Context bound = Context.Empty;
+    for (int i = 0; i < call.values().size(); i++) {
+      bound = bound.cons(sends.getParams()[i], call.values().get(i));
+    }
+    return TlcValues.truth(tool.eval(sends.getBody(), bound, state));
+  }
+
+  private Call call(Action action) {
+    String name = action.getName().toString();
+    List<IValue> values = new ArrayList<>();
+    for (var formal : definition(name).getParams()) {
+      Object bound = action.con.lookup(formal);
+      values.add(
+          bound instanceof LazyValue lazy
+              ? tool.eval(lazy.expr, lazy.con, TLCState.Empty)
+              : (IValue) bound);
+    }
+    return new Call(action, name, values, values.stream().map(TlcValues::plain).toList());
+  }
+
+  private Map<String, Object> constants() {
+    Map<String, Object> constants = new HashMap<>();
+    for (OpDeclNode declared : tool.getRootModule().getConstantDecls()) {
+      constants.put(declared.getName().toString(), TlcValues.plain((IValue) tool.lookup(declared)));
+    }
+    return constants;
+  }
+
+  private OpDefNode definition(String name) {
+    return tool.getRootModule().getOpDef(UniqueString.uniqueStringOf(name));
+  }
+}

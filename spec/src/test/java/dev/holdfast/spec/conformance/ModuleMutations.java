@@ -1,0 +1,107 @@
+package dev.holdfast.spec.conformance;
+
+import static dev.holdfast.spec.conformance.Mutation.edit;
+
+import java.util.List;
+
+/// The bugs that a [ModuleComparison] must find.
+final class ModuleMutations {
+  private ModuleMutations() {}
+
+  static List<Mutation> all() {
+    return List.of(
+        Mutation.in(
+            "ZoneGuard",
+            "a plan judged by its slice",
+            "Enact",
+            edit(
+                "protocol/ChangeLimit.java",
+                "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
+                "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))")),
+        Mutation.in(
+            "ZoneGuard",
+            "names that a fail-over overtakes not counted",
+            "Enact",
+            edit(
+                "protocol/PlanEffects.java",
+                "return new PlanEffect(waited, -waited, 0);",
+                "return new PlanEffect(0, -waited, 0);")),
+        Mutation.in(
+            "ZoneGuard",
+            "a fail-over counted",
+            "Enact",
+            edit("protocol/ChangeKind.java", "return FAIL_OVER;", "return COUNTED;")),
+        Mutation.in(
+            "ZoneGuard_shrinking",
+            "a share that moves with the plan's own changes",
+            "Enact",
+            edit(
+                "protocol/ChangeLimit.java",
+                "zone.answering() - effect.added();",
+                "zone.answering();")),
+        Mutation.in(
+            "ZoneGuard_pools",
+            "every health plan taken for a fail-over",
+            "Enact",
+            edit(
+                "protocol/ChangeKind.java",
+                "isHealthPlan && endpoint.pools().allows(live, next)",
+                "isHealthPlan")),
+        Mutation.in(
+            "ZoneGuard_pools",
+            "wider pools not counted",
+            "Enact",
+            edit(
+                "protocol/ChangeKind.java",
+                "live.isEmpty() || !widens(endpoint, pools) ? RESTATED : COUNTED;",
+                "RESTATED;")),
+        Mutation.in(
+            "ZoneGuard_budget",
+            "a budget that forgets earlier changes",
+            "Put",
+            edit(
+                "guard/MaxEndpointsChanged.java",
+                "if (spent + endpoints <= allowed) {",
+                "if (endpoints <= allowed) {")),
+        Mutation.in(
+            "ZoneGuard_overrides",
+            "a roll-back judged like any other change",
+            "RollBack",
+            edit(
+                "protocol/LiveWriter.java",
+                "writer instanceof Provenances.Writer.RollBack ||",
+                "")),
+        Mutation.in(
+            "FailBack_alias",
+            "an alias that forgets earlier removals",
+            "(FailOver|Put)",
+            edit(
+                "protocol/CountedRemovals.java",
+                "state.isReconciling() ? lately(alias) : 0;",
+                "0;")),
+        Mutation.in(
+            "FailBack",
+            "a spare that is given up counted as a removal",
+            "FailOver",
+            edit(
+                "endpoint/Pools.java",
+                "return rankedOnlyIn(live, next, false);",
+                "return List.of();")),
+        Mutation.in(
+            "FailBack",
+            "a return that takes no removal back",
+            "FailOver",
+            edit(
+                "endpoint/Pools.java",
+                "return rankedOnlyIn(next, live, true);",
+                "return List.of();")),
+        Mutation.in(
+            "Drains_commands",
+            "a drain allowed by a role over only one of its scopes",
+            "Drain",
+            edit(
+                "protocol/CommandTable.java",
+                "drain.scopes().stream().map(Area.All::new)",
+                "drain.scopes().stream().limit(1).map(Area.All::new)")));
+  }
+}

@@ -1,0 +1,18 @@
+package dev.holdfast.spec.conformance.machine;
+
+import dev.holdfast.spec.conformance.Counterpart;
+import java.util.Map;
+
+/// The counterparts of the modules that have a small store of their own.
+public final class Counterparts {
+  private Counterparts() {}
+
+  public static Counterpart<?> of(String module, Map<String, Object> constants) {
+    return switch (module) {
+      case "ZoneGuard" -> new ZoneGuardMachine(constants);
+      case "FailBack" -> new FailBackMachine(constants);
+      case "Drains" -> new DrainsMachine(constants);
+      default -> throw new IllegalArgumentException("no counterpart has the module " + module);
+    };
+  }
+}

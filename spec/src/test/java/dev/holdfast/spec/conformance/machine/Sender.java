@@ -1,0 +1,129 @@
+package dev.holdfast.spec.conformance.machine;
+
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.plan.PlanContents;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.Step;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// A state of the state machine and the time of its next command, for the modules that have a small
+/// store of their own. Address *n* of these modules is 192.0.2.*n*.
+record Sender(State state, Instant now) {
+  static final Sender EMPTY = new Sender(State.EMPTY, Numbers.BEGINNING);
+  static final String ROOT = "root";
+  static final int TTL_SECONDS = 60;
+
+  /// One tick of the specification.
+  static final Duration TICK = Duration.ofHours(1);
+
+  /// A window that ends half a tick early, so that rounding cannot move its end into the next tick.
+  static Duration window(int ticks) {
+    return TICK.multipliedBy(ticks).minus(TICK.dividedBy(2));
+  }
+
+  Sender later(Duration time) {
+    return new Sender(state, now.plus(time));
+  }
+
+  /// Sends a command that may be refused.
+  Sender trying(String caller, Command command) {
+    return new Sender(Protocol.apply(state, Request.of(caller, command), now).state(), now);
+  }
+
+  /// Sends a command that must be accepted.
+  Sender with(Command command) {
+    Step step = Protocol.apply(state, Request.of(ROOT, command), now);
+    if (step.reply().outcome() instanceof Outcome.Refused refused) {
+      throw new IllegalStateException("%s was refused: %s".formatted(command, refused));
+    }
+    return new Sender(step.state(), now);
+  }
+
+  Sender withZone(DomainName apex) {
+    return with(
+        new Command.CreateZone(
+            apex, InitialState.SOA, InitialState.SERIAL, InitialState.APEX_CONTENTS));
+  }
+
+  Sender withGuards(Optional<DomainName> endpoint, GuardSettings guards) {
+    return with(new Command.SetGuards(Numbers.APEX, endpoint, guards));
+  }
+
+  Sender withSealedPlan(PlanOrigin.Source source, List<Command.Desired> endpoints) {
+    PlanOrigin origin = new PlanOrigin(source, "planner", FilesVersion.UNKNOWN, false);
+    Sender opened = with(new Command.OpenPlan(Optional.of(origin)));
+    long generation = opened.state.lastGeneration();
+    PlanContents contents = PlanContents.NONE;
+    for (Command.Desired desired : endpoints) {
+      contents = contents.with(desired.owner(), desired.contents());
+    }
+    return opened
+        .with(new Command.StageRecordSets(generation, 0, endpoints))
+        .with(
+            new Command.SealPlan(
+                generation, contents.digest(), endpoints.size(), contents.recordSets()));
+  }
+
+  /// Seals a plan, and makes it live where the store allows that.
+  Sender withPlan(PlanOrigin.Source source, List<Command.Desired> endpoints) {
+    Sender sealed = withSealedPlan(source, endpoints);
+    return sealed.trying(
+        ROOT,
+        new Command.EnactPlan(
+            sealed.state.lastGeneration(),
+            new Command.Scope.All(),
+            Command.Mode.INDEPENDENT,
+            List.of()));
+  }
+
+  /// Tries to put these addresses at all these names.
+  Sender putting(List<DomainName> owners, Collection<Integer> addresses) {
+    RecordSet set = contents(addresses).find(RecordType.A).orElseThrow();
+    List<Command.Put> puts = owners.stream().map(owner -> new Command.Put(owner, set)).toList();
+    return trying(ROOT, new Command.PutRecordSets(puts, List.of(), List.of()));
+  }
+
+  Set<Integer> addressesAt(DomainName owner) {
+    return numbers(
+        state.zones().contents(owner).find(RecordType.A).map(RecordSet::rdata).orElse(List.of()));
+  }
+
+  static RecordSets contents(Collection<Integer> addresses) {
+    return addresses.isEmpty()
+        ? RecordSets.NONE
+        : RecordSets.of(new RecordSet(RecordType.A, TTL_SECONDS, values(addresses)));
+  }
+
+  static List<Rdata> values(Collection<Integer> addresses) {
+    return addresses.stream()
+        .sorted()
+        .map(last -> Rdata.of(new byte[] {(byte) 192, 0, 2, last.byteValue()}))
+        .toList();
+  }
+
+  static Set<Integer> numbers(Collection<Rdata> values) {
+    return values.stream().map(value -> (int) value.octetAt(3)).collect(Collectors.toSet());
+  }
+
+  /// The members of a set of the specification, in order.
+  static <T> List<T> members(Object set, Class<T> type) {
+    return ((Set<?>) set).stream().map(type::cast).sorted().toList();
+  }
+}

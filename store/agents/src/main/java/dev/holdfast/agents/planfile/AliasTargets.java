@@ -1,0 +1,154 @@
+package dev.holdfast.agents.planfile;
+
+import dev.holdfast.agents.health.AliasRecord;
+import dev.holdfast.agents.health.HealthCheck.Target.Lookup;
+import dev.holdfast.agents.health.TargetResolver;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSets;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Follows the ALIAS records of plan files to their targets.
+public record AliasTargets(PlannedContents files) {
+
+  private static final int LOOKUPS_AT_A_TIME = 32;
+
+  private Optional<AliasRecord> aliasAt(DomainName owner) {
+    return files.endpoints().containsKey(owner)
+        ? AliasRecord.among(files.pools().getOrDefault(owner, List.of()))
+        : Optional.empty();
+  }
+
+  private List<Lookup> lookupsAt(DomainName owner) {
+    return aliasAt(owner)
+        .map(alias -> alias.lookupsBeside(files.endpoints().get(owner)))
+        .orElse(List.of());
+  }
+
+  /// Whether the name has an ALIAS that returns to it through the files. Such names would only copy
+  /// each other's old addresses.
+  public boolean isLoop(DomainName owner) {
+    for (Lookup first : lookupsAt(owner)) {
+      if (followed(first).contains(new Lookup(owner, first.type()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// `first`, and the lookups to which the CNAMEs and ALIAS records of the files lead from there.
+  private SequencedSet<Lookup> followed(Lookup first) {
+    SequencedSet<Lookup> chain = new LinkedHashSet<>();
+    Optional<Lookup> next = Optional.of(first);
+    while (next.isPresent() && chain.add(next.get())) {
+      DomainName name = next.get().name();
+      next =
+          Optional.ofNullable(files.endpoints().get(name))
+              .flatMap(RecordSets::aliasTarget)
+              .map(target -> new Lookup(target, first.type()))
+              .or(() ->
+                  lookupsAt(name).stream().filter(it -> it.type().equals(first.type())).findAny());
+    }
+    return chain;
+  }
+
+  /// The files with addresses in place of each ALIAS, for a plan that is submitted once. A target
+  /// that is in the files gets the addresses that it has there. A name that would get no records at
+  /// all is left out.
+  ///
+  /// @param reader returns the live contents of names
+  /// @throws InvalidPlanException if ALIAS records form a loop
+  public PlannedContents resolved(
+      TargetResolver resolver,
+      Function<Collection<DomainName>, Map<DomainName, RecordSets>> reader,
+      Consumer<String> warnings) {
+    List<DomainName> owners =
+        files.pools().keySet().stream().filter(owner -> aliasAt(owner).isPresent()).toList();
+    if (owners.isEmpty()) {
+      return files;
+    }
+    owners.stream().filter(this::isLoop).findFirst().ifPresent(this::refuseLoop);
+    Map<Lookup, Found> found = lookUp(owners, resolver);
+    Map<DomainName, RecordSets> live = reader.apply(owners);
+    Map<DomainName, RecordSets> resolved = new HashMap<>();
+    Set<DomainName> planned = new HashSet<>(files.endpoints().keySet());
+    for (DomainName owner : owners) {
+      for (Lookup lookup : lookupsAt(owner)) {
+        if (found.get(lookup).addresses().isEmpty()) {
+          warnings.accept(
+              "%s keeps its live %s records, if it has any, because the target of its ALIAS cannot be resolved: %s"
+                  .formatted(owner, lookup.type(), found.get(lookup).problem()));
+        }
+      }
+      RecordSets contents =
+          aliasAt(owner)
+              .orElseThrow()
+              .resolved(
+                  files.endpoints().get(owner), live.get(owner), it -> found.get(it).addresses());
+      resolved.put(owner, contents);
+      if (contents.isEmpty()) {
+        planned.remove(owner);
+      }
+    }
+    PlannedContents all = files.with(resolved);
+    return planned.size() == all.endpoints().size() ? all : all.only(planned);
+  }
+
+  private void refuseLoop(DomainName owner) {
+    String source =
+        files.pools().get(owner).stream().filter(AliasRecord::is).findAny().orElseThrow().source();
+    throw new InvalidPlanException(
+        List.of(new PlanProblem(source, 0, "", "the ALIAS leads back to " + owner)), 1);
+  }
+
+  /// @param problem why there are no addresses
+  private record Found(Optional<List<Rdata>> addresses, String problem) {}
+
+  private Map<Lookup, Found> lookUp(List<DomainName> owners, TargetResolver resolver) {
+    Map<Lookup, CompletableFuture<Found>> running = new HashMap<>();
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(LOOKUPS_AT_A_TIME, Thread.ofVirtual().factory())) {
+      for (DomainName owner : owners) {
+        for (Lookup lookup : lookupsAt(owner)) {
+          if (!running.containsKey(lookup)) {
+            running.put(
+                lookup, CompletableFuture.supplyAsync(() -> lookUp(lookup, resolver), threads));
+          }
+        }
+      }
+    }
+    Map<Lookup, Found> found = new HashMap<>();
+    running.forEach((lookup, result) -> found.put(lookup, result.join()));
+    return found;
+  }
+
+  private Found lookUp(Lookup first, TargetResolver resolver) {
+    Lookup last = followed(first).getLast();
+    RecordSets stated = files.endpoints().get(last.name());
+    if (stated != null) {
+      boolean hasAddress = AliasRecord.FAMILIES.stream().anyMatch(stated::has);
+      return hasAddress
+          ? new Found(Optional.of(TargetResolver.answered(stated, last.type())), "")
+          : new Found(Optional.empty(), last.name() + " has no such address in the files");
+    }
+    try {
+      return new Found(Optional.of(resolver.forAlias(last.name(), last.type()).addresses()), "");
+    } catch (IOException failed) {
+      return new Found(Optional.empty(), failed.getMessage());
+    }
+  }
+}

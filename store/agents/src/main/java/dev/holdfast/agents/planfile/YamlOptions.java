@@ -1,0 +1,27 @@
+package dev.holdfast.agents.planfile;
+
+/// How a YAML plan file is read. A flag or the configuration of octoDNS sets these options.
+///
+/// @param defaultTtlSeconds the TTL of record sets that have none
+/// @param isLenient whether a name in a value may lack its final dot. It is a whole name anyway
+/// @param skipsInvalid whether an entry with an error is left out with a remark
+/// @param replaces whether the file's record sets replace those of the zone's earlier files
+record YamlOptions(
+    int defaultTtlSeconds, boolean isLenient, boolean skipsInvalid, boolean replaces) {
+
+  /// The default of octoDNS.
+  static final int DEFAULT_TTL_SECONDS = 3600;
+
+  YamlOptions lenient() {
+    return new YamlOptions(defaultTtlSeconds, true, skipsInvalid, replaces);
+  }
+
+  /// The options for the record set at the path `key`, which may be lenient by itself.
+  YamlOptions of(String key, YamlTree record) {
+    boolean isLenientRecord =
+        record instanceof YamlTree.Mapping mapping
+            && mapping.entries().get(OctodnsOptions.KEY) instanceof YamlTree.Mapping options
+            && new Fields(YamlPath.below(key, OctodnsOptions.KEY), options).flag("lenient");
+    return isLenientRecord ? lenient() : this;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.holdfast.agents.planfile;
+
+import dev.holdfast.dns.zonefile.InvalidZoneFileException;
+import dev.holdfast.dns.zonefile.ZoneFile;
+import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.RecordSets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/// Reads all plan files of one zone, and combines their contents. The SOA of a zone file is left
+/// out, because it belongs to the zone and not to a plan.
+final class ZoneFiles {
+
+  private final DomainName zone;
+  private final ContentsBuilder contents;
+  private final PlanProblems problems = new PlanProblems();
+  private final PlanRemarks remarks = new PlanRemarks();
+  private final Consumer<Path> includes;
+
+  /// @param entries the entries of each YAML file
+  /// @param shared the endpoints that appear in several files
+  record Read(PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
+
+  private ZoneFiles(DomainName zone, Consumer<Path> includes) {
+    this.zone = zone;
+    this.contents = new ContentsBuilder(zone);
+    this.includes = includes;
+  }
+
+  /// @param before the entries that the YAML files had at the previous reading
+  /// @param includes receives each included file before it is read
+  /// @throws InvalidPlanException if something in the files is invalid or not supported
+  static Read read(
+      DomainName zone,
+      SortedSet<Path> files,
+      PlanLayout.Rules rules,
+      Map<String, YamlEntries> before,
+      Consumer<Path> includes)
+      throws IOException {
+    return new ZoneFiles(zone, includes).read(files, rules, before);
+  }
+
+  private Read read(SortedSet<Path> files, PlanLayout.Rules rules, Map<String, YamlEntries> before)
+      throws IOException {
+    rules.problems().forEach(problems::add);
+    problems.throwIfAny();
+    Map<String, YamlEntries> entries = new HashMap<>();
+    for (PlanLayout.Input input : rules.inputs(zone, files)) {
+      String file = input.file().toString();
+      if (input.isIncluded()) {
+        includes.accept(input.file());
+        readYaml(input, YamlEntries.NONE);
+      } else if (PlanFileName.isZoneFile(input.file())) {
+        readZoneFile(input);
+      } else {
+        entries.put(file, readYaml(input, before.getOrDefault(file, YamlEntries.NONE)));
+      }
+    }
+    problems.throwIfAny();
+    PlannedContents read =
+        contents.build(files.stream().map(Path::toString).toList(), remarks.all());
+    PlanSize.problem(read.endpoints()).ifPresent(reason -> problem(files.first(), reason));
+    problems.throwIfAny();
+    return new Read(read, entries, contents.shared());
+  }
+
+  private YamlEntries readYaml(PlanLayout.Input input, YamlEntries before) throws IOException {
+    return YamlPlanFile.read(input, zone, before, contents, problems, remarks);
+  }
+
+  private void readZoneFile(PlanLayout.Input input) throws IOException {
+    Path file = input.file();
+    try {
+      ZoneFile read =
+          ZoneFileReader.readPlan(file, zone, named -> includes.accept(located(file, named)));
+      if (!read.apex().equals(zone)) {
+        problem(
+            file,
+            "its SOA is that of zone %s; the file is named after zone %s"
+                .formatted(read.apex(), zone));
+        return;
+      }
+      read.endpoints().forEach((owner, sets) -> addFromZoneFile(input, owner, sets));
+      read.remarks()
+          .forEach(remark ->
+              remarks.add(
+                  new PlanProblem(
+                      remark.place().file(), remark.place().line(), "", remark.reason())));
+    } catch (InvalidZoneFileException invalid) {
+      problems.addAll(invalid);
+    }
+  }
+
+  /// Locates an included file. If the zone file is a symbolic link, the included file may be beside
+  /// the link's target.
+  private static Path located(Path zoneFile, Path named) {
+    try {
+      Path folder = zoneFile.toAbsolutePath().getParent();
+      return Files.exists(named)
+          ? named
+          : zoneFile.toRealPath().resolveSibling(folder.relativize(named.toAbsolutePath()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void addFromZoneFile(PlanLayout.Input input, DomainName owner, RecordSets sets) {
+    try {
+      contents.add(owner, sets, input);
+    } catch (InvalidRecordException problem) {
+      problem(input.file(), problem.getMessage());
+    }
+  }
+
+  private void problem(Path file, String reason) {
+    problems.add(new PlanProblem(file.toString(), 0, "", reason));
+  }
+}

@@ -1,0 +1,192 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.agents.enactor.Enactor;
+import dev.holdfast.agents.enactor.EnactorOptions;
+import dev.holdfast.agents.enactor.StepHook;
+import dev.holdfast.agents.health.HealthChecks;
+import dev.holdfast.agents.planner.PlannerLoop;
+import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.chaos.cluster.ClusterOptions;
+import dev.holdfast.client.HoldfastClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Drains by the commands, against a node with a planner and an enactor. The node is the test's
+/// own, because an enactor would enact the plans of other tests. All members of pools have the
+/// status `up`, so the planner sends no health check.
+@Tag("thorough")
+class DrainCommandIT {
+
+  private static final String ZONE = "site.test.";
+  private static final String SITE = "192.0.2.0/24";
+
+  private Cluster cluster;
+  private final List<Thread> agents = new ArrayList<>();
+
+  private interface Agent {
+    void run(HoldfastClient client) throws InterruptedException;
+  }
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    for (Thread agent : agents) {
+      stop(agent);
+    }
+    cluster.close();
+  }
+
+  @Test
+  void drainsEveryNameThatItMayAndExplainsTheOthers(@TempDir Path plans) throws Exception {
+    cluster = Cluster.start(ClusterOptions.small("drain").withNodes("n1"));
+    Files.writeString(
+        plans.resolve(ZONE + "yaml"),
+        pooled("web", "192.0.2.1 198.51.100.1", "")
+            + pooled("spare", "192.0.2.1 192.0.2.2", "198.51.100.9")
+            + pooled("last", "192.0.2.1", "")
+            + pooled("guarded", "192.0.2.1 198.51.100.1", "")
+            + pooled("frozen", "192.0.2.1 198.51.100.1", "")
+            + pooled("edited", "198.51.100.1 198.51.100.2", "")
+            + "fixed: {type: A, ttl: 30, value: 192.0.2.1}\n");
+    done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+    start(client -> {
+      var checks = new HealthChecks(HealthChecks.INTERVAL, HealthChecks.TIMEOUT);
+      try (var planner =
+          new PlannerLoop(client, "p", plans, Duration.ofMillis(200), Duration.ZERO, checks)) {
+        planner.run();
+      }
+    });
+    Thread enactor = startEnactor();
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> run("drain", SITE, "--dry-run").out().contains("would change 4 names"));
+    done("guards", "set", ZONE, "--endpoint", "guarded." + ZONE, "--min-addresses", "2");
+    done("freeze", "frozen." + ZONE, "--reason", "looking");
+    done("records", "put", "edited." + ZONE, "30", "A", "192.0.2.5");
+
+    Cli preview = run("drain", SITE, "--dry-run");
+    assertThat(preview.exitCode()).isOne();
+    assertThat(preview.out())
+        .containsPattern("web.site.test. +192.0.2.1 +becomes 198.51.100.1\n")
+        .containsPattern("spare.site.test. +192.0.2.1, 192.0.2.2 +becomes 198.51.100.9\n")
+        .contains("would change 2 names, and 5 would keep a drained address");
+    assertThat(done("drains").out()).contains("Nothing is drained.");
+
+    stop(enactor);
+    String id = startWithoutEnactor();
+    startEnactor();
+    Cli drained = run("drains", id, "--wait");
+    assertThat(drained.exitCode()).as(drained.toString()).isOne();
+    assertThat(drained.out())
+        .containsPattern("edited.site.test. +192.0.2.5 +changed by hand \\(by ada\\)")
+        .containsPattern("fixed.site.test. +192.0.2.1 +not in a pool")
+        .containsPattern("frozen.site.test. +192.0.2.1 +frozen \\(by ada: looking\\)")
+        .containsPattern("guarded.site.test. +192.0.2.1 +guard min-addresses")
+        .containsPattern("last.site.test. +192.0.2.1 +last address")
+        .contains("7 names. 5 still answer", "Caches may keep the removed addresses for 30s");
+    assertThat(live("spare")).contains("198.51.100.9").doesNotContain("192.0.2.");
+    assertThat(done("status").out()).contains("1 drain; see 'holdfast drains'");
+    assertThat(done("health").out()).contains("are drained", SITE, "power work");
+    assertThat(done("health", "--output", "json").out()).contains("\"backends\"", SITE);
+    assertThat(done("audit").out()).containsPattern("ada +Drain .*192.0.2.0/24.*power work");
+
+    assertThat(run("undrain", "192.0.2.1").err()).contains("more than you named");
+    assertThat(done("undrain", SITE).out()).contains("Drain " + id + " of " + SITE);
+    await().atMost(Duration.ofMinutes(2)).until(() -> live("web").contains("192.0.2.1"));
+
+    Cli whole =
+        done(
+            "drain",
+            "192.0.2.1",
+            "--suffix",
+            "web." + ZONE,
+            "--reason",
+            "one balancer",
+            "--for",
+            "2h",
+            "--output",
+            "json");
+    assertThat(whole.out()).contains("\"remainingCount\": \"0\"", "\"until\"");
+    assertThat(live("web")).doesNotContain("192.0.2.1");
+  }
+
+  /// @return the id of the drain
+  private String startWithoutEnactor() {
+    Cli started = done("drain", SITE, "--reason", "power work", "--for", "2h", "--no-wait");
+    String id = started.out().strip().replaceFirst(".* ", "");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> done("drains", id).out().contains("waiting for an enactor, 2 names"));
+    Cli stalled = run("drains", id, "--wait", "--stall-timeout", "300ms");
+    assertThat(stalled.exitCode()).isNotZero();
+    assertThat(stalled.err()).contains("has stopped waiting. The drain stays in force.");
+    return id;
+  }
+
+  private static String pooled(String name, String main, String spare) {
+    return "%s: {type: A, ttl: 30, values: [%s], dynamic: {pools: {main: {%s%s}%s}, rules: [{pool: main}]}}\n"
+        .formatted(
+            name,
+            main.replace(" ", ", "),
+            members(main),
+            spare.isEmpty() ? "" : ", fallback: spare",
+            spare.isEmpty() ? "" : ", spare: {%s}".formatted(members(spare)));
+  }
+
+  private static String members(String addresses) {
+    return Stream.of(addresses.split(" "))
+        .map("{value: %s, status: up}"::formatted)
+        .collect(Collectors.joining(", ", "values: [", "]"));
+  }
+
+  private String live(String name) {
+    return done("records", "get", name + "." + ZONE).out();
+  }
+
+  private Thread startEnactor() {
+    return start(client -> new Enactor(client, EnactorOptions.DEFAULT, StepHook.FREE).run());
+  }
+
+  private Thread start(Agent agent) {
+    Thread thread =
+        Thread.ofPlatform()
+            .daemon()
+            .start(() -> {
+              try (HoldfastClient client = cluster.client("agent")) {
+                agent.run(client);
+              } catch (InterruptedException _) {
+                // The test has stopped it.
+              }
+            });
+    agents.add(thread);
+    return thread;
+  }
+
+  private static void stop(Thread agent) throws InterruptedException {
+    agent.interrupt();
+    assertThat(agent.join(Duration.ofMinutes(1))).isTrue();
+  }
+
+  private Cli run(String... arguments) {
+    return Cli.at(
+        cluster,
+        Stream.concat(Stream.of(arguments), Stream.of("--timeout", "1m")).toArray(String[]::new));
+  }
+
+  private Cli done(String... arguments) {
+    Cli run = run(arguments);
+    assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run).isZero();
+    return run;
+  }
+}

@@ -1,0 +1,149 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.process.Program;
+import dev.holdfast.protocol.Formats;
+import dev.holdfast.server.Node;
+import dev.holdfast.server.config.KeyConfig;
+import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.FreePorts;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: the backup of a signed zone passes through pipes, and is not taken for usable without its
+/// secret.
+@Tag("thorough")
+class SignedBackupIT {
+
+  @TempDir static Path folder;
+  private static Node node;
+  private static String server;
+  private static Path secret;
+  private static Path backup;
+
+  @BeforeAll
+  static void saveASignedZone() throws IOException {
+    Path file = config("saved", "initialise: true");
+    secret = file.resolveSibling("secret");
+    NodeConfig config = NodeConfig.load(file);
+    server = config.self().grpc().toString();
+    node = Node.start(config);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() ->
+            Cli.run("status", "--server", server)
+                .out()
+                .contains("format %d.".formatted(Formats.NEWEST)));
+    done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
+    done("zone", "sign", "saved.test.");
+    backup = folder.resolve("signed.backup");
+    done("backup", "save", backup.toString());
+  }
+
+  @AfterAll
+  static void stop() {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  @Test
+  void aBackupPassesThroughPipes() throws Exception {
+    ByteArrayOutputStream saved = new ByteArrayOutputStream();
+    PrintStream out = System.out;
+    InputStream in = System.in;
+    Cli save;
+    try {
+      System.setOut(new PrintStream(saved));
+      save = done("backup", "save", "-");
+      System.setIn(new ByteArrayInputStream(Files.readAllBytes(backup)));
+      assertThat(Cli.run("backup", "verify", "-").out()).contains("Standard input is undamaged");
+    } finally {
+      System.setOut(out);
+      System.setIn(in);
+    }
+    assertThat(save.out()).isEmpty();
+    assertThat(save.err()).contains("saved.test.");
+
+    Path pipe = folder.resolve("pipe");
+    Program.of("mkfifo", pipe.toString()).output();
+    FutureTask<Path> writing = new FutureTask<>(() -> Files.write(pipe, saved.toByteArray()));
+    Thread.ofPlatform().daemon().start(writing);
+    Cli verified = Cli.run("backup", "verify", pipe.toString());
+    assertThat(verified.out()).as(verified.err()).contains("is undamaged", "saved.test.");
+  }
+
+  @Test
+  void verifyAndRestoreRefuseASecretThatCannotDecryptTheKeys() throws IOException {
+    String signed = backup.toString();
+    Path config = config("restored", "");
+    Path other = Files.writeString(config.resolveSibling("secret"), "ab".repeat(32) + "\n");
+    String needed =
+        "secret " + new KeyConfig(Optional.of(secret), Optional.empty()).secret().ids().getFirst();
+
+    assertThat(Cli.run("backup", "verify", signed).err()).contains("were not checked", needed);
+    Cli right = Cli.run("backup", "verify", signed, "--secret-file", secret.toString());
+    assertThat(right.exitCode()).isZero();
+    assertThat(right.err()).isEmpty();
+    Cli wrong = Cli.run("backup", "verify", signed, "--secret-file", other.toString());
+    assertThat(wrong.exitCode()).isEqualTo(1);
+    assertThat(wrong.err()).contains("cannot be decrypted", needed);
+
+    Cli refused = Cli.run("backup", "restore", signed, "--config", config.toString());
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains(needed, "Nothing was created");
+    assertThat(config.resolveSibling("data")).doesNotExist();
+    Cli forced =
+        Cli.run(
+            "backup", "restore", signed, "--config", config.toString(), "--allow-missing-secret");
+    assertThat(forced.exitCode()).as(forced.err()).isZero();
+    assertThat(forced.err()).contains(needed, "SERVFAIL");
+  }
+
+  private static Cli done(String... arguments) {
+    Cli run =
+        Cli.run(
+            Stream.concat(Stream.of(arguments), Stream.of("--server", server, "--timeout", "2m"))
+                .toArray(String[]::new));
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run;
+  }
+
+  /// The configuration of a single node, with its secret and its data beside it.
+  private static Path config(String cluster, String setting) throws IOException {
+    Path in = Files.createDirectories(folder.resolve(cluster));
+    Files.writeString(in.resolve("secret"), "cd".repeat(32) + "\n");
+    return Files.writeString(
+        in.resolve("n1.yaml"),
+        """
+        cluster: %s
+        node: n1
+        data: data
+        secret_file: secret
+        replication: {free_space_min: 64MiB}
+        members: [{id: n1, raft: '%s', grpc: '%s', dns: '%s', http: '%s'}]
+        %s
+        """
+            .formatted(cluster, free(), free(), free(), free(), setting));
+  }
+
+  private static String free() {
+    return "127.0.0.1:" + FreePorts.next();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.holdfast.cli.drain;
+
+import dev.holdfast.cli.connect.ChangeOptions;
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.Durations;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Times;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.drain.NetworkText;
+import dev.holdfast.guard.Network;
+import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.DrainInForce;
+import dev.holdfast.v1.DrainRequest;
+import dev.holdfast.v1.DrainResponse;
+import dev.holdfast.v1.SurveyDrainRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Starts a drain and waits for its effect, or previews it.
+@Command(
+    name = "drain",
+    description = {
+      "Takes the addresses of a site, a load balancer or one server out of all pools.",
+      "Planners then publish the other addresses of each pool, or those of the next pool. A drain"
+          + " never takes the last addresses of a record set, and freezes and guards still apply."
+          + " The command waits until all nodes answer without the addresses, and lists the"
+          + " names that keep one, with the cause.",
+      "The exit code is 0 if no name answers with the addresses any more, and 1 if some do. It is"
+          + " 3 if a node has not confirmed the change. The drain stays in force in each case, until"
+          + " it expires or you run 'holdfast undrain'."
+    },
+    footer = {
+      "  holdfast drain 192.0.2.0/24 --dry-run",
+      "  holdfast drain 192.0.2.0/24 2001:db8:1::/48 --reason 'power work at site 1' --for 2h",
+      "  holdfast drain 192.0.2.7 --zone eu.example. --reason 'replacing the load balancer'"
+    })
+public final class StartDrain extends ClusterCommand {
+
+  @Parameters(
+      paramLabel = "NETWORK",
+      arity = "1..*",
+      description = "A network such as 192.0.2.0/24, or a single address.")
+  private List<String> networks = new ArrayList<>();
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = {
+        "Drain only in this zone. You can repeat this option and --suffix.",
+        "Default: the whole store or, if you are an operator of less, all your scopes."
+      })
+  private List<String> zones = new ArrayList<>();
+
+  @Option(
+      names = "--suffix",
+      paramLabel = "NAME",
+      description = "Drain only at this name and the names below it.")
+  private List<String> suffixes = new ArrayList<>();
+
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      converter = Durations.Positive.class,
+      description =
+          "Let the drain expire after this time, such as 2h. Default: it lasts until 'holdfast"
+              + " undrain'.")
+  private Optional<Duration> validFor = Optional.empty();
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description =
+          "Why you drain. It is required, except with --dry-run. The list of drains and the audit"
+              + " log show this text.")
+  private String reason = "";
+
+  @Option(
+      names = "--dry-run",
+      description =
+          "Change nothing, and show what would become of each name. The exit code is 1 if a name"
+              + " would keep one of the addresses.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--no-wait",
+      description =
+          "Return as soon as the drain is stored. 'holdfast drains ID' shows its progress.")
+  private boolean noWait;
+
+  @Option(
+      names = "--request-id",
+      paramLabel = "ID",
+      description =
+          "Repeat an attempt whose result is unknown, with the request id that it printed."
+              + " The store makes the change only once, even if the earlier attempt succeeded.")
+  private String requestId = "";
+
+  @Mixin private SurveyOptions survey = new SurveyOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
+    survey.check();
+    List<String> checked = networks.stream().map(text -> network(text).toString()).toList();
+    if (dryRun) {
+      return survey.preview(
+          client,
+          console,
+          SurveyDrainRequest.newBuilder().addAllNetworks(checked).addAllScopes(scopes()).build());
+    }
+    if (reason.isBlank()) {
+      throw CommandException.usage("Give the reason for the drain with --reason.");
+    }
+    DrainRequest.Builder request =
+        DrainRequest.newBuilder()
+            .setHeader(ChangeOptions.header(reason, requestId))
+            .addAllNetworks(checked)
+            .addAllScopes(scopes());
+    validFor.map(Times::message).ifPresent(request::setValidFor);
+    DrainResponse response = client.drains().drain(request.build());
+    DrainInForce drain = response.getDrain();
+    if (drain.getNetworksCount() == 0) {
+      throw CommandException.refused("Drain %d has ended already.".formatted(drain.getId()));
+    }
+    String started =
+        "%s To end it: holdfast undrain %d".formatted(DrainText.started(drain), drain.getId());
+    if (noWait || !console.isJson()) {
+      console.show(response, () -> started);
+    } else {
+      console.note(started);
+    }
+    if (request.getScopesCount() == 0 && !drain.getScopes(0).getStore()) {
+      console.note(
+          "You are no operator of the whole store, so the drain covers only your scopes. Other names may still answer with the addresses.");
+    }
+    return noWait ? ExitCode.DONE : survey.await(client, console, drain.getId());
+  }
+
+  private List<AccessScope> scopes() {
+    return Stream.concat(
+            zones.stream().map(zone -> AccessScope.newBuilder().setZone(zone).build()),
+            suffixes.stream().map(name -> AccessScope.newBuilder().setSuffix(name).build()))
+        .toList();
+  }
+
+  static Network network(String text) {
+    try {
+      return NetworkText.parse(text);
+    } catch (IllegalArgumentException wrong) {
+      throw CommandException.usage(wrong.getMessage());
+    }
+  }
+}

@@ -1,0 +1,3 @@
+/// Commands on drains: taking addresses out of all pools, following the progress, and putting them
+/// back.
+package dev.holdfast.cli.drain;

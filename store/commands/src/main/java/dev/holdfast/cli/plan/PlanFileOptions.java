@@ -1,0 +1,43 @@
+package dev.holdfast.cli.plan;
+
+import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.cli.console.Seconds;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import picocli.CommandLine.Option;
+
+/// The flags of the commands that read plan files.
+public final class PlanFileOptions {
+
+  @Option(
+      names = "--default-ttl",
+      paramLabel = "SECONDS",
+      converter = Seconds.class,
+      description =
+          "The TTL of record sets in YAML files that have none. A default_ttl in the"
+              + " configuration of octoDNS takes precedence. Default: 3600.")
+  private Integer defaultTtlSeconds;
+
+  @Option(
+      names = "--octodns-root",
+      paramLabel = "FOLDER",
+      description =
+          "The folder in which you run octoDNS. Relative paths in its configuration start"
+              + " there. Default: the current folder.")
+  private Path octodnsRoot = Path.of("");
+
+  @Option(
+      names = "--skip-invalid",
+      description =
+          "Leave out each name whose YAML entry is invalid or not supported, with a warning."
+              + " Its live records stay. Default: such an entry is an error.")
+  private boolean skipsInvalid;
+
+  public PlanSource source(Path path) {
+    return new PlanSource(
+        path,
+        octodnsRoot,
+        defaultTtlSeconds == null ? OptionalInt.empty() : OptionalInt.of(defaultTtlSeconds),
+        skipsInvalid);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.holdfast.drain;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.Network;
+import dev.holdfast.record.Rdata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// An operator's order to keep the addresses of some networks out of the answers of pools.
+///
+/// @param id the revision at which it was made
+/// @param scopes the names at which it counts
+/// @param until when it ends by itself; absent if it lasts until an operator ends it
+public record Drain(
+    long id, List<Network> networks, List<Scope> scopes, Optional<Instant> until, Change by) {
+
+  public static final int MAX_NETWORKS = 256;
+  public static final int MAX_SCOPES = 1_000;
+  public static final Duration LONGEST = Duration.ofDays(366);
+
+  public Drain {
+    networks = networks.stream().sorted().distinct().toList();
+    scopes = scopes.stream().sorted().distinct().toList();
+  }
+
+  /// @throws IllegalArgumentException if no drain can have these values
+  public static void check(List<Network> networks, List<Scope> scopes, Optional<Duration> time) {
+    if (networks.isEmpty() || networks.size() > MAX_NETWORKS) {
+      throw new IllegalArgumentException(
+          "a drain has 1 to %d networks, not %d".formatted(MAX_NETWORKS, networks.size()));
+    }
+    if (scopes.isEmpty() || scopes.size() > MAX_SCOPES) {
+      throw new IllegalArgumentException(
+          "a drain has 1 to %d zones or suffixes, not %d".formatted(MAX_SCOPES, scopes.size()));
+    }
+    if (time.filter(it -> it.toSeconds() < 1 || it.compareTo(LONGEST) > 0).isPresent()) {
+      throw new IllegalArgumentException(
+          "a drain with an end lasts from 1 second to %d days".formatted(LONGEST.toDays()));
+    }
+  }
+
+  public boolean isExpired(Instant now) {
+    return until.filter(end -> !now.isBefore(end)).isPresent();
+  }
+
+  /// Whether the address lies in one of the networks.
+  public boolean holds(Rdata address) {
+    return networks.stream().anyMatch(network -> network.holds(address));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.holdfast.protocol;
+
+import dev.holdfast.drain.Drain;
+import dev.holdfast.drain.Drains;
+import dev.holdfast.endpoint.Change;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Drain and Undrain.
+final class DrainTransitions {
+
+  private DrainTransitions() {}
+
+  static Transition drain(State state, Command.Drain command, Change change) {
+    Drains others = state.drains().withoutExpired(state.clock());
+    Optional<Refusal> tooMany =
+        Limit.DRAINS.check(state, others.byId().size() + 1, Refusal.TooManyDrains::new);
+    if (tooMany.isPresent()) {
+      return Transition.refused(state, tooMany.get());
+    }
+    Optional<Instant> until = command.validFor().map(state.clock()::plus);
+    Drain drain = new Drain(change.revision(), command.networks(), command.scopes(), until, change);
+    return Transition.of(state.with(others.with(drain)), new Outcome.Drained(drain.id(), until));
+  }
+
+  static Transition undrain(State state, Command.Undrain command) {
+    Drains drains = state.drains().withoutExpired(state.clock());
+    return drains.find(command.drain()).isEmpty()
+        ? Transition.refused(state, new Refusal.NoSuchDrain(command.drain()))
+        : Transition.of(
+            state.with(drains.without(command.drain())), new Outcome.Undrained(command.drain()));
+  }
+}

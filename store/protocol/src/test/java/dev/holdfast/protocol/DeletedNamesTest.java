@@ -1,0 +1,235 @@
+package dev.holdfast.protocol;
+
+import static dev.holdfast.protocol.StoreFixture.a;
+import static dev.holdfast.protocol.StoreFixture.only;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Zone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// When the store forgets a deleted name, and that no late plan can bring it back.
+class DeletedNamesTest {
+
+  private static final DomainName ZONE = DomainName.of("example.");
+  private static final DomainName JOB = DomainName.of("job.example.");
+  private static final RecordSet TEXT =
+      RecordSet.of(RecordType.TXT, 60, Rdata.of(new byte[] {1, 'x'}));
+
+  private final StoreFixture store = StoreFixture.withZone();
+
+  private Zone zone() {
+    return store.state().zones().find(ZONE).orElseThrow();
+  }
+
+  private void createAndDelete(List<DomainName> owners) {
+    store.apply(
+        new Command.PutRecordSets(
+            owners.stream().map(owner -> new Command.Put(owner, TEXT)).toList(),
+            List.of(),
+            List.of()));
+    assertThat(
+            store.refusals(
+                new Command.DeleteRecordSets(
+                    owners.stream()
+                        .map(owner -> new Command.Deletion(owner, Optional.empty()))
+                        .toList(),
+                    List.of(),
+                    List.of())))
+        .isEmpty();
+  }
+
+  private static List<DomainName> batch(int round, int size) {
+    return IntStream.range(0, size)
+        .mapToObj(i -> DomainName.of("j%d-%d.example.".formatted(round, i)))
+        .toList();
+  }
+
+  private long forget(Duration olderThan) {
+    return ((Outcome.CleanedUp)
+            store.apply(new Command.CleanUp(10, Duration.ofDays(30), Optional.of(olderThan))))
+        .forgotten();
+  }
+
+  private List<String> rollBack(DomainName owner) {
+    return store.refusals(
+        new Command.RollBack(
+            new Command.Selection.Endpoints(List.of(owner)),
+            new Command.Destination.Previous(),
+            List.of(),
+            false));
+  }
+
+  @Test
+  void cleanUpForgetsNamesOfTheGivenAgeAndChangesNoAnswer() {
+    createAndDelete(List.of(JOB));
+    store.pass(Duration.ofHours(2));
+    createAndDelete(batch(0, 1));
+    Zone before = zone();
+
+    assertThat(forget(Duration.ofHours(1))).isEqualTo(1);
+
+    assertThat(zone().endpoint(JOB)).isEmpty();
+    assertThat(zone().serial()).isEqualTo(before.serial());
+    assertThat(zone().answering()).isEqualTo(before.answering());
+    assertThat(rollBack(batch(0, 1).getFirst())).isEmpty();
+  }
+
+  @Test
+  void aLateEnactorCannotReviveANameBecauseItsPlanKeepsTheFence() {
+    long late = store.plan("job.example.", only(TEXT));
+    createAndDelete(List.of(JOB));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+    assertThat(store.refusals(store.enact(late, Command.Mode.ATOMIC)))
+        .containsExactly("stale-generation job.example.");
+
+    store.apply(new Command.AbandonPlan(late));
+    assertThat(forget(Duration.ZERO)).isEqualTo(1);
+    assertThat(store.refusals(store.enact(late, Command.Mode.ATOMIC)))
+        .containsExactly("plan-cleaned plan " + late);
+  }
+
+  @Test
+  void anOpenPlanKeepsTheFenceBecauseItMayStillNameTheEndpoint() {
+    long slow = ((Outcome.PlanOpened) store.apply(new Command.OpenPlan())).generation();
+    createAndDelete(List.of(JOB));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+    store.seal(slow, List.of(new Command.Desired(JOB, only(TEXT))));
+    assertThat(store.refusals(store.enact(slow, Command.Mode.ATOMIC)))
+        .containsExactly("stale-generation job.example.");
+  }
+
+  @Test
+  void anOlderPlanOfOtherNamesNeitherHoldsItUpNorIsFencedOut() {
+    long waiting = store.plan("new.example.", only(a(1)));
+    createAndDelete(List.of(JOB));
+
+    assertThat(forget(Duration.ZERO)).isEqualTo(1);
+    assertThat(store.refusals(store.enact(waiting, Command.Mode.ATOMIC))).isEmpty();
+  }
+
+  @Test
+  void aNameStaysWhileAnOutsideTargetStillHoldsItsRecords() {
+    long created = store.plan("job.example.", only(TEXT));
+    store.apply(store.enact(created, Command.Mode.ATOMIC));
+    store.apply(new Command.ReportEnactment("edge", created, List.of(JOB)));
+    long deleting = store.plan("job.example.", RecordSets.NONE);
+    store.apply(store.enact(deleting, Command.Mode.ATOMIC));
+    store.apply(new Command.AbandonPlan(deleting));
+    assertThat(forget(Duration.ZERO)).isZero();
+
+    store.apply(new Command.ForgetTarget("edge"));
+    store.apply(new Command.AbandonPlan(created));
+    assertThat(forget(Duration.ZERO)).isEqualTo(1);
+  }
+
+  @Test
+  void outsideTargetsGetADayToSeeADirectDeletion() {
+    long plan = store.plan("www.example.", only(a(1)));
+    store.apply(new Command.ReportEnactment("edge", plan, List.of(DomainName.of("www.example."))));
+    for (int round = 0; round < 21; round++) {
+      createAndDelete(batch(round, 1_000));
+    }
+    assertThat(zone().deleted()).isEqualTo(21_000);
+
+    store.pass(DeletedNames.FOR_TARGETS.plusSeconds(1));
+    store.apply(new Command.CleanUp(10, Duration.ofDays(1)));
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.KEPT);
+  }
+
+  @Test
+  void aNameThatWasDeletedAgainstThePlanFilesStays() {
+    createAndDelete(List.of(JOB));
+    store.apply(
+        new Command.ReportPlanner(
+            "planner-1",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(ZONE, "")),
+            List.of(),
+            List.of(new Command.ReportedDrift(JOB, new Drift(Drift.Cause.CHANGED_BY_HAND, "TXT"))),
+            List.of()));
+
+    assertThat(forget(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void aNameThatHasFailedClosedStays() {
+    store.apply(
+        store.enact(
+            store.plan(
+                PlanOrigin.Source.FILES,
+                List.of(new Command.Desired(JOB, only(a(1)), ZoneGuardTest.pools(a(1))))),
+            Command.Mode.ATOMIC));
+    store.apply(
+        new Command.GrantOverride(
+            List.of("never-empty"), List.of(JOB), Duration.ofHours(1), 1, true));
+    long closed =
+        store.plan(PlanOrigin.Source.HEALTH, List.of(new Command.Desired(JOB, RecordSets.NONE)));
+    store.apply(store.enact(closed, Command.Mode.ATOMIC));
+    store
+        .state()
+        .plans()
+        .sealedNewestFirst()
+        .forEach(plan -> store.apply(new Command.AbandonPlan(plan.generation())));
+
+    assertThat(zone().deleted()).isEqualTo(1);
+    assertThat(forget(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void withoutAnyCleanUpAZoneKeepsABoundedNumberAndTheNewestCanBeRolledBack() {
+    for (int round = 0; round < 35; round++) {
+      createAndDelete(batch(round, 1_000));
+      assertThat(zone().deleted()).isLessThanOrEqualTo(2 * DeletedNames.KEPT);
+    }
+
+    assertThat(rollBack(batch(25, 1).getFirst())).isEmpty();
+    assertThat(rollBack(batch(0, 1).getFirst())).isNotEmpty();
+  }
+
+  @Test
+  void anOrdinaryCleanUpForgetsManyNamesAfterAWeek() {
+    createAndDelete(batch(0, DeletedNames.MANY));
+    Command cleanUp = new Command.CleanUp(10, Duration.ofDays(1));
+
+    store.pass(DeletedNames.KEPT_FOR.minusDays(2));
+    store.apply(cleanUp);
+    assertThat(zone().deleted()).isEqualTo(DeletedNames.MANY);
+    store.pass(Duration.ofDays(2));
+    store.apply(cleanUp);
+    assertThat(zone().deleted()).isZero();
+  }
+
+  @Test
+  void switchingTheHistoryOffForgetsThemAtOnce() {
+    createAndDelete(batch(0, 3));
+
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+
+    assertThat(zone().deleted()).isZero();
+  }
+
+  @Test
+  void nothingIsForgottenBesideMembersOfTheLastRelease() {
+    store.format(Formats.SIGNING);
+    createAndDelete(batch(0, 3));
+
+    store.apply(new Command.SetHistoryLimit(ZONE, 0));
+
+    assertThat(zone().deleted()).isEqualTo(3);
+  }
+}

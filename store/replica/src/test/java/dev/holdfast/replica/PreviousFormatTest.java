@@ -1,0 +1,123 @@
+package dev.holdfast.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.Step;
+import dev.holdfast.replica.backup.Backup;
+import dev.holdfast.replica.backup.BackupManifest;
+import dev.holdfast.replica.backup.BackupReader;
+import dev.holdfast.replica.backup.BackupWriter;
+import dev.holdfast.replica.codec.PreviousFormat;
+import dev.holdfast.replica.codec.StateHash;
+import dev.holdfast.replica.codec.StateReader;
+import dev.holdfast.replica.codec.StateWriter;
+import dev.holdfast.zone.Zone;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Goal: the last release can save a backup of a newer state, and that backup lacks nothing.
+class PreviousFormatTest {
+
+  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+  /// All states that the story of `format` passes through.
+  private static List<State> story(int format) {
+    List<State> states = new ArrayList<>(List.of(State.begunIn(format)));
+    new FormatStory(
+            format,
+            request -> {
+              Step step =
+                  Protocol.apply(states.getLast(), request, START.plusSeconds(states.size()));
+              // A frozen store would refuse the changes of the later formats.
+              states.add(
+                  step.state().freezes().store().isEmpty() ? step.state() : states.getLast());
+              return step.reply();
+            })
+        .run();
+    return states;
+  }
+
+  private static byte[] previous(State state) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PreviousFormat.write(state, out);
+    return out.toByteArray();
+  }
+
+  private static State read(byte[] stream) {
+    return StateReader.read(new ByteArrayInputStream(stream));
+  }
+
+  @Test
+  void keepsEverythingOfThatFormatThatARestoreNeeds() throws IOException {
+    State state = story(PreviousFormat.VERSION).getLast();
+
+    State copy = read(previous(state));
+
+    assertThat(copy.counters()).isEqualTo(state.counters());
+    assertThat(copy.zones()).isEqualTo(state.zones());
+    assertThat(copy.plans()).isEqualTo(state.plans());
+    assertThat(copy.freezes()).isEqualTo(state.freezes());
+    assertThat(copy.targets()).isEqualTo(state.targets());
+    assertThat(copy.access()).isEqualTo(state.access());
+    assertThat(copy.audit()).isEqualTo(state.audit());
+  }
+
+  @Test
+  void keepsTheRecordsOfANewerStateAndLeavesOutTheNewerFields() throws IOException {
+    List<State> states = story(Formats.NEWEST);
+    assertThat(states)
+        .flatMap(PreviousFormatTest::endpoints)
+        .anyMatch(it -> it.provenance() instanceof Provenance.ByHand);
+    for (State state : states) {
+      assertIsConverted(state);
+    }
+  }
+
+  private static void assertIsConverted(State state) throws IOException {
+    byte[] stream = previous(state);
+
+    State copy = read(stream);
+
+    ByteArrayOutputStream again = new ByteArrayOutputStream();
+    StateWriter.write(copy, again);
+    assertThat(again.toByteArray()).isEqualTo(stream);
+    assertThat(endpoints(copy))
+        .allMatch(it -> it.provenance() instanceof Provenance.Unknown && it.pools().isEmpty())
+        .allMatch(it -> it.live().change().generation() == 0)
+        .map(it -> it.live().contents())
+        .isEqualTo(endpoints(state).stream().map(it -> it.live().contents()).toList());
+    assertThat(copy.audit().entries().values()).allMatch(entry -> entry.facts().isEmpty());
+  }
+
+  private static List<Endpoint> endpoints(State state) {
+    return state.zones().all().stream()
+        .map(Zone::endpoints)
+        .flatMap(endpoints -> endpoints.values().stream())
+        .toList();
+  }
+
+  @Test
+  void aBackupForAnOlderCommandAlsoHoldsTheCompleteState() throws IOException {
+    State state = story(Formats.NEWEST).getLast();
+    BackupManifest manifest =
+        new BackupManifest(Formats.NEWEST, "demo", 77, state.revision(), START, "n1", "1.2.3");
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupWriter.write(manifest, state, 0, file);
+
+    Backup backup = BackupReader.read("the file", new ByteArrayInputStream(file.toByteArray()));
+
+    assertThat(file.toByteArray()).containsSequence(previous(state));
+    assertThat(backup.manifest()).isEqualTo(manifest);
+    assertThat(backup.stateHash()).isEqualTo(StateHash.of(state));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.guard.Network;
+import dev.holdfast.record.Rdata;
+import java.util.List;
+
+/// The addresses in some networks. A test allocates nothing, because a survey makes millions.
+record DrainedAddresses(List<Network> networks) {
+
+  boolean has(Rdata address) {
+    for (int i = 0; i < networks.size(); i++) {
+      if (isIn(networks.get(i), address)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean hasAny(List<Rdata> addresses) {
+    for (int i = 0; i < addresses.size(); i++) {
+      if (has(addresses.get(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  List<Rdata> among(List<Rdata> addresses) {
+    return addresses.stream().filter(this::has).toList();
+  }
+
+  private static boolean isIn(Network network, Rdata address) {
+    Rdata base = network.base();
+    if (address.length() != base.length()) {
+      return false;
+    }
+    for (int i = 0, bits = network.prefixBits(); bits > 0; i++, bits -= 8) {
+      int mask = 0xff00 >> Math.min(bits, 8) & 0xff;
+      if (((address.octetAt(i) ^ base.octetAt(i)) & mask) != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,340 @@
+package dev.holdfast.server.service;
+
+import dev.holdfast.access.Access;
+import dev.holdfast.access.Area;
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
+import dev.holdfast.contract.Failure;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.drain.Drains;
+import dev.holdfast.guard.Network;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Permissions;
+import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.replica.Replica;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.drift.DrainSurvey;
+import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.translation.DrainMessages;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.server.watch.AuditSignal;
+import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.DrainInForce;
+import dev.holdfast.v1.DrainRequest;
+import dev.holdfast.v1.DrainResponse;
+import dev.holdfast.v1.DrainServiceGrpc;
+import dev.holdfast.v1.ListDrainsRequest;
+import dev.holdfast.v1.ListDrainsResponse;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.SurveyDrainRequest;
+import dev.holdfast.v1.SurveyDrainResponse;
+import dev.holdfast.v1.UndrainRequest;
+import dev.holdfast.v1.UndrainResponse;
+import dev.holdfast.v1.WatchDrainsRequest;
+import dev.holdfast.v1.WatchDrainsResponse;
+import dev.holdfast.zone.NameState;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Starts, ends, lists, watches and surveys drains.
+final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
+
+  /// The methods that the leader carries out.
+  static final List<MethodDescriptor<?, ?>> CHANGING =
+      List.of(DrainServiceGrpc.getDrainMethod(), DrainServiceGrpc.getUndrainMethod());
+
+  private static final Duration RETRY_AFTER = Duration.ofMillis(200);
+
+  private final Changes changes;
+  private final Reads reads;
+  private final ResponseHeaders headers;
+  private final Replica replica;
+  private final AuditSignal news;
+  private final WaitingNames waiting;
+  private final Duration bookmarkInterval;
+
+  DrainService(Changes changes, Reads reads, ResponseHeaders headers, Services.Dependencies node) {
+    this.changes = changes;
+    this.reads = reads;
+    this.headers = headers;
+    this.replica = node.replica();
+    this.news = node.audit();
+    this.waiting = node.waiting();
+    this.bookmarkInterval = node.bookmarkInterval();
+  }
+
+  @Override
+  public void drain(DrainRequest request, StreamObserver<DrainResponse> observer) {
+    if (request.getHeader().getReason().isBlank()) {
+      throw Field.of("header.reason").invalid("is missing; the list of drains shows it");
+    }
+    List<Network> networks = DrainMessages.networks(request.getNetworksList());
+    Optional<Duration> validFor =
+        Optional.of(request.getValidFor())
+            .filter(_ -> request.hasValidFor())
+            .map(time ->
+                Times.duration(Field.of("valid_for"), time, Duration.ofSeconds(1), Drain.LONGEST));
+    List<Scope> scopes = requestedScopes(request.getScopesList(), changes.state());
+    var drained =
+        changes.make(request, new Command.Drain(networks, scopes, validFor), Outcome.Drained.class);
+    long id = drained.outcome().drain();
+    observer.onNext(
+        DrainResponse.newBuilder()
+            .setHeader(drained.header())
+            .setDrain(
+                drained
+                    .after()
+                    .drains()
+                    .find(id)
+                    .map(drain -> DrainMessages.drain(drain, drain.scopes()))
+                    .orElseGet(() -> DrainInForce.newBuilder().setId(id).build()))
+            .build());
+    observer.onCompleted();
+  }
+
+  /// The scopes of a request or, without any, those of which the caller is an operator.
+  private static List<Scope> requestedScopes(List<AccessScope> messages, State state) {
+    if (messages.isEmpty()) {
+      List<Scope> own = scopesOf(state, CallerInterceptor.name(), Role.OPERATOR);
+      if (own.size() > Drain.MAX_SCOPES) {
+        throw Field.of("scopes")
+            .invalid(
+                "is empty, and you are an operator of %d scopes; a drain may have %d, so name them in several drains"
+                    .formatted(own.size(), Drain.MAX_SCOPES));
+      }
+      return own.isEmpty() ? List.of(Scope.STORE) : own;
+    }
+    List<Scope> scopes = DrainMessages.scopes(messages);
+    for (Scope scope : scopes) {
+      // A misspelt zone must not look like one that is drained.
+      if (scope instanceof Scope.OneZone(DomainName apex)
+          && state.zones().find(apex).isEmpty()
+          && Permissions.mayRead(state, CallerInterceptor.name(), Area.zone(apex))) {
+        throw new Failure.NotFound(
+                Rule.NO_SUCH_ZONE,
+                "There is no zone %s; list the zones to see which exist".formatted(apex))
+            .toException();
+      }
+    }
+    return scopes;
+  }
+
+  /// The scopes over which `caller` has `role`.
+  private static List<Scope> scopesOf(State state, String caller, Role role) {
+    if (Permissions.judge(state, caller, role, Area.store()).isEmpty()) {
+      return List.of(Scope.STORE);
+    }
+    return Principal.isName(caller)
+        ? state
+            .access()
+            .of(new Principal(caller))
+            .filter(grant -> grant.role().includes(role))
+            .map(Grant::scope)
+            .distinct()
+            .sorted()
+            .toList()
+        : List.of();
+  }
+
+  /// The scopes of a drain that have names within `readable`.
+  private static List<Scope> visible(Drain drain, List<Scope> readable, State state) {
+    return drain.scopes().stream()
+        .filter(scope ->
+            readable.stream().anyMatch(own -> DrainSurvey.overlap(scope, own, state.zones())))
+        .toList();
+  }
+
+  @Override
+  public void undrain(UndrainRequest request, StreamObserver<UndrainResponse> observer) {
+    changes.acknowledge(
+        request,
+        new Command.Undrain(Field.of("id").number(request.getId(), 1, Long.MAX_VALUE)),
+        observer,
+        UndrainResponse.getDefaultInstance());
+  }
+
+  @Override
+  public void listDrains(ListDrainsRequest request, StreamObserver<ListDrainsResponse> observer) {
+    Pagination page = Pagination.of(request);
+    long after = page.afterAs(Long::valueOf).orElse(0L);
+    ReadState moment = reads.at(request.getRead());
+    State state = moment.state();
+    List<Scope> readable = scopesOf(state, CallerInterceptor.name(), Role.READER);
+    var filled =
+        page.fill(
+            state.drains().inForce(moment.now()).stream()
+                .filter(drain -> drain.id() > after && !visible(drain, readable, state).isEmpty())
+                .iterator(),
+            drain -> Long.toString(drain.id()),
+            drain -> Optional.of(DrainMessages.drain(drain, visible(drain, readable, state))));
+    observer.onNext(
+        ListDrainsResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllDrains(filled.messages())
+            .setNextPageToken(filled.nextToken())
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void surveyDrain(
+      SurveyDrainRequest request, StreamObserver<SurveyDrainResponse> observer) {
+    boolean isPreview = request.getId() == 0;
+    if (!isPreview && request.getNetworksCount() + request.getScopesCount() > 0) {
+      throw Field.of("id").invalid("cannot be set together with networks or scopes");
+    }
+    Pagination page = Pagination.of(request);
+    Optional<DrainSurvey.Place> after = page.afterAs(DrainSurvey.Place::parse);
+    ReadState moment = reads.at(request.getRead());
+    State state = moment.state();
+    List<Scope> readable = scopesOf(state, CallerInterceptor.name(), Role.READER);
+    var response = SurveyDrainResponse.newBuilder().setHeader(headers.of(moment));
+    List<Network> networks;
+    List<Scope> scopes;
+    if (isPreview) {
+      networks = DrainMessages.networks(request.getNetworksList());
+      scopes = requestedScopes(request.getScopesList(), state);
+      response.setDrain(DrainMessages.drain(networks, scopes));
+    } else {
+      Drain drain = find(request.getId(), moment, readable);
+      networks = drain.networks();
+      scopes = drain.scopes();
+      response.setDrain(DrainMessages.drain(drain, visible(drain, readable, state)));
+    }
+    // Other calls must not wait behind a scan of the whole store.
+    SerialExecutor.pass();
+    var survey =
+        new DrainSurvey(waiting, state, moment.now(), networks, scopes, readable, isPreview);
+    List<NameState> names =
+        survey.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
+    if (after.isEmpty()) {
+      response.setSummary(survey.summary(names, request.getProgressOnly()));
+    }
+    var filled =
+        page.fill(
+            request.getProgressOnly() ? List.<NameState>of().iterator() : names.iterator(),
+            name -> DrainSurvey.Place.of(name).text(),
+            name -> Optional.of(survey.message(name)));
+    observer.onNext(
+        response.addAllNames(filled.messages()).setNextPageToken(filled.nextToken()).build());
+    observer.onCompleted();
+  }
+
+  private static Drain find(long id, ReadState moment, List<Scope> readable) {
+    return moment.state().drains().inForce(moment.now()).stream()
+        .filter(drain -> drain.id() == id && !visible(drain, readable, moment.state()).isEmpty())
+        .findFirst()
+        .orElseThrow(() ->
+            new Failure.NotFound(
+                    Rule.NO_SUCH_DRAIN,
+                    "Drain %s is not in force: it has ended or expired, or never existed. 'holdfast drains' lists the drains"
+                        .formatted(Long.toUnsignedString(id)))
+                .toException());
+  }
+
+  @Override
+  public void watchDrains(
+      WatchDrainsRequest request, StreamObserver<WatchDrainsResponse> observer) {
+    // The first message must not be older than the call.
+    reads.at(ReadOptions.getDefaultInstance());
+    String caller = CallerInterceptor.name();
+    ResponseStream.start("WatchDrains", observer, out -> new DrainWatch(caller, out).follow());
+  }
+
+  /// One watch. Every command has an audit entry, so the signal of the audit log wakes it.
+  private final class DrainWatch {
+
+    private final String caller;
+    private final ResponseStream<WatchDrainsResponse> out;
+
+    /// The parts of the state from which `ids` were computed.
+    private Drains drains = Drains.NONE;
+
+    private Access access = Access.NONE;
+    private Set<DomainName> apexes = Set.of();
+    private List<Long> ids = List.of();
+    private Instant nextExpiry = Instant.MAX;
+    private long dueNanos = System.nanoTime();
+
+    DrainWatch(String caller, ResponseStream<WatchDrainsResponse> out) {
+      this.caller = caller;
+      this.out = out;
+    }
+
+    void follow() {
+      while (out.isOpen()) {
+        long sequence = sendNews();
+        Duration wait = Duration.ofNanos(dueNanos - System.nanoTime());
+        Instant now = replica.clock().now();
+        news.after(
+            sequence,
+            nextExpiry.isBefore(now.plus(wait)) ? Duration.between(now, nextExpiry) : wait);
+        if (news.isClosed()) {
+          throw unavailable("is being shut down");
+        }
+      }
+    }
+
+    /// @return the sequence of the last audit entry in the state that was read
+    private long sendNews() {
+      State state = replica.applied().state();
+      Instant clock = replica.clock().now();
+      Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
+      List<Long> before = ids;
+      if (state.drains() != drains
+          || state.access() != access
+          || state.zones().apexes() != apexes
+          || !now.isBefore(nextExpiry)) {
+        update(state, now);
+      }
+      if (!ids.equals(before) || System.nanoTime() - dueNanos >= 0) {
+        if (replica.standing().sinceLeader().compareTo(Limits.BOOKMARK_INTERVAL) > 0) {
+          throw unavailable("has no contact with a leader");
+        }
+        out.send(
+            WatchDrainsResponse.newBuilder().setRevision(state.revision()).addAllIds(ids).build());
+        dueNanos = System.nanoTime() + bookmarkInterval.toNanos();
+      }
+      return state.audit().last();
+    }
+
+    private void update(State state, Instant now) {
+      drains = state.drains();
+      access = state.access();
+      apexes = state.zones().apexes();
+      List<Scope> readable = scopesOf(state, caller, Role.READER);
+      List<Drain> found =
+          drains.inForce(now).stream()
+              .filter(drain -> !visible(drain, readable, state).isEmpty())
+              .toList();
+      ids = found.stream().map(Drain::id).toList();
+      nextExpiry =
+          found.stream()
+              .flatMap(drain -> drain.until().stream())
+              .min(Comparator.naturalOrder())
+              .orElse(Instant.MAX);
+    }
+
+    private RuntimeException unavailable(String why) {
+      return new Failure.Unavailable(
+              "Node %s %s; watch the drains at another node"
+                  .formatted(replica.standing().node(), why),
+              RETRY_AFTER)
+          .toException();
+    }
+  }
+}

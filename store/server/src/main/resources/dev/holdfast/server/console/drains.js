@@ -1,0 +1,26 @@
+// The drains that are in force.
+import { LOCAL, all } from './api.js';
+import { cut, duration, grid, loaded, part, tags, when } from './parts.js';
+const { div, time } = tags;
+
+const SHOWN = 100;
+
+export const readDrains = () => all('DrainService/ListDrains', { read: LOCAL }, 'drains', SHOWN);
+
+const scope = ({ zone, suffix }) => (zone ? `zone ${zone}` : suffix ? `suffix ${suffix}` : 'the whole store');
+
+const lines = texts => div({}, texts.map(text => div({}, text)));
+
+const ends = until => (until
+  ? time({ datetime: until, title: until }, 'in ' + duration(Math.max(0, (new Date(until) - Date.now()) / 1000)))
+  : 'at undrain');
+
+const row = ({ id, networks, scopes, hiddenScopeCount, drainedBy, reason, drainedAt, until }) => [
+  id, lines(networks), lines([...scopes.map(scope), ...(hiddenScopeCount ? [`and ${hiddenScopeCount} more`] : [])]),
+  drainedBy, reason, when(drainedAt), ends(until),
+];
+
+export const drained = (drains, error) => part('Drained', loaded(drains, error, ({ entries, more }) => [
+  grid('Drained', ['drain', 'networks', 'in', 'by', 'reason', 'when', 'ends'], entries.map(row), 'Nothing'),
+  cut(more, `The first ${entries.length} drains are shown. 'holdfast drains' lists all.`),
+]));
