@@ -40,7 +40,7 @@ final class PlanDiffs {
     Pagination page = Pagination.of(request);
     Optional<DomainName> after = page.afterAs(DomainName::ofEndpoint);
     ReadState moment = reads.at(request.getRead());
-    PlanDiff judged = judged(moment, command);
+    PlanDiff judged = judged(moment, command, after.isPresent());
     var endpoints = judged.endpoints();
     var rest = after.isPresent() ? endpoints.tailMap(after.get(), false) : endpoints;
     var filled =
@@ -74,8 +74,9 @@ final class PlanDiffs {
         || diff.getOutcome() == Verdict.Outcome.OUTCOME_REFUSED;
   }
 
-  private PlanDiff judged(ReadState moment, Command.EnactPlan command) {
-    PlanDiff judged = last.get();
+  /// A first page is always judged anew: budgets and overrides end with time, in the same state.
+  private PlanDiff judged(ReadState moment, Command.EnactPlan command, boolean isFurtherPage) {
+    PlanDiff judged = isFurtherPage ? last.get() : null;
     if (judged == null || judged.state() != moment.state() || !judged.command().equals(command)) {
       judged = judge(moment, command);
       last = new SoftReference<>(judged);
