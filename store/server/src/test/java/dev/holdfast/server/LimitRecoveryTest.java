@@ -37,6 +37,7 @@ class LimitRecoveryTest {
   private static final String OVERRIDE =
       "OverrideService/GrantOverride header { reason: 'test' } rules: 'min-addresses' endpoints:"
           + " 'a.example.' expires_in { seconds: 60 }";
+  private static final String DRAIN = "DrainService/Drain header { reason: 'test' } networks: ";
   private static final String SEALED = "sealed plan";
   private static final String FORGET = "TargetService/ForgetTarget target: 'one'";
 
@@ -71,6 +72,12 @@ class LimitRecoveryTest {
             List.of(create("a.example."), create("b.example."), freezeZone("a")),
             freezeZone("b"),
             "FreezeService/Unfreeze zone: 'a.example.'"),
+        new Case(
+            Limit.DRAINS,
+            1,
+            List.of(DRAIN + "'192.0.2.1'"),
+            DRAIN + "'192.0.2.2'",
+            "DrainService/Undrain id: 1"),
         new Case(Limit.TARGETS, 1, List.of(SEALED, claim("one")), claim("two"), FORGET),
         new Case(Limit.CLAIMS, 1, List.of(SEALED, claim("one")), claim("two"), FORGET),
         new Case(Limit.REPORTS, 1, List.of(SEALED, report("one")), report("two"), FORGET),
