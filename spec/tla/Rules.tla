@@ -58,7 +58,7 @@ ASSUME Without \subseteq
       "every parent server", "old DS ends", "longest DS TTL", "parent stays",
       "DS gone first", "steady time counts", "unknown TTL is long", "DS fits",
       "cancel goes back", "confirmation ends", "later TTLs count",
-      "algorithm signs first", "algorithm signs last" }
+      "algorithm signs first", "algorithm signs last", "past validity counts" }
 
 \* An endpoint takes a generation only if it is newer than the live one.
 Fence == "fence" \notin Without
@@ -444,6 +444,9 @@ ConfirmationEnds == "confirmation ends" \notin Without
 
 \* The wait for a compromised key's signatures covers TTLs that were raised meanwhile.
 LaterTtlsCount == "later TTLs count" \notin Without
+
+\* Waits cover the TTLs of the longest validity that the signatures have had.
+PastValidityCounts == "past validity counts" \notin Without
 
 \* A key of a new algorithm is published when all cached records have its signatures.
 AlgorithmSignsFirst == "algorithm signs first" \notin Without

@@ -29,6 +29,7 @@ vars == <<zone, made, ttl, late, report, parent, cached>>
 Published(z) ==
     [keys    |-> KeysOf(z.zsk) \cup KeySigners(z) \cup (IF IsPublished(z.second) THEN {z.second.zsk} ELSE {}),
      signers |-> KeySigners(z),
+     validity |-> z.validity,
      signer  |-> {Active(z.zsk), z.second.zsk} \ {0},
      keyAlgorithms    |-> IF IsPublished(z.second) THEN {1, 2} ELSE {z.algorithm},
      recordAlgorithms |-> IF z.second.phase # "none" THEN {1, 2} ELSE {z.algorithm},
@@ -39,9 +40,10 @@ Served == [zone |-> Published(zone), ttl |-> ttl.now]
 \* An answer is <<kind, content, TTL>>.  Records are known by the keys that signed them.
 AnswersOf(server) ==
     LET z == server.zone
-        cut == z.signer # {} /\ TtlsCapped /\ server.ttl > LongestTtl
-    IN  {<<"keys", <<z.keys, z.signers, z.keyAlgorithms>>, KeyTtl>>,
-         <<"records", <<z.signer, z.recordAlgorithms>>, IF cut THEN LongestTtl ELSE server.ttl>>}
+        longest == z.validity * LongestTtl
+        cut == z.signer # {} /\ TtlsCapped /\ server.ttl > longest
+    IN  {<<"keys", <<z.keys, z.signers, z.keyAlgorithms>>, z.validity * KeyTtl>>,
+         <<"records", <<z.signer, z.recordAlgorithms>>, IF cut THEN longest ELSE server.ttl>>}
 
 Answers == AnswersOf(Served) \cup AnswersOf(late)
     \cup {<<"ds", ds, parent.ttl>> : ds \in {parent.ds, parent.late} \ {{}}}
@@ -77,6 +79,9 @@ Compromised == Hurry(ttl.longest) /\ ByOperator
 
 (* The operator starts to replace all keys.                                *)
 ChangeAlgorithm == \E oneKey \in BOOLEAN : RollAlgorithm(oneKey) /\ ByOperator
+
+(* The operator changes the validity of signatures, and with it the TTLs.  *)
+ChangeValidity == SetValidity /\ ByOperator
 
 (* The operator turns a roll-over back.                                    *)
 Cancel == \E ksk \in BOOLEAN : CancelRollover(ksk) /\ ByOperator
@@ -174,7 +179,7 @@ Init ==
 
 Next ==
     \/ Sign \/ Resume \/ Roll \/ Unsign \/ ChangeTtl
-    \/ Compromised \/ ChangeAlgorithm \/ Cancel \/ Confirm \/ UnsignNow
+    \/ Compromised \/ ChangeAlgorithm \/ ChangeValidity \/ Cancel \/ Confirm \/ UnsignNow
     \/ CatchUp \/ Report \/ \E asks \in BOOLEAN : Advance(asks)
     \/ ParentFollows \/ ParentCatchesUp \/ ParentLowersTtl \/ ParentFallsBack
     \/ Tick \/ ClocksJump

@@ -23,7 +23,15 @@ VARIABLES
     made          \* keys so far
 
 Max(S) == CHOOSE n \in S : \A m \in S : m <= n
-Oldest == Max({KeyTtl, LongestTtl} \cup RecordTtls \cup DsTtls)
+
+\* The validity of signatures is 1 or 2, and multiplies KeyTtl and LongestTtl.
+Validities == IF "validity" \in Commands THEN {1, 2} ELSE {1}
+Oldest == Max({Max(Validities) * Max({KeyTtl, LongestTtl})} \cup RecordTtls \cup DsTtls)
+
+\* How long a cache may have the keys of the zone `z`, and its signed records.
+Counted(z)       == IF PastValidityCounts THEN z.longestValidity ELSE z.validity
+KeysCached(z)    == Counted(z) * KeyTtl
+RecordsCached(z) == Counted(z) * LongestTtl
 
 \* `ttl` is the longest of the records if the old key is compromised, and otherwise 0.
 Role(key) == [key |-> key, next |-> 0, switched |-> FALSE, age |-> -1, ttl |-> 0]
@@ -42,7 +50,7 @@ KeySigners(z) == KeysOf(z.ksk) \cup (IF IsPublished(z.second) THEN {z.second.ksk
 \* `seen` has the keys whose DS the parent was last seen to have.
 Unsigned == [stage |-> "unsigned", age |-> -1, earlierTtl |-> 0, dsTtl |-> 0, stated |-> 0,
              seen |-> {}, confirmed |-> FALSE, algorithm |-> 1, second |-> NoSecond,
-             zsk |-> Role(0), ksk |-> Role(0)]
+             validity |-> 1, longestValidity |-> 1, zsk |-> Role(0), ksk |-> Role(0)]
 
 \* Only two commands read `seen`. Models without them leave it empty, and have fewer states.
 Seen(keys) == IF Commands \cap {"cancel", "now"} = {} THEN {} ELSE keys
@@ -60,7 +68,8 @@ NotAsked == [all |-> {}, some |-> {}, ttl |-> -1]
 
 -----------------------------------------------------------------------------
 \* `ttl` is the longest that the zone's records have or had.
-Starting(z, ttl) == [z EXCEPT !.stage = "starting", !.age = -1, !.earlierTtl = Max({ttl, KeyTtl})]
+Starting(z, ttl) ==
+    [z EXCEPT !.stage = "starting", !.age = -1, !.earlierTtl = Max({ttl, KeysCached(z)})]
 
 SignZone(ttl) ==
     /\ zone.stage = "unsigned"
@@ -70,6 +79,12 @@ SignZone(ttl) ==
 
 \* Cancels UnsignZone.
 SetSigning(ttl) == zone.stage = "ending" /\ Becomes(Starting(zone, ttl)) /\ UNCHANGED made
+
+SetValidity ==
+    /\ "validity" \in Commands
+    /\ zone.stage \in {"starting", "signed"}
+    /\ zone' = [zone EXCEPT !.validity = 3 - @, !.longestValidity = 2]
+    /\ UNCHANGED made
 
 RollKey(ksk) ==
     LET rollsZsk == OneKey \/ ~ksk
@@ -87,7 +102,7 @@ RollKey(ksk) ==
 Hurry(ttl) ==
     /\ "compromised" \in Commands
     /\ zone.zsk.next # 0
-    /\ zone' = [zone EXCEPT !.zsk.ttl = Max({@, ttl, KeyTtl})]
+    /\ zone' = [zone EXCEPT !.zsk.ttl = Max({@, ttl, KeysCached(zone)})]
     /\ UNCHANGED made
 
 RollAlgorithm(oneKey) ==
@@ -180,7 +195,7 @@ Waited(age, rule, ttl) == age >= (IF rule THEN ttl ELSE 0)
 
 \* The next key is switched on when all caches have it, and the old one goes when none needs it.
 Stepped(role, oldKeyIsFree) ==
-    CASE ~role.switched /\ Waited(role.age, KeyFirst, KeyTtl) ->
+    CASE ~role.switched /\ Waited(role.age, KeyFirst, KeysCached(zone)) ->
             [role EXCEPT !.switched = TRUE, !.age = -1]
       [] role.switched /\ oldKeyIsFree -> Role(role.next)
       [] OTHER -> role
@@ -189,10 +204,11 @@ Stepped(role, oldKeyIsFree) ==
 SteppedAlgorithm(z, dsIsFree) ==
     LET phase == z.second.phase
         age   == z.second.age
-    IN  CASE phase = "signing" /\ Waited(age, AlgorithmSignsFirst, LongestTtl) -> InPhase(z, "published")
-          [] phase = "published" /\ Waited(age, KeyFirst, KeyTtl)              -> Exchanged(z)
-          [] phase = "replaced" /\ dsIsFree                                    -> InPhase(z, "withdrawn")
-          [] phase = "withdrawn" /\ Waited(age, AlgorithmSignsLast, KeyTtl)    -> [z EXCEPT !.second = NoSecond]
+    IN  CASE phase = "signing" /\ Waited(age, AlgorithmSignsFirst, RecordsCached(z)) -> InPhase(z, "published")
+          [] phase = "published" /\ Waited(age, KeyFirst, KeysCached(z))             -> Exchanged(z)
+          [] phase = "replaced" /\ dsIsFree                                          -> InPhase(z, "withdrawn")
+          [] phase = "withdrawn" /\ Waited(age, AlgorithmSignsLast, KeysCached(z))   ->
+                [z EXCEPT !.second = NoSecond]
           [] OTHER -> z
 
 \* `ttl` is the longest that the zone's records have or had.
@@ -203,9 +219,9 @@ AdvanceSigning(everywhere, answered, ttl) ==
         z == [Noted(everywhere, view, ttl) EXCEPT !.confirmed = byHand]
         dsTtl == IF UnknownTtlIsLong /\ z.dsTtl = 0 /\ z.stated = 0 THEN UnknownTtl
                  ELSE Max({z.dsTtl, z.stated})
-        recordTtl == IF z.zsk.ttl \in 1..LongestTtl THEN z.zsk.ttl ELSE LongestTtl
+        recordTtl == IF z.zsk.ttl \in 1..RecordsCached(z) THEN z.zsk.ttl ELSE RecordsCached(z)
         DsIsFree(age) == /\ everywhere /\ view # NotAsked
-                         /\ Waited(age, OldDsEnds, Max({dsTtl, KeyTtl}))
+                         /\ Waited(age, OldDsEnds, Max({dsTtl, KeysCached(z)}))
     IN  /\ zone.stage # "unsigned"
         /\ UNCHANGED made
         /\ Becomes(
@@ -239,6 +255,7 @@ Views == {NotAsked, [all |-> {}, some |-> {}, ttl |-> 0]} \cup
 ChangeKeys ==
     \/ \E ttl \in RecordTtls : SignZone(ttl)
     \/ \E ttl \in RecordTtls : SetSigning(ttl)
+    \/ SetValidity
     \/ \E ksk \in BOOLEAN : RollKey(ksk)
     \/ \E ttl \in RecordTtls : Hurry(ttl)
     \/ \E oneKey \in BOOLEAN : RollAlgorithm(oneKey)

@@ -63,16 +63,8 @@ class SigningEqualityTest {
   /// Keys have a TTL of one tick, and signed records of four at most.
   private static final int TICK = 8;
 
-  private static final int OLDEST = 4;
   private static final int RECORD_TTL = 2 * TICK;
-  private static final SigningPolicy POLICY =
-      new SigningPolicy(
-          Duration.ofSeconds(8 * TICK),
-          Duration.ZERO,
-          Duration.ZERO,
-          Duration.ZERO,
-          false,
-          List.of());
+  private static final SigningPolicy POLICY = policy(1);
 
   private Tool tool;
   private String configuration;
@@ -102,7 +94,8 @@ class SigningEqualityTest {
     "SigningSteps_cancel,false,3,100",
     "SigningSteps_cancel_one_key,true,2,100",
     "SigningSteps_confirm,true,1,50",
-    "SigningSteps_algorithm,true,3,100"
+    "SigningSteps_algorithm,true,3,100",
+    "SigningSteps_validity,true,2,100"
   })
   void theyAlsoAgreeOnStepsByHand(String model, boolean oneKey, int keys, int leastStates)
       throws IOException {
@@ -152,6 +145,13 @@ class SigningEqualityTest {
     return configuration.contains('"' + command + '"');
   }
 
+  /// @param validity 1 or 2, as in the specification
+  private static SigningPolicy policy(int validity) {
+    Duration never = Duration.ZERO;
+    return new SigningPolicy(
+        Duration.ofSeconds(8L * TICK * validity), Duration.ZERO, never, never, false, List.of());
+  }
+
   private Node start() {
     Soa soa = new Soa(RECORD_TTL, APEX, APEX, 1, 1, 1, 1);
     RecordSet servers = RecordSet.of(RecordType.NS, RECORD_TTL, Rdata.of(APEX.toWire()));
@@ -183,6 +183,13 @@ class SigningEqualityTest {
       }
       case "SetSigning" ->
           new KeyChange.SetSigning(APEX, node.signing().orElseThrow().policy(), Optional.empty());
+      case "SetValidity" ->
+          new KeyChange.SetSigning(
+              APEX,
+              policy(3 - number(variable(node.spec(), "zone"), "validity")),
+              Optional.empty(),
+              List.of(),
+              Optional.of(node.now()));
       case "RollKey" ->
           new KeyChange.RollKey(
               APEX, truth(action, "ksk") ? next : key(Dnskey.ZSK, node.made() + 1));
@@ -255,6 +262,8 @@ class SigningEqualityTest {
                 stage.equals("starting") ? number(zone, "earlierTtl") : 0,
                 number(zone, "dsTtl"),
                 number(zone, "stated"),
+                number(zone, "validity"),
+                number(zone, "longestValidity"),
                 TlcValues.truth(TlcValues.field(zone, "confirmed")),
                 "%s %d %d %d"
                     .formatted(
@@ -267,7 +276,7 @@ class SigningEqualityTest {
             .toString();
   }
 
-  private static String text(Node node) {
+  private String text(Node node) {
     return node.signing()
         .map(signing -> {
           Stage stage = signing.stage();
@@ -277,6 +286,8 @@ class SigningEqualityTest {
                   stage.kind() == Stage.Kind.STARTING ? stage.earlierTtl().toSeconds() / TICK : 0,
                   signing.parent().map(ParentView::ttlSeconds).orElse(0) / TICK,
                   signing.policy().dsTtl().orElse(Duration.ZERO).toSeconds() / TICK,
+                  signing.policy().keyTtlSeconds() / TICK,
+                  signing.policy().keysCachedSeconds() / TICK,
                   signing.parent().filter(ParentView::confirmed).isPresent(),
                   signing
                       .algorithmRollover()
@@ -295,7 +306,7 @@ class SigningEqualityTest {
         .orElse("unsigned");
   }
 
-  private static String text(KeyRole role, Node node) {
+  private String text(KeyRole role, Node node) {
     Optional<KeyRole.Rollover> rollover = role.rollover();
     return "%d %d %b %d %d"
         .formatted(
@@ -306,9 +317,10 @@ class SigningEqualityTest {
             rollover.flatMap(KeyRole.Rollover::recordTtl).orElse(Duration.ZERO).toSeconds() / TICK);
   }
 
-  private static long age(Optional<Instant> seenAt, Node node) {
+  private long age(Optional<Instant> seenAt, Node node) {
+    long oldest = has("validity") ? 8 : 4;
     return seenAt
-        .map(at -> Math.min(OLDEST, Duration.between(at, node.now()).toSeconds() / TICK))
+        .map(at -> Math.min(oldest, Duration.between(at, node.now()).toSeconds() / TICK))
         .orElse(-1L);
   }
 

@@ -62,17 +62,23 @@ public sealed interface KeyChange {
   /// Changes how a zone is signed, and cancels an [UnsignZone] that has not ended.
   ///
   /// @param otherKeys of another signer; none once it no longer answers; absent to keep them
+  /// @param time the time of day, for the first signatures with another validity. Without it, the
+  ///   validity must stay
   @Stored(2)
   record SetSigning(
-      DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys, List<Long> overrides)
+      DomainName zone,
+      SigningPolicy policy,
+      Optional<List<Dnskey>> otherKeys,
+      List<Long> overrides,
+      Optional<Instant> time)
       implements KeyChange, OfZone {
     public SetSigning(DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys) {
-      this(zone, policy, otherKeys, List.of());
+      this(zone, policy, otherKeys, List.of(), Optional.empty());
     }
 
     @Override
     public int format() {
-      return formatFor(policy.needsFormatSix() || !overrides.isEmpty());
+      return formatFor(policy.needsFormatSix() || !overrides.isEmpty() || time.isPresent());
     }
   }
 

@@ -118,7 +118,7 @@ final class SigningStart {
 
   /// How long a resolver may keep any answer that the zone has given.
   static Duration longestCached(Zone zone, SigningPolicy policy) {
-    long seconds = Math.max(policy.keyTtlSeconds(), zone.soa().ttlSeconds());
+    long seconds = Math.max(policy.keysCachedSeconds(), zone.soa().ttlSeconds());
     for (Endpoint endpoint : zone.endpoints().values()) {
       seconds = Math.max(seconds, cachedSeconds(endpoint));
     }

@@ -6,6 +6,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
@@ -65,22 +66,24 @@ final class SigningTransitions {
   }
 
   private Transition setSigning(Signing signing, KeyChange.SetSigning set) {
-    if (!set.policy().validity().equals(signing.policy().validity())) {
+    SigningPolicy policy = set.policy().after(signing.policy());
+    boolean keepsValidity = policy.validity().equals(signing.policy().validity());
+    if (!keepsValidity && set.time().isEmpty()) {
       return refused(
           new Refusal.OtherValidity(
-              zone.name(),
-              signing.policy().validity().toSeconds(),
-              set.policy().validity().toSeconds()));
+              zone.name(), signing.policy().validity().toSeconds(), policy.validity().toSeconds()));
     }
     Stage stage = signing.stage();
     if (set.otherKeys().filter(keys -> !keys.isEmpty()).isPresent()) {
-      stage = SigningStart.stage(zone, set.policy(), true, set.otherKeys().get());
+      stage = SigningStart.stage(zone, policy, true, set.otherKeys().get());
     } else if (stage.kind() == Stage.Kind.ENDING
         || (stage.kind() == Stage.Kind.SHARED && set.otherKeys().isPresent())) {
       boolean staysShared = set.otherKeys().isEmpty() && !stage.otherKeys().isEmpty();
-      stage = SigningStart.stage(zone, set.policy(), staysShared, stage.otherKeys());
+      stage = SigningStart.stage(zone, policy, staysShared, stage.otherKeys());
     }
-    Signing changed = signing.with(set.policy()).with(stage);
+    Signing changed =
+        (keepsValidity ? signing.with(policy) : signing.withValidityOf(policy, set.time().get()))
+            .with(stage);
     Optional<Refusal> refusal =
         OverrideUse.problem(state, set.overrides())
             .or(() -> SigningStart.unusable(zone.name(), changed))

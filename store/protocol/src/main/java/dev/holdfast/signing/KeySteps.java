@@ -261,7 +261,7 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
 
   /// KeyFirst, OldSignaturesEnd: when the next step of the zone-signing key may be taken.
   public Optional<Instant> zskStep() {
-    long longest = signing.policy().longestTtlSeconds();
+    long longest = signing.policy().recordsCachedSeconds();
     Optional<Duration> noted = signing.zsk().rollover().flatMap(KeyRole.Rollover::recordTtl);
     return step(signing.zsk(), Math.min(longest, noted.map(Duration::toSeconds).orElse(longest)));
   }
@@ -275,8 +275,8 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
             after(
                 it.seenAt(),
                 switch (it.phase()) {
-                  case SIGNING -> signing.policy().longestTtlSeconds();
-                  case PUBLISHED, WITHDRAWN -> signing.policy().keyTtlSeconds();
+                  case SIGNING -> signing.policy().recordsCachedSeconds();
+                  case PUBLISHED, WITHDRAWN -> signing.policy().keysCachedSeconds();
                   case REPLACED -> parentTtl();
                 }));
   }
@@ -289,7 +289,8 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
   private Optional<Instant> step(KeyRole role, long oldKeySeconds) {
     return role.rollover()
         .flatMap(it ->
-            after(it.seenAt(), it.switched() ? oldKeySeconds : signing.policy().keyTtlSeconds()));
+            after(
+                it.seenAt(), it.switched() ? oldKeySeconds : signing.policy().keysCachedSeconds()));
   }
 
   /// Whether the TTL of the DS has been neither seen nor stated.
@@ -307,7 +308,7 @@ public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) 
         assumesDsTtl() ? unknownDsTtl : signing.policy().dsTtl().orElse(Duration.ZERO);
     return Math.clamp(
         Math.max(seenDsTtl(), stated.toSeconds()),
-        signing.policy().keyTtlSeconds(),
+        signing.policy().keysCachedSeconds(),
         SigningPolicy.LONGEST_CACHED.toSeconds());
   }
 

@@ -155,6 +155,7 @@ public record Signing(
     return stage.kind() == other.stage.kind()
         && stage.otherKeys().equals(other.stage.otherKeys())
         && stage.commonCds() == other.stage.commonCds()
+        && policy.validity().equals(other.policy.validity())
         && policy.nsec3() == other.policy.nsec3()
         && policy.nxdomain() == other.policy.nxdomain()
         && secondKeys().equals(other.secondKeys())
@@ -232,6 +233,13 @@ public record Signing(
   public Signing withProblem(String text) {
     return new Signing(
         policy, stage, zsk, ksk, period, version, countedAt, parent, text, algorithmRollover);
+  }
+
+  /// This with the first signatures of a policy that has another validity.
+  public Signing withValidityOf(SigningPolicy changed, Instant time) {
+    long first = SignatureTimes.at(changed.validity(), time).period();
+    return new Signing(
+        changed, stage, zsk, ksk, first, version, countedAt, parent, problem, algorithmRollover);
   }
 
   /// This with the signatures that are due at `time`.

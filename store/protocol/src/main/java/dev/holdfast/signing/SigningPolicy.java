@@ -6,8 +6,7 @@ import java.util.Optional;
 
 /// How a zone is signed.
 ///
-/// @param validity of a new signature. It is fixed while the zone is signed, because all TTLs and
-///   waits follow from it
+/// @param validity of a new signature. The TTLs of the answers follow from it
 /// @param propagation added to every wait, for servers that the nodes cannot ask
 /// @param zskLifetime after which the zone-signing key is rolled; zero for never
 /// @param kskLifetime the same for the key that the parent knows
@@ -17,6 +16,7 @@ import java.util.Optional;
 /// @param ignoresTargets whether the CDS may appear although outside targets, which get no
 ///   signatures, hold names of the zone
 /// @param nxdomain whether all clients get NXDOMAIN for a name that does not exist
+/// @param longerValidity the longest earlier validity of the zone, if it was longer than `validity`
 public record SigningPolicy(
     Duration validity,
     Duration propagation,
@@ -26,7 +26,8 @@ public record SigningPolicy(
     List<String> parentServers,
     Optional<Duration> dsTtl,
     boolean ignoresTargets,
-    boolean nxdomain) {
+    boolean nxdomain,
+    Optional<Duration> longerValidity) {
 
   public static final Duration SHORTEST_VALIDITY = Duration.ofMinutes(1);
   public static final Duration LONGEST_VALIDITY = Duration.ofDays(180);
@@ -80,7 +81,8 @@ public record SigningPolicy(
         parentServers,
         Optional.empty(),
         false,
-        false);
+        false,
+        Optional.empty());
   }
 
   /// Whether it has a setting that format 5 lacks.
@@ -99,7 +101,27 @@ public record SigningPolicy(
         parentServers,
         ttl.or(() -> dsTtl),
         ignoresTargets,
-        nxdomain);
+        nxdomain,
+        longerValidity);
+  }
+
+  /// This policy as the successor of `before`.
+  public SigningPolicy after(SigningPolicy before) {
+    return new SigningPolicy(
+        validity,
+        propagation,
+        zskLifetime,
+        kskLifetime,
+        nsec3,
+        parentServers,
+        dsTtl,
+        ignoresTargets,
+        nxdomain,
+        Optional.of(before.longestValidity()).filter(longest -> longest.compareTo(validity) > 0));
+  }
+
+  private Duration longestValidity() {
+    return longerValidity.orElse(validity);
   }
 
   private static void check(String what, Duration value, Duration least, Duration most) {
@@ -111,12 +133,31 @@ public record SigningPolicy(
 
   /// The TTL of DNSKEY, CDS and CDNSKEY records.
   public int keyTtlSeconds() {
+    return keyTtlSeconds(validity);
+  }
+
+  private static int keyTtlSeconds(Duration validity) {
     return (int) Math.min(Duration.ofHours(1).toSeconds(), validity.toSeconds() / 8);
   }
 
   /// Signed records are answered with this TTL at most. So no cache holds a signature that has
   /// expired, and an old key is needed for a known time, whatever TTLs the zone has or had.
   public int longestTtlSeconds() {
+    return longestTtlSeconds(validity);
+  }
+
+  private static int longestTtlSeconds(Duration validity) {
     return (int) Math.min(LONGEST_CACHED.toSeconds(), validity.toSeconds() / 2);
+  }
+
+  /// PastValidityCounts: how long a cache may have the keys. A server that is behind may still
+  /// answer with the TTL of a validity that was shortened.
+  public int keysCachedSeconds() {
+    return keyTtlSeconds(longestValidity());
+  }
+
+  /// PastValidityCounts: the same for signed records.
+  public int recordsCachedSeconds() {
+    return longestTtlSeconds(longestValidity());
   }
 }

@@ -178,15 +178,44 @@ class SigningTest {
   }
 
   @Test
-  void theValidityAndWithItTheLongestTtlStay() {
+  void anotherValidityRenewsAllSignaturesAndRaisesTheSerial() {
+    signAndWait();
+    Serial before = store.serial(CHILD);
+
+    assertThat(change(validity(Duration.ofDays(1)))).isEmpty();
+
+    assertThat(signing().times().firstExpiration())
+        .isBetween(store.now().plus(Duration.ofHours(12)), store.now().plus(Duration.ofDays(1)));
+    assertThat(signing().times().lastInception()).isBefore(store.now());
+    assertThat(signing().policy().longestTtlSeconds()).isEqualTo(43_200);
+    assertThat(store.serial(CHILD)).isEqualTo(before.next());
+  }
+
+  @Test
+  void waitsFollowTheLongestValidityAlsoAfterOtherChangesOfTheSettings() {
+    signAndWait();
+
+    change(validity(Duration.ofDays(2)));
+    change(validity(Duration.ofDays(1)));
+    change(new KeyChange.SetSigning(APEX, validity(Duration.ofDays(1)).policy(), Optional.empty()));
+
+    assertThat(signing().policy().recordsCachedSeconds()).isEqualTo(Duration.ofDays(7).toSeconds());
+  }
+
+  @Test
+  void theValidityStaysWithoutATimeForTheNewSignatures() {
     sign();
-    SigningPolicy shorter =
-        new SigningPolicy(
-            Duration.ofDays(1), Duration.ZERO, Duration.ZERO, Duration.ZERO, false, List.of());
+    SigningPolicy shorter = validity(Duration.ofDays(1)).policy();
 
     assertThat(change(new KeyChange.SetSigning(APEX, shorter, Optional.empty())))
         .containsExactly("keys-in-use " + CHILD);
-    assertThat(shorter.longestTtlSeconds()).isEqualTo(43_200);
+  }
+
+  private KeyChange.SetSigning validity(Duration validity) {
+    SigningPolicy policy =
+        new SigningPolicy(validity, Duration.ZERO, Duration.ZERO, Duration.ZERO, false, List.of());
+    return new KeyChange.SetSigning(
+        APEX, policy, Optional.empty(), List.of(), Optional.of(store.now()));
   }
 
   @Test
@@ -319,6 +348,7 @@ class SigningTest {
             List.of(
                 new KeyChange.SetSigning(
                     APEX, SigningPolicy.DEFAULT.stating(ttl), Optional.empty()),
+                validity(Duration.ofDays(1)),
                 new KeyChange.RollKey(APEX, ZSK, true),
                 new KeyChange.UnsignZone(APEX, true, Optional.empty(), List.of(1L)),
                 new KeyChange.UnsignZone(APEX, false, ttl, List.of()),

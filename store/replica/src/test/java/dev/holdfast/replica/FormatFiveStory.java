@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// The part of [FormatStory] for format 5 and later: every change of keys.
 final class FormatFiveStory {
 
-  private static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
+  static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
   private static final DomainName INNER = FormatStory.name("inner");
 
   private final Function<Command, Reply> submit;
@@ -88,7 +88,7 @@ final class FormatFiveStory {
     return submit.apply(new Command.ChangeKeys(change));
   }
 
-  private static SigningKey key(int flags, int number) {
+  static SigningKey key(int flags, int number) {
     return new SigningKey(Dnskey.of(flags, 15, new byte[] {(byte) number}), encrypted("first"));
   }
 

@@ -12,6 +12,7 @@ import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Backend;
 import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.KeyChange;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Reply;
 import dev.holdfast.record.DomainName;
@@ -19,13 +20,18 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The part of [FormatStory] for format 6 and later: a planner's plan, a change by hand after it,
 /// and the planner's reports.
@@ -49,6 +55,7 @@ final class FormatSixStory {
     overrideForEnactors();
     drains();
     budgetAndPools();
+    keysByHand();
     submit.apply(
         new Command.Freeze(
             new Command.Held.WholeZone(DomainName.of("followed.example.")),
@@ -118,6 +125,27 @@ final class FormatSixStory {
     submit.apply(
         new Command.EnactPlan(
             pooled(www, 93), new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  /// Leaves a zone with a shortened validity and a confirmed DS. The roll-over and its cancellation
+  /// are refused, because the zone is in its first wait.
+  private void keysByHand() {
+    DomainName zone = DomainName.of("budget.example.");
+    SigningKey ksk = FormatFiveStory.key(Dnskey.KSK, 1);
+    Instant time = FormatFiveStory.TIME;
+    Duration minute = Duration.ofMinutes(1);
+    SigningPolicy policy =
+        new SigningPolicy(minute, Duration.ZERO, Duration.ZERO, Duration.ZERO, false, List.of());
+    Stream.of(
+            new KeyChange.SignZone(
+                zone, SigningPolicy.DEFAULT, ksk, ksk, false, List.of(), time, List.of()),
+            new KeyChange.SetSigning(zone, policy, Optional.empty(), List.of(), Optional.of(time)),
+            new KeyChange.ConfirmDs(zone, OptionalInt.of(ksk.dnskey().tag()), Optional.of(minute)),
+            new KeyChange.RollAlgorithm(
+                zone, FormatFiveStory.key(Dnskey.KSK, 3), FormatFiveStory.key(Dnskey.ZSK, 4)),
+            new KeyChange.CancelRollover(zone, true),
+            new KeyChange.ExportKeys(zone))
+        .forEach(change -> submit.apply(new Command.ChangeKeys(change)));
   }
 
   private long pooled(DomainName owner, int primary) {

@@ -21,8 +21,7 @@ final class SigningOptions {
       paramLabel = "TIME",
       converter = Durations.class,
       description =
-          "How long signatures are valid, from 1m to 180d. It cannot be changed while the"
-              + " zone is signed. TTLs are limited to half of this time. Default: 14d.")
+          "How long signatures are valid, from 1m to 180d. TTLs are limited to half of this time. Default: 14d.")
   private Optional<Duration> validity = Optional.empty();
 
   @Option(

@@ -91,7 +91,8 @@ final class SigningServer implements AutoCloseable {
             List.of(),
             Optional.empty(),
             false,
-            true));
+            true,
+            Optional.empty()));
   }
 
   static Zone signed(Zone zone, Signing signing) {

@@ -154,13 +154,16 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
     if (asked.shared().orElse(false) && others.isEmpty() && signing.stage().otherKeys().isEmpty()) {
       throw Field.of("other_keys").invalid("are missing; the zone has no key of another signer");
     }
+    SigningPolicy policy = SigningRequests.policy(request.getSettings(), signing.policy());
+    boolean keepsValidity = policy.validity().equals(signing.policy().validity());
     return new KeyChange.SetSigning(
         zone,
-        SigningRequests.policy(request.getSettings(), signing.policy()),
+        policy,
         asked
             .shared()
             .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others),
-        overrides(request.getOverrideIdsList()));
+        overrides(request.getOverrideIdsList()),
+        keepsValidity ? Optional.empty() : Optional.of(changes.timeOfDay()));
   }
 
   @Override

@@ -302,9 +302,9 @@ public final class RefusalText {
           text("%s is signed, and its parent may have a DS", it.zone()).then(UNSIGN);
       case Refusal.OtherValidity it ->
           text(
-                  "%s is signed with a validity of %d s, on which its TTLs and waits depend",
-                  it.zone(), it.seconds())
-              .then(UNSIGN);
+                  "%s is signed with a validity of %d s, and the request assumes %d s",
+                  it.zone(), it.seconds(), it.givenSeconds())
+              .then("Look at the settings with 'holdfast zone signing', and repeat the command");
       case Refusal.KeyStepUnderWay it ->
           text("no key of %s can be rolled: %s", it.zone(), it.text().figure())
               .then("'holdfast zone signing' shows the next step");

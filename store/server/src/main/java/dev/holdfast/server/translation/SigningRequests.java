@@ -126,7 +126,8 @@ public record SigningRequests(
             : before.parentServers(),
         dsTtl(field.child("ds_ttl"), given.hasDsTtl(), given.getDsTtl()).or(before::dsTtl),
         given.hasIgnoreTargets() ? given.getIgnoreTargets() : before.ignoresTargets(),
-        given.hasNxdomain() ? given.getNxdomain() : before.nxdomain());
+        given.hasNxdomain() ? given.getNxdomain() : before.nxdomain(),
+        Optional.empty());
   }
 
   /// The TTL of the DS that a request states.

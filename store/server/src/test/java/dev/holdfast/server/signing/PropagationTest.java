@@ -80,7 +80,16 @@ class PropagationTest {
     Duration day = Duration.ofDays(1);
     SigningPolicy policy =
         new SigningPolicy(
-            day, day, day, day, false, List.of(), Optional.empty(), ignoresTargets, false);
+            day,
+            day,
+            day,
+            day,
+            false,
+            List.of(),
+            Optional.empty(),
+            ignoresTargets,
+            false,
+            Optional.empty());
     KeyRole key =
         KeyRole.of(
             new SigningKey(Dnskey.of(Dnskey.KSK, 15, new byte[1]), new Encrypted("s", "")),
