@@ -38,7 +38,9 @@ public final class Signatures {
     Endpoint apex = zone.endpoint(zone.name()).orElseThrow();
     Live signed = apex.live();
     Optional<RecordSet> signatures = signed.contents().find(RecordType.RRSIG);
-    return apex.previousOther()
+    // A restore raises the serial too, and gives all endpoints the generation of the zone's floor.
+    return signed.generation() <= zone.floor()
+        || apex.previousOther()
             .filter(earlier -> earlier.contents().find(RecordType.RRSIG).equals(signatures))
             .isPresent()
         || zone.endpoints().values().stream().anyMatch(other -> isLater(other.live(), signed));

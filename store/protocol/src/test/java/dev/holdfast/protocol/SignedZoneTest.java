@@ -95,6 +95,16 @@ class SignedZoneTest {
   }
 
   @Test
+  void restoredZoneChangesFreelyBecauseItsSerialHasVoidedTheSignatures() {
+    Command put = store.put("www.example.", a(2));
+    assertThat(store.refusals(put)).containsExactly("signed-zone www.example.");
+
+    store.restore(Restoration.of(store.state(), Restoration.USUAL_LEAP, "ada", "a backup"));
+
+    assertThat(store.refusals(put)).isEmpty();
+  }
+
+  @Test
   void importThatLeavesTheApexAsItIsKeepsTheZoneProtected() {
     assertThat(load(7, signed(1), "www.example.", signed(2, a(1, 2)))).isEmpty();
     assertThat(store.refusals(store.put("www.example.", a(1, 2)))).isEmpty();
