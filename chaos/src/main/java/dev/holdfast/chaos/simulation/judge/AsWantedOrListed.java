@@ -17,6 +17,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +57,10 @@ public final class AsWantedOrListed implements CommandListener {
     /// The wishes since it was last at rest.
     private final Set<RecordSets> wishes = new HashSet<>();
 
-    private final Map<RecordType, HandEdit> edits = new HashMap<>();
+    /// Those since it was last at rest. A planner's plan repeats the edit that it has seen, and
+    /// wins against a person's plan with a lower generation that goes live meanwhile.
+    private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
+
     private boolean isLastWriteByHand;
   }
 
@@ -165,7 +169,9 @@ public final class AsWantedOrListed implements CommandListener {
         Optional<RecordSet> left = is.contents().find(type);
         // A roll-back is meant for the whole name.
         if (command instanceof Command.RollBack || !left.equals(was.contents().find(type))) {
-          name.edits.put(type, new HandEdit(left, Set.copyOf(name.wishes)));
+          name.edits
+              .computeIfAbsent(type, _ -> new ArrayList<>())
+              .add(new HandEdit(left, Set.copyOf(name.wishes)));
         }
       }
     } else if (name.hasRested && !was.contents().equals(is.contents())) {
@@ -248,9 +254,9 @@ public final class AsWantedOrListed implements CommandListener {
     return TYPES.stream()
         .filter(type -> !contents.find(type).equals(wish.find(type)))
         .allMatch(type ->
-            name.edits.get(type) instanceof HandEdit edit
-                && edit.left().equals(contents.find(type))
-                && edit.wishes().contains(wish));
+            name.edits.getOrDefault(type, List.of()).stream()
+                .anyMatch(edit ->
+                    edit.left().equals(contents.find(type)) && edit.wishes().contains(wish)));
   }
 
   /// Whether something can keep enactors from making a plan live here.
