@@ -247,7 +247,7 @@ public record State(
         audit, planners, drains);
   }
 
-  State with(AuditLog changed) {
+  public State with(AuditLog changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
         changed, planners, drains);

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.bench.apply;
 
 import dev.holdfast.chaos.measure.Table;
 import dev.holdfast.dns.lookup.Lookup;
+import dev.holdfast.protocol.AuditLog;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
@@ -87,9 +88,10 @@ public final class Deletions {
             List.of()));
   }
 
+  /// Without the audit log, which grows with every command until it has [AuditLog#KEPT] entries.
   private static long size(State state) throws IOException {
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    StateWriter.write(state, snapshot);
+    StateWriter.write(state.with(AuditLog.EMPTY), snapshot);
     return snapshot.size();
   }
 
