@@ -96,7 +96,8 @@ final class SeededBugs {
                           zone = new dev.holdfast.zone.Zone(
                               zone.name(), zone.soa(), zone.serial(), zone.floor(), zone.floorsBelow(),
                               zone.settings(),
-                              zone.endpoints().minus(held.getKey()), zone.answering() - 1);
+                              zone.endpoints().minus(held.getKey()), zone.answering() - 1,
+                              zone.spent(), zone.sweep());
                           state = state.with(state.zones().with(zone));
                         }
                       }
@@ -139,11 +140,7 @@ final class SeededBugs {
                 edit(
                     PROTOCOL + "protocol/CountedRemovals.java",
                     "within(limit.window(), state.clock())",
-                    "within(limit.window(), java.time.Instant.now())"),
-                edit(
-                    PROTOCOL + "protocol/CountedRemovals.java",
-                    "get().window(), state.clock())",
-                    "get().window(), java.time.Instant.now())"))),
+                    "within(limit.window(), java.time.Instant.now())"))),
         new SeededBug(
             "an fsync is skipped",
             "a power cut under load",

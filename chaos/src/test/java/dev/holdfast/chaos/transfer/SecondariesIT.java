@@ -163,7 +163,7 @@ class SecondariesIT {
   }
 
   /// NSD replaces its processes at each change, and an old one can still answer after a new one. So
-  /// its log counts, and not its answers.
+  /// its log counts, and not its answers. It also logs a transfer of the serial that it has.
   private static List<String> stepsBack(SecondaryServer server, SerialObserver observer)
       throws IOException {
     if (server.kind() != SecondaryServer.Kind.NSD) {
@@ -172,7 +172,7 @@ class SecondariesIT {
     List<MatchResult> updates = NSD_UPDATE.matcher(server.printed()).results().toList();
     assertThat(updates).isNotEmpty();
     return updates.stream()
-        .filter(update -> !serial(update, 2).isAfter(serial(update, 1)))
+        .filter(update -> serial(update, 1).isAfter(serial(update, 2)))
         .map(MatchResult::group)
         .toList();
   }

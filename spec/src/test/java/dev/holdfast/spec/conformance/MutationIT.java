@@ -84,7 +84,7 @@ class MutationIT {
               in the state
                 last generation 2; the zone exists, floor 0
                 plan 1: sealed, e1 to hold addresses of 1
-                e1: live generation 2 (addresses of 2); before that nothing
+                e1: live generation 2 (addresses of 2), changed by 2; before that nothing
               The spec says:
                 no step
                 refused: stale-generation at e1
@@ -93,7 +93,7 @@ class MutationIT {
                 in the state
                 last generation 2; the zone exists, floor 0
                 plan 1: sealed, e1 to hold addresses of 1
-                e1: live generation 1 (addresses of 1); before that [generation 2 (addresses of 2)]
+                e1: live generation 1 (addresses of 1), changed by 1; before that [generation 2 (addresses of 2)]
               The way to that state:
                  1 OpenPlan
                  2 StageRecordSets(1, (e1 :> 1))
