@@ -137,7 +137,7 @@ final class ClusterRun {
       region.ifPresent(stage::add);
       Optional<OutsideRun> outside = startOutside(cluster, stopwatch);
       outside.ifPresent(stage::add);
-      Optional<SignedRun> signed = startSigning(cluster);
+      Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
       List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
       findEnded(cluster);
@@ -196,12 +196,12 @@ final class ClusterRun {
     return Optional.of(RegionRun.start(cluster, callers, folder));
   }
 
-  private Optional<SignedRun> startSigning(Cluster cluster) throws IOException {
+  private Optional<SignedRun> startSigning(Cluster cluster, long seed) throws IOException {
     if (!isSigned) {
       return Optional.empty();
     }
     output.accept("signing the zone");
-    return Optional.of(new SignedRun(cluster, Zone.NAME, Zone.PLANNED));
+    return Optional.of(new SignedRun(cluster, Zone.NAME, Zone.PLANNED, seed));
   }
 
   private Optional<OutsideRun> startOutside(Cluster cluster, Stopwatch stopwatch)

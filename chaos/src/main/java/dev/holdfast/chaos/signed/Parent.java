@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.xbill.DNS.DSRecord;
 
-/// The server of the parent zone. It publishes each CDS that is new to it, and never an earlier one
-/// (RFC 7344, section 6.2).
+/// The server of the parent zone. It publishes what a CDS asks for, unless that CDS may be older
+/// than the one that it followed last (RFC 7344, section 6.2).
 final class Parent implements AutoCloseable {
 
   static final int DS_TTL_SECONDS = 10;
@@ -34,6 +34,9 @@ final class Parent implements AutoCloseable {
   private final Set<Integer> published = new HashSet<>();
   private volatile Zones zones;
   private Optional<Integer> tag = Optional.empty();
+
+  /// The last CDS that was followed is from this serial of the zone, or from an earlier one.
+  private long followed;
 
   Parent(DomainName child, InetAddress address) {
     DomainName apex = child.parent().orElseThrow();
@@ -52,14 +55,29 @@ final class Parent implements AutoCloseable {
     return server.addresses().getFirst();
   }
 
-  synchronized void follow(DSRecord cds) {
-    if (published.add(cds.getFootprint())) {
+  /// @param before the serial that the node answered with before the CDS
+  /// @param after the serial that it answered with afterwards
+  synchronized void follow(DSRecord cds, long before, long after) {
+    Optional<Integer> asked = Optional.of(cds.getFootprint()).filter(_ -> cds.getAlgorithm() != 0);
+    if (before < followed || asked.equals(tag)) {
+      return;
+    }
+    followed = after;
+    tag = asked;
+    if (asked.isEmpty()) {
+      zones = Zones.NONE.with(empty);
+    } else {
+      published.add(asked.get());
       RecordSet ds =
           RecordSet.of(RecordType.DS, DS_TTL_SECONDS, Rdata.of(cds.rdataToWireCanonical()));
       Live live = new Live(1, RecordSets.of(ds), new Change("parent", "", Instant.EPOCH, 1));
       zones = Zones.NONE.with(empty.enact(child, live));
-      tag = Optional.of(cds.getFootprint());
     }
+  }
+
+  /// The key whose DS is published, if there is one.
+  synchronized Optional<Integer> tag() {
+    return tag;
   }
 
   /// Lets resolvers cache the DS, as they can at any moment.

@@ -5,6 +5,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.RefusedException;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.v1.ConfirmDsRequest;
@@ -34,11 +35,12 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
-/// Has a zone signed, with the shortest times and keys that are rolled without pause, and reads it
+/// Has a zone signed with the shortest times, lets a [KeyOperator] work on its keys, and reads it
 /// at every node.
 public final class SignedRun implements AutoCloseable {
 
@@ -57,12 +59,14 @@ public final class SignedRun implements AutoCloseable {
   private final ResolverCaches caches = new ResolverCaches();
   private final Validator validator = new Validator(caches);
   private final Parent parent;
+  private final HoldfastClient client;
+  private final KeyOperator operator;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final List<Future<?>> readers = new CopyOnWriteArrayList<>();
+  private final List<Future<?>> tasks = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
 
   /// @param names with addresses, which the run changes
-  public SignedRun(Cluster cluster, String zone, List<String> names) throws IOException {
+  public SignedRun(Cluster cluster, String zone, List<String> names, long seed) throws IOException {
     this.cluster = cluster;
     this.zone = zone;
     this.names = names;
@@ -76,14 +80,26 @@ public final class SignedRun implements AutoCloseable {
             .setParentServers(
                 ParentServers.newBuilder().addAddresses(HostPort.of(parent.address()).toString()));
     cluster.nodes().forEach(this::welcome);
-    try (HoldfastClient client = cluster.client("signer")) {
-      client
-          .signing()
-          .sign(SignZoneRequest.newBuilder().setZone(zone).setSettings(settings).build());
-    }
+    this.client = cluster.client("signer");
+    client.signing().sign(SignZoneRequest.newBuilder().setZone(zone).setSettings(settings).build());
+    this.operator = new KeyOperator(client.signing(), zone, settings.build(), parent, seed);
+    tasks.add(threads.submit(this::operate));
   }
 
-  private static Duration seconds(int count) {
+  /// Begins once the parent has a DS, so that every run validates answers.
+  private Void operate() throws InterruptedException {
+    long next = System.nanoTime();
+    while (!closed) {
+      if (validator.validated() > 0 && System.nanoTime() >= next) {
+        operator.runCommand();
+        next = System.nanoTime() + operator.nextPause().toNanos();
+      }
+      Thread.sleep(PAUSE);
+    }
+    return null;
+  }
+
+  static Duration seconds(int count) {
     return Duration.newBuilder().setSeconds(count).build();
   }
 
@@ -97,7 +113,7 @@ public final class SignedRun implements AutoCloseable {
 
   /// Begins to read at `node`.
   public void welcome(NodeProcess node) {
-    readers.add(threads.submit(() -> read(node)));
+    tasks.add(threads.submit(() -> read(node)));
   }
 
   private Void read(NodeProcess node) throws InterruptedException {
@@ -106,7 +122,7 @@ public final class SignedRun implements AutoCloseable {
     server.setTimeout(TIMEOUT);
     for (int turn = 0; !closed; turn++) {
       ask(node, server, zone, Type.DNSKEY);
-      ask(node, server, zone, Type.CDS);
+      letParentFollow(node, server);
       ask(node, server, names.get(turn % names.size()), Type.A);
       ask(node, server, "missing-%d.%s".formatted(turn, zone), Type.A);
       Thread.sleep(PAUSE);
@@ -114,25 +130,36 @@ public final class SignedRun implements AutoCloseable {
     return null;
   }
 
+  private void letParentFollow(NodeProcess node, SimpleResolver server) {
+    List<Record> before = ask(node, server, zone, Type.SOA);
+    List<Record> cds = ask(node, server, zone, Type.CDS);
+    List<Record> after = ask(node, server, zone, Type.SOA);
+    if (!before.isEmpty() && !cds.isEmpty() && !after.isEmpty()) {
+      parent.follow((DSRecord) cds.getFirst(), serial(before), serial(after));
+    }
+  }
+
+  private static long serial(List<Record> soa) {
+    return ((SOARecord) soa.getFirst()).getSerial();
+  }
+
   /// Resolvers try another node after an error, or when there is no response.
-  private void ask(NodeProcess node, SimpleResolver server, String name, int type) {
+  ///
+  /// @return the records of `type` in the answer
+  private List<Record> ask(NodeProcess node, SimpleResolver server, String name, int type) {
     Instant sent = Instant.now();
     Message response;
     try {
       Record question = Record.newRecord(Name.fromConstantString(name), type, DClass.IN);
       response = server.send(Message.newQuery(question));
     } catch (IOException _) {
-      return;
+      return List.of();
     }
     if (response.getRcode() == Rcode.NOERROR || response.getRcode() == Rcode.NXDOMAIN) {
       parent.answer(caches);
       validator.validate(node.id(), response, sent);
-      for (Record record : response.getSection(Section.ANSWER)) {
-        if (record instanceof DSRecord cds) {
-          parent.follow(cds);
-        }
-      }
     }
+    return response.getSection(Section.ANSWER).stream().filter(it -> it.getType() == type).toList();
   }
 
   /// Ends the readers, and the signing: it would go on changing the store.
@@ -144,14 +171,15 @@ public final class SignedRun implements AutoCloseable {
     close();
     List<String> against = new ArrayList<>(validator.findings());
     unsign().ifPresent(against::add);
-    readers.stream()
-        .filter(reader -> reader.state() == Future.State.FAILED)
-        .forEach(reader -> against.add("a reader failed: " + reader.exceptionNow()));
+    tasks.stream()
+        .filter(task -> task.state() == Future.State.FAILED)
+        .forEach(task -> against.add("a reader or the operator failed: " + task.exceptionNow()));
     if (validator.validated() == 0) {
       against.add("the zone never asked for a DS");
     }
     Map<String, Long> counts = validator.counts();
     counts.put("keys at the parent", (long) parent.keys());
+    counts.putAll(operator.counts());
     return Check.of(
         "DNSSEC",
         "Every signature is valid, and fits all keys and DS records that a resolver can hold.",
@@ -165,36 +193,48 @@ public final class SignedRun implements AutoCloseable {
   /// @return the fault, if the zone stays signed
   private Optional<String> unsign() throws InterruptedException {
     long deadline = System.nanoTime() + UNSIGNING.toNanos();
-    try (HoldfastClient client = cluster.client("signer")) {
-      Signing signing =
-          client
-              .signing()
-              .unsign(UnsignZoneRequest.newBuilder().setZone(zone).setDsTtl(seconds(1)).build())
-              .getSigning();
-      while (signing.getStage() != SigningStage.SIGNING_STAGE_UNSIGNED) {
+    GetSigningRequest read = GetSigningRequest.newBuilder().setZone(zone).build();
+    try (HoldfastClient last = cluster.client("signer")) {
+      for (Signing signing = last.signing().read(read).getSigning();
+          signing.getStage() != SigningStage.SIGNING_STAGE_UNSIGNED;
+          signing = last.signing().read(read).getSigning()) {
         if (System.nanoTime() > deadline) {
           return Optional.of("the zone stays signed after 'zone unsign': " + signing.getProblem());
         }
-        if (!signing.getParent().getConfirmed()) {
-          client
-              .signing()
-              .confirmDs(ConfirmDsRequest.newBuilder().setZone(zone).setGone(true).build());
+        if (signing.getStage() != SigningStage.SIGNING_STAGE_ENDING) {
+          last.signing()
+              .unsign(UnsignZoneRequest.newBuilder().setZone(zone).setDsTtl(seconds(1)).build());
+        } else if (!signing.getParent().getConfirmed()) {
+          confirmGone(last);
         }
         Thread.sleep(PAUSE);
-        signing =
-            client
-                .signing()
-                .read(GetSigningRequest.newBuilder().setZone(zone).build())
-                .getSigning();
       }
     }
     return Optional.empty();
+  }
+
+  private void confirmGone(HoldfastClient last) {
+    try {
+      last.signing()
+          .confirmDs(
+              ConfirmDsRequest.newBuilder()
+                  .setZone(zone)
+                  .setGone(true)
+                  .setDsTtl(seconds(1))
+                  .build());
+    } catch (RefusedException refused) {
+      // A wait that the operator had started may have ended meanwhile.
+      if (!refused.names("not-signed")) {
+        throw refused;
+      }
+    }
   }
 
   @Override
   public void close() {
     closed = true;
     threads.close();
+    client.close();
     parent.close();
   }
 }

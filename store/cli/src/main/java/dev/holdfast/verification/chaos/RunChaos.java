@@ -89,7 +89,7 @@ public final class RunChaos implements Callable<Integer> {
   @Option(
       names = "--signed",
       description =
-          "Also sign the zone with DNSSEC, roll over its keys continuously, and validate its"
+          "Also sign the zone with DNSSEC, run random commands on its keys, and validate its"
               + " answers.")
   private boolean signed;
 
