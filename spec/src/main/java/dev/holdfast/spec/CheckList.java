@@ -11,6 +11,7 @@ final class CheckList {
 
   private CheckList() {}
 
+  /// @throws IllegalArgumentException with the number of the first line that is wrong
   static List<Check> read(String text) {
     List<Check> checks = new ArrayList<>();
     Set<String> configurations = new HashSet<>();
@@ -40,7 +41,7 @@ final class CheckList {
                 .findFirst()
                 .orElseThrow(() ->
                     new CheckException(
-                        "models/default.txt names %s, which is not in models/checks.txt."
+                        "default.txt names %s, which no checks.txt lists."
                             .formatted(name.strip()))))
         .toList();
   }
@@ -93,7 +94,7 @@ final class CheckList {
     return words.getLast();
   }
 
-  private static CheckException problem(int line, String what) {
-    return new CheckException("models/checks.txt, line %d: %s".formatted(line, what));
+  private static IllegalArgumentException problem(int line, String what) {
+    return new IllegalArgumentException("line %d: %s".formatted(line, what));
   }
 }

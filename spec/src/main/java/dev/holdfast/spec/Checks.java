@@ -3,23 +3,33 @@ package dev.holdfast.spec;
 import java.util.List;
 import java.util.Optional;
 
-/// Selects checks from the table `spec/models/checks.txt`.
+/// Selects checks from the tables `spec/tla/SUBJECT/checks.txt`.
 public final class Checks {
 
   private Checks() {}
 
   /// How many checks a run includes.
   public enum Extent {
-    /// The checks of `spec/models/default.txt`, or the one that is named.
+    /// The checks of `spec/tla/default.txt`, or the one that is named.
     DEFAULT,
     /// All checks but the long ones.
     THOROUGH,
     ALL
   }
 
-  /// All checks, in the order of the table.
+  /// All checks, in the order of the tables.
   public static List<Check> all() {
-    return CheckList.read(Resources.table("checks.txt"));
+    return Resources.SUBJECTS.stream().flatMap(subject -> of(subject).stream()).toList();
+  }
+
+  /// The checks in one folder of `spec/tla`.
+  static List<Check> of(String subject) {
+    String file = subject + "/checks.txt";
+    try {
+      return CheckList.read(Resources.table(file));
+    } catch (IllegalArgumentException e) {
+      throw new CheckException(file + ", " + e.getMessage(), e);
+    }
   }
 
   public static List<Check> select(Extent extent) {

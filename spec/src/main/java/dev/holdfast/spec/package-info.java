@@ -1,8 +1,8 @@
 /// Runs TLC on the TLA+ modules in `spec/tla`, and compares its results with the expected ones.
 ///
-/// [Checks] selects from the table `spec/models/checks.txt`; [Checker] runs the checks;
-/// [CheckTable] prints the results. Modules, configurations and the table are in the jar, so that a
-/// distribution can check itself. The package `story` describes counterexamples.
+/// [Checks] selects from the tables of checks; [Checker] runs the checks; [CheckTable] prints the
+/// results. Modules, configurations and the table are in the jar, so that a distribution can check
+/// itself. The package `story` describes counterexamples.
 ///
 /// Invariant: a check passes only if TLC finished with the expected exit code and property and,
 /// where the model must hold, took every action. Anything else is a failure with a sentence that

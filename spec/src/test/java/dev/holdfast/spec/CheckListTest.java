@@ -54,13 +54,13 @@ class CheckListTest {
         .extracting(Check::configuration)
         .containsExactly("C", "A");
     assertThatThrownBy(() -> CheckList.select(checks, "A\nD"))
-        .hasMessage("models/default.txt names D, which is not in models/checks.txt.");
+        .hasMessage("default.txt names D, which no checks.txt lists.");
   }
 
   private static void assertProblem(String table, String problem) {
     assertThatThrownBy(() -> CheckList.read(table))
-        .isInstanceOf(CheckException.class)
-        .hasMessage("models/checks.txt, " + problem);
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage(problem);
   }
 
   private static Expectation holds(String... never) {

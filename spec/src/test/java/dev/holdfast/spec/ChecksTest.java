@@ -15,12 +15,13 @@ import org.junit.jupiter.api.Test;
 /// The table of checks agrees with the models and modules.
 class ChecksTest {
 
-  private static final Path MODELS = Path.of("models");
+  private static final Path SOURCES = Path.of("tla");
 
   @Test
   void theTableListsExactlyTheModels() throws IOException {
     assertThat(Checks.all())
         .extracting(Check::configuration)
+        .doesNotHaveDuplicates()
         .containsExactlyInAnyOrderElementsOf(models());
   }
 
@@ -140,7 +141,7 @@ class ChecksTest {
   }
 
   private static List<String> models() throws IOException {
-    try (Stream<Path> files = Files.list(MODELS)) {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith(".cfg"))

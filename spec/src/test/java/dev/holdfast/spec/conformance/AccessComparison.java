@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Compares `spec/tla/Access.tla` with the state machine: each command with each of its arguments,
-/// in each reachable state, must have the same result or be refused by the same rule.
+/// Compares `Access.tla` with the state machine: each command with each of its arguments, in each
+/// reachable state, must have the same result or be refused by the same rule.
 final class AccessComparison {
 
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");

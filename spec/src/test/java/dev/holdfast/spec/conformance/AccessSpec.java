@@ -19,8 +19,7 @@ import tlc2.value.impl.LazyValue;
 import util.ToolIO;
 import util.UniqueString;
 
-/// `spec/tla/Access.tla`, evaluated by TLC inside this JVM, as [Specification] does it for the
-/// store.
+/// `Access.tla`, evaluated by TLC inside this JVM, as [Specification] does it for the store.
 final class AccessSpec {
 
   private static final UniqueString ENABLED = UniqueString.uniqueStringOf("enabled");

@@ -6,8 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// The bounds of one comparison, read from the constants of `spec/tla/State.tla` and
-/// `spec/tla/Commands.tla`.
+/// The bounds of one comparison, read from the constants of `State.tla` and `Commands.tla`.
 ///
 /// @param generations the highest generation
 /// @param history how many earlier contents an endpoint keeps by default

@@ -36,7 +36,7 @@ public final class Comparison {
   /// @param tally what was compared up to then
   public record Result(Bounds bounds, Tally tally, Optional<Disagreement> disagreement) {}
 
-  /// Compares `machine` with the specification under `configuration`, a model of `spec/models`.
+  /// Compares `machine` with the specification under `configuration`.
   public static Result of(String configuration, Function<Bounds, Machine> machine) {
     return of(Specification.load(configuration), machine);
   }

@@ -3,7 +3,7 @@ package dev.holdfast.spec.conformance;
 import java.util.Arrays;
 
 /// The part of the protocol that a model adds to plans and enactment: one of the specifications in
-/// `spec/tla/Commands.tla`.
+/// `Commands.tla`.
 public enum Concern {
   /// Nothing else.
   PLANS("Spec"),

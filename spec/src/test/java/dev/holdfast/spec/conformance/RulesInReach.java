@@ -31,30 +31,30 @@ final class RulesInReach {
           Rule.BAD_RECORD_SET,
           Rule.TOO_MANY_GRANTS,
           Rule.TOO_MANY_TOKENS,
-          // Reports of backends are in spec/tla/Backends.tla, which BackendEqualityTest compares.
+          // Reports of backends are in Backends.tla, which BackendEqualityTest compares.
           Rule.TOO_MANY_PLANNERS,
           Rule.TOO_MANY_CHECKS,
           Rule.NO_BACKEND_REPORT,
-          // Reports of planners are in spec/tla/Planners.tla.
+          // Reports of planners are in Planners.tla.
           Rule.TOO_MANY_PLANNER_REPORTS,
           Rule.NO_SUCH_PLANNER,
-          // Drains are in spec/tla/Drains.tla, which ModuleComparisonIT compares.
+          // Drains are in Drains.tla, which ModuleComparisonIT compares.
           Rule.NO_SUCH_DRAIN,
           Rule.TOO_MANY_DRAINS,
-          // Roles and tokens are in spec/tla/Access.tla, which AccessEqualityTest compares.
+          // Roles and tokens are in Access.tla, which AccessEqualityTest compares.
           Rule.NOT_PERMITTED,
           Rule.ENABLER_NOT_ADMIN,
           Rule.LAST_ADMIN,
           Rule.ROLE_NOT_GRANTED,
           Rule.TOKEN_EXISTS,
           Rule.NO_SUCH_TOKEN,
-          // Keys are in spec/tla/SigningSteps.tla, which SigningEqualityTest compares.
+          // Keys are in SigningSteps.tla, which SigningEqualityTest compares.
           Rule.NOT_SIGNED,
           Rule.KEYS_IN_USE,
           // Checked before a command enters the log.
           Rule.NO_SECRET,
           Rule.FORMAT_NOT_YET,
-          // Request ids are in spec/tla/LateRequests.tla.
+          // Request ids are in LateRequests.tla.
           Rule.REQUEST_ID_REUSED,
           Rule.REQUEST_FORGOTTEN);
 

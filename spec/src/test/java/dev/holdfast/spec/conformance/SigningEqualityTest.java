@@ -24,11 +24,10 @@ import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.signing.SteadyTime;
+import dev.holdfast.spec.Resources;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -103,7 +102,7 @@ class SigningEqualityTest {
   }
 
   private void compare(String model, boolean oneKey, int keys, int leastStates) throws IOException {
-    this.configuration = Files.readString(Path.of("models", model + ".cfg"));
+    this.configuration = Resources.model(model).orElseThrow();
     this.tool = load(model);
     this.oneKey = oneKey;
     Set<String> compared = new HashSet<>();

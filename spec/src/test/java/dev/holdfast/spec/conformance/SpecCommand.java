@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/// A command of the specification: an action of `spec/tla/Store.tla`, or one of the further forms
-/// in `spec/tla/Commands.tla`, with its arguments.
+/// A command of the specification: an action of `Store.tla`, or one of the further forms in
+/// `Commands.tla`, with its arguments.
 ///
 /// @param arguments in the order in which the action declares them; each is a number, a truth
 ///   value, a name, a sorted set of names, or contents by endpoint

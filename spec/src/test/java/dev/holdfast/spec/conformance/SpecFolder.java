@@ -1,11 +1,14 @@
 package dev.holdfast.spec.conformance;
 
+import dev.holdfast.spec.Resources;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import util.FilenameToStream;
 
@@ -14,7 +17,6 @@ import util.FilenameToStream;
 /// every other TLC on the machine.
 final class SpecFolder implements FilenameToStream, AutoCloseable {
 
-  private static final String OURS = "/dev/holdfast/spec/";
   private static final String TLCS = "/tla2sany/StandardModules/";
 
   private final Path folder;
@@ -24,12 +26,12 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
   }
 
   static SpecFolder of(String configuration) {
+    String model =
+        Resources.model(configuration)
+            .orElseThrow(() -> new IllegalArgumentException("there is no model " + configuration));
     try {
       SpecFolder made = new SpecFolder(Files.createTempDirectory("holdfast-spec-"));
-      if (!made.copy(OURS + "models/", configuration + ".cfg")) {
-        made.close();
-        throw new IllegalArgumentException("there is no model " + configuration);
-      }
+      Files.writeString(made.folder.resolve(configuration + ".cfg"), model);
       return made;
     } catch (IOException e) {
       throw new UncheckedIOException("making a folder for TLC", e);
@@ -39,8 +41,17 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
   @Override
   public File resolve(String name, boolean isModule) {
     String file = isModule && !name.endsWith(".tla") ? name + ".tla" : name;
-    boolean library = !copy(OURS + "tla/", file) && copy(TLCS, file);
-    return new TLAFile(folder.resolve(file).toString(), library, this);
+    Path path = folder.resolve(file);
+    try {
+      Optional<String> standard = standardModule(file);
+      Optional<String> text = standard.or(() -> Resources.module(file.replaceFirst("\\.tla$", "")));
+      if (text.isPresent() && !Files.exists(path)) {
+        Files.writeString(path, text.get());
+      }
+      return new TLAFile(path.toString(), standard.isPresent(), this);
+    } catch (IOException e) {
+      throw new UncheckedIOException("copying %s for TLC".formatted(file), e);
+    }
   }
 
   @Override
@@ -53,16 +64,11 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
     return SpecFolder.class.getResource(TLCS + name + ".tla") != null;
   }
 
-  /// Copies a resource into the folder; returns false if there is none.
-  private boolean copy(String home, String name) {
-    Path file = folder.resolve(name);
-    try (InputStream in = SpecFolder.class.getResourceAsStream(home + name)) {
-      if (in != null && !Files.exists(file)) {
-        Files.copy(in, file);
-      }
-      return in != null;
-    } catch (IOException e) {
-      throw new UncheckedIOException("copying %s for TLC".formatted(name), e);
+  private static Optional<String> standardModule(String file) throws IOException {
+    try (InputStream in = SpecFolder.class.getResourceAsStream(TLCS + file)) {
+      return in == null
+          ? Optional.empty()
+          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     }
   }
 

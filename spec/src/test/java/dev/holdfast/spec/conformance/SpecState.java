@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/// A state in the form of `spec/tla/State.tla`: numbers stand for record sets, and only data that
-/// an action reads is kept.
+/// A state in the form of `State.tla`: numbers stand for record sets, and only data that an action
+/// reads is kept.
 ///
 /// @param lastGeneration the last generation drawn, 0 at the start
 /// @param plans by generation; without those that were never opened

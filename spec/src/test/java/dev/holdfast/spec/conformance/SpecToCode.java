@@ -4,6 +4,7 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.spec.Check;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Expectation;
+import dev.holdfast.spec.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ final class SpecToCode {
 
   private static final Path MACHINE =
       Path.of("..", "store", "protocol", "src", "main", "java", "dev", "holdfast");
-  private static final Path MODELS = Path.of("models");
   private static final Pattern CARRIED_OUT =
       Pattern.compile("case Command\\.(\\w+)(?: \\w+|\\([^)]*\\)) ->\\s*(\\w+)\\.(\\w+)\\(state");
 
@@ -36,8 +36,8 @@ final class SpecToCode {
 
       How each command of [the state machine](../../store/protocol) is specified, implemented and tested.
 
-      The actions are in [`Store.tla`](../tla/Store.tla), [`Commands.tla`](../tla/Commands.tla),
-      [`Backends.tla`](../tla/Backends.tla) and [`Access.tla`](../tla/Access.tla). The last column names configurations without a rule of the command, in which the invariant breaks.
+      The actions are in [`Store.tla`](../tla/store/Store.tla), [`Commands.tla`](../tla/conformance/Commands.tla),
+      [`Backends.tla`](../tla/planner/Backends.tla) and [`Access.tla`](../tla/store/Access.tla). The last column names configurations without a rule of the command, in which the invariant breaks.
 
       """;
 
@@ -118,15 +118,11 @@ final class SpecToCode {
   }
 
   private static List<String> without(Check check) {
-    try {
-      String model = Files.readString(MODELS.resolve(check.configuration() + ".cfg"));
-      String set = model.substring(model.indexOf("Without = {") + 11);
-      return Arrays.stream(set.substring(0, set.indexOf('}')).split(","))
-          .map(rule -> rule.strip().replace("\"", ""))
-          .toList();
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot read the model of " + check, e);
-    }
+    String model = Resources.model(check.configuration()).orElseThrow();
+    String set = model.substring(model.indexOf("Without = {") + 11);
+    return Arrays.stream(set.substring(0, set.indexOf('}')).split(","))
+        .map(rule -> rule.strip().replace("\"", ""))
+        .toList();
   }
 
   private static String broken(Check check) {

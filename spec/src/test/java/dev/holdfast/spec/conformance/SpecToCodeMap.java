@@ -16,8 +16,8 @@ import java.util.Map;
 ///
 /// @param forms of commands, beside their own names
 /// @param time steps of the specification that are not commands
-/// @param modules commands that are not in `spec/tla/Store.tla`, by their module
-/// @param rules by the switch in `spec/tla/Rules.tla`
+/// @param modules commands that are not in `Store.tla`, by their module
+/// @param rules by the switch in `Rules.tla`
 record SpecToCodeMap(
     Map<String, List<String>> forms,
     List<String> time,

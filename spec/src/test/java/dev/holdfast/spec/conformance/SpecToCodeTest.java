@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.Check;
 import dev.holdfast.spec.Expectation;
+import dev.holdfast.spec.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class SpecToCodeTest {
     assertThat(map.modules())
         .containsOnlyKeys("Access", "Backends", "Drains", "Planners", "SigningSteps");
     for (String module : map.modules().keySet()) {
-      String spec = read(Path.of("tla", module + ".tla"));
+      String spec = Resources.module(module).orElseThrow();
       assertThat(map.modules().get(module))
           .isNotEmpty()
           .isSubsetOf(actions)
@@ -50,7 +51,8 @@ class SpecToCodeTest {
     map.forms().values().forEach(actions::addAll);
     actions.addAll(map.time());
     assertThat(actions).containsExactlyInAnyOrderElementsOf(GraphEqualityIT.actions());
-    String spec = read(Path.of("tla", "Store.tla")) + read(Path.of("tla", "Commands.tla"));
+    String spec =
+        Resources.module("Store").orElseThrow() + Resources.module("Commands").orElseThrow();
     assertThat(actions).allSatisfy(action -> assertThat(spec).containsPattern("(?m)^" + action));
     assertThat(SpecToCode.carriedOut().keySet())
         .containsExactlyInAnyOrderElementsOf(SpecToCode.commands());
@@ -58,7 +60,7 @@ class SpecToCodeTest {
 
   @Test
   void theSpecHasTheCommandsInTheOrderOfTheMachine() throws IOException {
-    String spec = read(Path.of("tla", "Store.tla"));
+    String spec = Resources.module("Store").orElseThrow();
     List<Integer> places =
         SpecToCode.commands().stream()
             .map(command -> Pattern.compile("(?m)^" + command + "\\b.* ==").matcher(spec))

@@ -21,8 +21,8 @@ import tlc2.value.impl.LazyValue;
 import util.ToolIO;
 import util.UniqueString;
 
-/// `spec/tla/Commands.tla` under one configuration, evaluated by TLC inside this JVM: the result of
-/// each command in a state, and the reasons of refusals.
+/// `Commands.tla` under one configuration, evaluated by TLC inside this JVM: the result of each
+/// command in a state, and the reasons of refusals.
 ///
 /// TLC splits the next-state relation into one action for each command with its arguments, because
 /// all bounds in it are constant. So each command can be evaluated by itself, as in TLC's own
@@ -48,7 +48,7 @@ final class Specification {
   /// @param arguments of both
   private record Entry(SpecCommand command, Action action, OpDefNode refusals, Context arguments) {}
 
-  /// @param configuration name of a model of `spec/models`
+  /// @param configuration name of a model of `Commands.tla`
   static Specification load(String configuration) {
     ToolIO.setMode(ToolIO.TOOL);
     ToolIO.reset();

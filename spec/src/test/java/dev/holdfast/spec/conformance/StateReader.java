@@ -17,7 +17,7 @@ import tlc2.value.IValue;
 import tlc2.value.impl.Value;
 import util.UniqueString;
 
-/// Reads the variables of `spec/tla/State.tla` from a TLC state.
+/// Reads the variables of `State.tla` from a TLC state.
 final class StateReader {
 
   private static final UniqueString LAST_GENERATION = UniqueString.uniqueStringOf("lastGeneration");

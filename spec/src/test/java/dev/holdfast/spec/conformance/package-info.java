@@ -1,5 +1,5 @@
-/// Compares the specification with the code: the state graph of `spec/tla/Commands.tla` with that
-/// of `dev.holdfast.protocol`, edge by edge in both directions.
+/// Compares the specification with the code: the state graph of `Commands.tla` with that of
+/// `dev.holdfast.protocol`, edge by edge in both directions.
 ///
 /// [Comparison] walks both graphs from their initial states, with all commands in all reachable
 /// states. [Specification] evaluates the specification with TLC inside this JVM; a [Machine] is the

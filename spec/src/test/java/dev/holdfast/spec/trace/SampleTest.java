@@ -26,10 +26,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `spec/tla/TraceData.tla` is a sample: a late plan, as a node records it.
+/// `TraceData.tla` is a sample: a late plan, as a node records it.
 class SampleTest {
 
-  private static final Path SAMPLE = Path.of("tla", "TraceData.tla");
+  private static final Path SAMPLE = Path.of("tla", "conformance", "TraceData.tla");
   private static final DomainName ZONE = DomainName.of("eu.example.");
   private static final DomainName API = DomainName.of("api.eu.example.");
 

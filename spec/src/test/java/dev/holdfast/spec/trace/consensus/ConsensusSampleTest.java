@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `spec/tla/ConsensusData.tla` is a sample: [RecordedRun] as TLC gets it.
+/// `ConsensusData.tla` is a sample: [RecordedRun] as TLC gets it.
 class ConsensusSampleTest {
 
-  private static final Path SAMPLE = Path.of("tla", "ConsensusData.tla");
+  private static final Path SAMPLE = Path.of("tla", "conformance", "ConsensusData.tla");
 
   @TempDir private Path folder;
 

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /// - a write of a later term cannot exist: a majority must have stored the later term before its
 ///   leader was elected, and one of them would have answered with it.
 ///
-/// `spec/tla/Consensus.tla` has this as `ConfirmRead`, and checks it while members change too.
+/// `Consensus.tla` has this as `ConfirmRead`, and checks it while members change too.
 final class ReadConfirmation {
 
   /// The pause before a voter is asked again that did not answer, or does not know the term yet.
