@@ -63,7 +63,7 @@ Write(e, g, addresses, old) ==
     /\ broken' = IF Breaks(Now(e), addresses) = {} THEN broken ELSE broken + 1
 
 (* The model drops plans that can never go live.                           *)
-StillToCome(ps, e, g) == {p \in ps : p.at = e => p.generation > g}
+StillToCome(ps, e, g) == {p \in ps : Fence /\ p.at = e => p.generation > g}
 
 -----------------------------------------------------------------------------
 (* A planner opens, writes and seals a plan.  That is one step here,       *)
@@ -79,7 +79,7 @@ Plan(e, addresses) ==
 EnactPlan(g) ==
     /\ \E p \in plans :
         /\ p.generation = g
-        /\ g > live[p.at].generation
+        /\ Fence => g > live[p.at].generation
         /\ IF FrozenInWrite THEN p.at \notin frozen ELSE p \in asked
         /\ Write(p.at, g, p.addresses, JudgedBy(p))
         /\ plans' = StillToCome(plans, p.at, g)

@@ -30,6 +30,7 @@ Start ==
 
 UsesFit == override.left \in 0..override.granted
 
+(* The invariant must be true again after every step.                      *)
 Inductive == UsesFit /\ BreaksAreGranted
 
 (* This invariant bounds the number of broken guards without relating it   *)

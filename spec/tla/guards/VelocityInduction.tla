@@ -18,6 +18,7 @@ PastFits ==
     /\ \A i \in DOMAIN past : past[i].at <= now
     /\ \A i \in DOMAIN past : i > 1 => past[i - 1].at <= past[i].at
 
+(* The invariant must be true again after every step.                      *)
 Inductive == PastFits /\ NoFasterThanAllowed /\ RemembersTheWindow
 
 (* This is the invariant without RemembersTheWindow, and one step can      *)

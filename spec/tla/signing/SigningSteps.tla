@@ -270,5 +270,11 @@ StepsNext == ChangeKeys \/ TimePasses
 
 Steps == StepsInit /\ [][StepsNext]_<<zone, made>>
 
+(* One _bug_ configuration puts this in the place of BackTo.  It drops the *)
+(* new key even if that key is already in use.                             *)
+DropsNewKey(role, old) == [role EXCEPT !.next = 0]
+
+(* A zone that is not unsigned must have a key for its records and a key   *)
+(* for its keys.                                                           *)
 SignedZonesHaveKeys == zone.stage # "unsigned" => Active(zone.zsk) # 0 /\ Active(zone.ksk) # 0
 =============================================================================

@@ -56,11 +56,18 @@ Spec == Init /\ [][Change]_answers
 (* Every module that refines this one keeps the first two promises, which  *)
 (* follow here.                                                            *)
 
+(* The generation of an answer must never fall, and its content may change *)
+(* only with the generation or by a retirement.                            *)
 AnswersForward ==
     [][\A e \in Endpoints :
           /\ answers'[e].generation >= answers[e].generation
           /\ answers'[e].generation = answers[e].generation
              => answers'[e].content \in {answers[e].content, NoAddress}]_answers
 
+(* An endpoint on which clients rely must have an address.                 *)
 OwedIsAnswered == \A e \in Endpoints : answers[e].owed => answers[e].content # NoAddress
+
+(* The _bug_ configurations put this in the place of Renews.  It allows    *)
+(* any new answer.                                                         *)
+Replaces(old, new) == new.owed
 =============================================================================

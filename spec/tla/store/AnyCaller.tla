@@ -160,6 +160,18 @@ Granting ==
 
 EnactorOverridesSpec == Init /\ [][Planning \/ Granting]_vars
 
+(* A clean-up deletes plans, and removes their entries from the histories  *)
+(* too.  The store does not do this.                                       *)
+CleanUpWithHistory(keep) ==
+    LET doomed == Store!Deletable(keep, 0) IN
+    /\ Store!Deleted(doomed)
+    /\ endpoints' = [e \in DOMAIN endpoints |->
+          [endpoints[e] EXCEPT !.history = SelectSeq(@, LAMBDA old : old.generation \notin doomed)]]
+    /\ UNCHANGED <<lastGeneration, zone, frozen, limitVars, leaveVars, outerVars>>
+    /\ Witness({})
+
+TrimmingSpec == Init /\ [][Planning \/ Enacting \/ \E keep \in Keeps : CleanUpWithHistory(keep)]_vars
+
 Symmetry == Permutations(Endpoints)
 
 -----------------------------------------------------------------------------

@@ -30,7 +30,7 @@ PutRecordSets(n, kind) ==
 (* A name is removed by using the override.                                *)
 DeleteRecordSets(n) ==
     /\ names[n] # "free"
-    /\ permitted
+    /\ LeasesNeedOverride => permitted
     /\ LeasesOnly => names[n] = "lease"
     /\ names' = [names EXCEPT ![n] = "free"]
     /\ ended' = ended \cup {n}
@@ -59,6 +59,7 @@ TypeOK ==
 (* The name of a server must never be removed.                             *)
 ServersStay == [][\A n \in Names : names[n] = "server" => names'[n] = "server"]_vars
 
+(* The name of a lease may be removed only while the override is in force. *)
 NoneEndsUnpermitted ==
     [][\A n \in Names : names[n] = "lease" /\ names'[n] # "lease" => permitted]_vars
 

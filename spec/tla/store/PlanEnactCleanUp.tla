@@ -11,6 +11,7 @@ CONSTANTS
     Enactors,
     MaxOpen,      \* how many plans are written at once: the planners at work
     Chunks,       \* what a planner may stage at once: sets of endpoints
+    WrongPlans,   \* the generations whose planners may leave an endpoint without addresses
     Keeps         \* the clean-up policies in use: how many of the newest plans to keep
 
 VARIABLES
@@ -40,8 +41,12 @@ OpenPlan ==
     /\ Cardinality(Open) < MaxOpen
     /\ Store!OpenPlan /\ Witness({}) /\ UNCHANGED enactors
 
+(* A planner adds some endpoints to its plan.  A planner that is wrong     *)
+(* gives them no address.                                                  *)
 StageRecordSets(g, es) ==
-    Store!StageRecordSets(g, [e \in es |-> g]) /\ Witness({}) /\ UNCHANGED enactors
+    /\ \E content \in IF g \in WrongPlans THEN {g, NoAddress} ELSE {g} :
+          Store!StageRecordSets(g, [e \in es |-> content])
+    /\ Witness({}) /\ UNCHANGED enactors
 
 SealPlan(g) == Store!SealPlan(g) /\ Witness({}) /\ UNCHANGED enactors
 
@@ -185,7 +190,8 @@ Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 (* Liveness assumes that each program continues when it can, and that an   *)
 (* enactor which crashes again and again still makes progress now and      *)
 (* then.  It does not assume that anyone opens a plan, starts a clean-up,  *)
-(* or repairs anything by hand.                                            *)
+(* or repairs anything by hand.  Its models have no wrong plans, because   *)
+(* the guard never-empty rightly keeps such a plan from going live.        *)
 FairSpec ==
     /\ Init /\ [][Planners \/ Fleet \/ Operator]_vars
     /\ \A g \in Generations : WF_vars(SealPlan(g))

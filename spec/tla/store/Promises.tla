@@ -61,13 +61,20 @@ LiveEqualsPlan ==
              /\ live.content = plans[live.generation].content[e]
         ELSE live.content <= live.generation
 
-(* Promise 3 is that the store still has every live or earlier content,    *)
-(* whichever plans clean-up has deleted.                                   *)
-NoDanglingReference ==
-    \A e \in DOMAIN endpoints :
-        /\ Recall(endpoints[e].live, e) = endpoints[e].live.content
-        /\ \A i \in DOMAIN endpoints[e].history :
-              LET old == endpoints[e].history[i] IN Recall(old, e) = old.content
+(* What a roll-back of e can restore: the generation and the content of    *)
+(* its live entry and of each entry of its history.                        *)
+Restorable(e) ==
+    IF e \notin DOMAIN endpoints THEN <<>>
+    ELSE LET all == <<endpoints[e].live>> \o endpoints[e].history
+         IN  [i \in DOMAIN all |-> <<all[i].generation, Recall(all[i], e)>>]
+
+(* Promise 3 is that a step which deletes plans changes no answer, and     *)
+(* nothing that a roll-back can restore.  It also leaves every plan that   *)
+(* an outside target holds or is getting.                                  *)
+CleanUpIsSafe ==
+    [][(\E g \in DOMAIN plans : plans'[g].status = "cleaned" /\ plans[g].status # "cleaned") =>
+          /\ \A e \in Endpoints : Answer(e)' = Answer(e) /\ Restorable(e)' = Restorable(e)
+          /\ \A g \in Claimed \cup HeldSomewhere : plans'[g] = plans[g]]_storeVars
 
 (* Two neighbouring entries of a history must have different contents.     *)
 HistoryIsOfChanges ==

@@ -18,6 +18,7 @@ ASSUME Without \subseteq
       "spare claimed", "spare held", "report forward", "only changes",
       "frozen in write", "frozen in deletion", "roll-back freezes",
       "override consumed", "override uses", "override expires", "override scope",
+      "only needed uses",
       "enactments bring", "only marked", "one use a plan",
       "restated stay", "change outlives restating",
       "min addresses", "nearer wins", "history limit" }
@@ -25,7 +26,7 @@ ASSUME Without \subseteq
     { "marker orders", "whole marker", "target compares", "whole update",
       "claims outlive restarts", "claims expire", "guards see live",
       "window is kept", "window adds up", "undo passes", "single changes", "most decide",
-      "zone planners", "one vote" }
+      "zone planners", "one vote", "done is reported" }
     \cup
     { "whole effect", "frozen count", "overtaken count", "steady whole",
       "refusal is local", "roll-back is free", "budget adds up", "puts spend",
@@ -35,7 +36,7 @@ ASSUME Without \subseteq
     { "drain needs role", "undrain needs role", "drain scope heeded",
       "drain leaves one", "drain is no failure", "drains read again" }
     \cup
-    { "sealed plans remember", "open plans remember" }
+    { "sealed plans remember", "open plans remember", "targets remember" }
     \cup
     { "late plans count", "open plans count", "sealed plans count" }
     \cup
@@ -49,7 +50,7 @@ ASSUME Without \subseteq
     \cup
     { "permitted in write", "scope heeded", "deny by default",
       "last admin stays", "enabler is admin",
-      "own sides", "serials outlive", "leases only" }
+      "own sides", "serials outlive", "leases only", "leases need override" }
     \cup
     { "open makes room", "caller limit", "idle given up", "abandon" }
     \cup
@@ -142,6 +143,9 @@ OverrideUses     == "override uses"     \notin Without
 OverrideExpires  == "override expires"  \notin Without
 OverrideScope    == "override scope"    \notin Without
 
+\* A change takes a use of an override only if a guard would have refused it.
+OnlyNeededUses == "only needed uses" \notin Without
+
 \* Every enactment brings the overrides that are marked for enactors, and no
 \* others. A plan takes one use of such an override, for all its slices.
 EnactmentsBring == "enactments bring" \notin Without
@@ -161,6 +165,9 @@ HistoryLimited == "history limit" \notin Without
 \* an older plan is open, because that plan may still add the name.
 SealedPlansRemember == "sealed plans remember" \notin Without
 OpenPlansRemember   == "open plans remember"   \notin Without
+
+\* The store keeps a deleted name while an outside target holds an older generation of it.
+TargetsRemember == "targets remember" \notin Without
 
 -----------------------------------------------------------------------------
 (* Plans of differences *)
@@ -256,6 +263,9 @@ WholeMarker == "whole marker" \notin Without
 
 \* Record sets and marker change in one update, whole or not at all.
 WholeUpdate == "whole update" \notin Without
+
+\* An enactor that finds its plan at the target reports that to the store.
+DoneIsReported == "done is reported" \notin Without
 
 \* A claim is part of the store's state: no restart forgets it.
 ClaimsOutliveRestarts == "claims outlive restarts" \notin Without
@@ -390,6 +400,9 @@ SerialsOutlive == "serials outlive" \notin Without
 
 \* An override without an end lets DHCP leases end, and nothing else.
 LeasesOnly == "leases only" \notin Without
+
+\* The name of a lease is removed only while that override is in force.
+LeasesNeedOverride == "leases need override" \notin Without
 
 \* A wait begins when all nodes and secondaries have its step.
 AllServersFirst == "all servers first" \notin Without

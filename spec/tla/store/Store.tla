@@ -334,7 +334,7 @@ Forgettable(cleaned) ==
         /\ OpenPlansRemember => \A g \in Open \ cleaned : g > deleted
         /\ SealedPlansRemember => \A g \in Sealed \ cleaned : e \in Covers(g) => g > deleted
         /\ \A g \in Claimed : g >= deleted
-        /\ \A t \in DOMAIN held : HeldBy(t, e) \notin 1..deleted - 1}
+        /\ TargetsRemember => \A t \in DOMAIN held : HeldBy(t, e) \notin 1..deleted - 1}
 
 EndpointsWithout(es) == [e \in DOMAIN endpoints \ es |-> endpoints[e]]
 
@@ -468,7 +468,7 @@ InForce(o) ==
 (* A change takes one use, however many of its endpoints need the          *)
 (* override.  It takes none if no guard would have refused the change.     *)
 Use(o, needed) ==
-    overrides' = IF needed /\ OverrideConsumed
+    overrides' = IF (needed \/ ~OnlyNeededUses) /\ OverrideConsumed
                  THEN [overrides EXCEPT ![o].uses = @ - 1] ELSE overrides
 
 (* A caller enacts a plan, and names an override.                          *)

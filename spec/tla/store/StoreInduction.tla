@@ -69,6 +69,7 @@ PlansFit ==
         /\ plans[g].status = "sealed" => Covers(g) # {}
         /\ plans[g].status = "cleaned" => Covers(g) = {}
 
+(* The invariant must be true again after every step.                      *)
 Inductive ==
     /\ EndpointsFit /\ LiveIsHighest /\ FloorIsAbove /\ OwedIsAnswering
     /\ PlansFit /\ LiveEqualsPlan
@@ -110,5 +111,5 @@ StartPromising ==
 JustOneStep == TLCGet("level") <= 0
 
 (* The promises, which must follow from Inductive.                         *)
-Promised == ForwardOnly /\ NeverEmpty /\ NoDanglingReference /\ NoWedge
+Promised == ForwardOnly /\ NeverEmpty /\ NoWedge
 =============================================================================

@@ -34,6 +34,7 @@ TargetIsAccounted ==
 MailIsAccounted   == \A m \in mail : Accounted(m.plan)
 WorkIsAccounted   == \A n \in Enactors : Works(n) => Accounted(enactors[n].plan)
 
+(* The invariant must be true again after every step.                      *)
 Inductive ==
     /\ Pushed!Inductive
     /\ PlansFit /\ ClaimedIsThere /\ ReportedIsThere

@@ -78,7 +78,8 @@ FindsNewer(n, e) ==
 FindsDone(n, e) ==
     /\ At(n, e)
     /\ MarkerOrders /\ Marker[e] = enactors[n].plan
-    /\ Turns(n, Telling(enactors[n].plan, enactors[n].left, e))
+    /\ IF DoneIsReported THEN Turns(n, Telling(enactors[n].plan, enactors[n].left, e))
+       ELSE WalksOn(n, enactors[n].left \ {e})
     /\ UNCHANGED <<storeVars, target, mail, mostHeld>>
 
 (* An enactor stops waiting for a reply, and will read the marker again.   *)
@@ -213,8 +214,7 @@ Symmetry == Permutations(Enactors) \cup Permutations(Endpoints)
 (* Liveness assumes that each program continues when it can, that some     *)
 (* enactor makes progress between crashes now and then, and that a message *)
 (* which is sent again and again arrives in the end.                       *)
-FairSpec ==
-    /\ Spec
+Fairness ==
     /\ \A n \in Enactors :
         /\ WF_vars(Restart(n))
         /\ WF_vars(\E g \in Generations : TakePlan(n, g))
@@ -225,6 +225,9 @@ FairSpec ==
     /\ SF_vars(\E m \in mail, heard \in BOOLEAN : UpdateTarget(m, heard))
     /\ SF_vars(\E m \in mail : ReportEnactment(m))
     /\ WF_vars(\E m \in mail : LoseMail(m))
+
+FairSpec      == Spec /\ Fairness
+FairLyingSpec == LyingSpec /\ Fairness
 
 (* In the end, the target must hold each sealed plan or a newer one, at    *)
 (* every endpoint of that plan.                                            *)

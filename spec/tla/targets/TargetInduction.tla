@@ -55,6 +55,7 @@ TellersSpeakTrue ==
     \A n \in Enactors : enactors[n].doing = "telling" =>
         enactors[n].plan <= mostHeld[enactors[n].endpoint]
 
+(* The invariant must be true again after every step.                      *)
 Inductive ==
     TargetFits /\ UpdatesGoForward /\ ReportsAreTrue /\ BeliefsAreTrue /\ TellersSpeakTrue
 
@@ -83,5 +84,6 @@ Next == Planners \/ Fleet \/ Network
 
 JustOneStep == TLCGet("level") <= 0
 
+(* The promises, which must follow from Inductive.                         *)
 Promised == TargetForwardOnly /\ TargetNeverEmpty /\ TargetIsWhole /\ StoreBelievesNoMore
 =============================================================================

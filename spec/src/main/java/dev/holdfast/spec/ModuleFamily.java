@@ -43,14 +43,15 @@ record ModuleFamily(Map<String, String> sources) {
   /// it extends. An instantiated module gets its values from the module that instantiates it.
   Set<String> constants() {
     return extended(sources.keySet().iterator().next())
-        .flatMap(source -> names(CONSTANTS, source))
+        .flatMap(module -> names(CONSTANTS, sources.get(module)))
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  /// The names of `module` and of all modules of ours that it extends.
   private Stream<String> extended(String module) {
     return Stream.ofNullable(sources.get(module))
         .flatMap(source ->
-            Stream.concat(Stream.of(source), names(EXTENDS, source).flatMap(this::extended)));
+            Stream.concat(Stream.of(module), names(EXTENDS, source).flatMap(this::extended)));
   }
 
   /// Names defined at the beginning of a line, which a configuration may replace.
@@ -58,6 +59,13 @@ record ModuleFamily(Map<String, String> sources) {
     return sources.values().stream()
         .flatMap(source -> names(DEFINITIONS, source))
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /// The name of the module that defines `name`: the root, or a module that it extends.
+  Optional<String> home(String name) {
+    return extended(sources.keySet().iterator().next())
+        .filter(module -> names(DEFINITIONS, sources.get(module)).anyMatch(name::equals))
+        .findFirst();
   }
 
   private static Stream<String> names(Pattern pattern, String source) {

@@ -43,6 +43,7 @@ class ConfigurationTest {
             "Enactors",
             "MaxOpen",
             "Chunks",
+            "WrongPlans",
             "Keeps",
             "Endpoints",
             "MaxGeneration",

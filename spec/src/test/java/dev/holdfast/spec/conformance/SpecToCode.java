@@ -27,6 +27,7 @@ final class SpecToCode {
 
   private static final Path MACHINE =
       Path.of("..", "store", "protocol", "src", "main", "java", "dev", "holdfast");
+  private static final Pattern WITHOUT = Pattern.compile("Without = \\{([^}]+)}");
   private static final Pattern CARRIED_OUT =
       Pattern.compile("case Command\\.(\\w+)(?: \\w+|\\([^)]*\\)) ->\\s*(\\w+)\\.(\\w+)\\(state");
 
@@ -117,10 +118,12 @@ final class SpecToCode {
     return bugs;
   }
 
+  /// The rules that a configuration switches off; none if it replaces a definition instead.
   private static List<String> without(Check check) {
-    String model = Resources.model(check.configuration()).orElseThrow();
-    String set = model.substring(model.indexOf("Without = {") + 11);
-    return Arrays.stream(set.substring(0, set.indexOf('}')).split(","))
+    return WITHOUT
+        .matcher(Resources.model(check.configuration()).orElseThrow())
+        .results()
+        .flatMap(set -> Arrays.stream(set.group(1).split(",")))
         .map(rule -> rule.strip().replace("\"", ""))
         .toList();
   }

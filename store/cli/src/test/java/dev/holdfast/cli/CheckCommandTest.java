@@ -20,8 +20,8 @@ class CheckCommandTest {
             Leases         holds          42  The override for DHCP leases removes leases, and no other names.
 
             This is the expected result.
-            This run left out 2 of the 3 configurations of the module Leases.
-              'holdfast check --all Leases' checks all 3.
+            This run left out 3 of the 4 configurations of the module Leases.
+              'holdfast check --all Leases' checks all 4.
               'holdfast check --list Leases' says what each one shows.
             """);
   }
