@@ -1,19 +1,20 @@
 ---------------------------- MODULE ConsensusTrace ----------------------------
 (***************************************************************************)
-(* Whether what the nodes of a cluster recorded of their consensus is,     *)
-(* taken together, a run of Consensus.                                     *)
+(* This module checks that the records of all nodes of a cluster, taken    *)
+(* together, are a run of Consensus.                                       *)
 (*                                                                         *)
 (* ConsensusData has the records of each node in their order.  No clock    *)
-(* orders those of different nodes.  A newer term only ever follows from   *)
-(* steps in older ones, so all records of a term come before those of the  *)
-(* next; within a term a step waits for what it follows from, such as a    *)
-(* vote for the candidate's request.  Steps only read their own node and   *)
-(* facts that stay, so that it does not matter which of several possible   *)
-(* ones comes first, and TLC follows a single path.                        *)
+(* orders the records of different nodes.  A newer term only ever follows  *)
+(* from steps in older terms, so all records of a term come before those   *)
+(* of the next one.  Within a term, a step waits for its cause, as a vote  *)
+(* waits for the candidate's request.  A step reads only its own node and  *)
+(* facts that stay.  So it does not matter which of several possible steps *)
+(* comes first, and TLC follows a single path.                             *)
 (*                                                                         *)
-(* A record covers a stretch of time under one leader, and nodes begin and *)
-(* end theirs at different moments.  So each goes as far towards the end   *)
-(* of its stretch as the others allow, in the steps of Consensus.          *)
+(* A record covers a stretch of time under one leader, and the stretches   *)
+(* of different nodes begin and end at different moments.  So each node    *)
+(* advances towards the end of its stretch as far as the other nodes       *)
+(* allow.                                                                  *)
 (***************************************************************************)
 EXTENDS Consensus, ConsensusData
 
@@ -36,7 +37,8 @@ Left == {n \in Nodes : next[n] <= Len(Records[n])}
 
 Row(n) == Records[n][next[n]]
 
-(* Those whose turn it is: all in the oldest term.                         *)
+(* The nodes whose next records have the oldest term.  Only they may take  *)
+(* a step.                                                                 *)
 Heads ==
     LET oldest == CHOOSE t \in {Row(n).term : n \in Left} : \A n \in Left : t <= Row(n).term
     IN  {n \in Left : Row(n).term = oldest}
@@ -46,7 +48,8 @@ Heads ==
 
 Highest(is) == CHOOSE i \in is : \A j \in is : j <= i
 
-(* The next place where a leader changed the members; -1: there is none.   *)
+(* The next index at which the leader changed the members, or -1 if there  *)
+(* is none.                                                                *)
 NextChange(n, r) ==
     LET places == IF term[n] \notin DOMAIN Changes THEN {}
                   ELSE {i \in DOMAIN Changes[term[n]] :
@@ -68,7 +71,8 @@ CanAccept(n, r) ==
     /\ ~HasEnd(n, r)
     /\ Least(r.last, LastIndex(Sent(n, r))) > AgreeUpTo(log[n], Sent(n, r))
 
-(* A leader may have to be told again what a node held before.             *)
+(* A follower may have to acknowledge entries again that it held before    *)
+(* this leader was elected.                                                *)
 Told(n, r) == Least(Least(r.synced, synced[n]), AgreeUpTo(log[n], Sent(n, r)))
 
 CanAcknowledge(n, r) ==
@@ -149,6 +153,12 @@ Waits == {"wait for entries", "wait for a majority", "wait for a candidate", "wa
 Last(n)  == next' = [next EXCEPT ![n] = @ + 1]
 Towards(n) == next' = next
 
+(* The records do not contain the messages.  So a follower's commit is     *)
+(* explained if some leader can have sent a message that leads to it.      *)
+Commit(n, i) ==
+    IF role[n] = "leader" THEN AdvanceCommit(n, i)
+    ELSE \E t \in {t \in DOMAIN announced : i <= announced[t]} : FollowCommit(n, t, i, i)
+
 Take(n, step) ==
     LET r == Row(n)
     IN  CASE step = "members" ->
@@ -163,7 +173,7 @@ Take(n, step) ==
                  /\ AcceptEntries(n, r.term, Told(n, r), Told(n, r))
                  /\ Towards(n)
           [] step = "sync"     -> Sync(n, SyncTo(n, r)) /\ Towards(n)
-          [] step = "commit"   -> AdvanceCommit(n, CommitTo(n, r)) /\ Towards(n)
+          [] step = "commit"   -> Commit(n, CommitTo(n, r)) /\ Towards(n)
           [] step = "durable"  -> RecordDurable(n, DurableTo(n, r)) /\ Towards(n)
           [] step = "done"     -> UNCHANGED vars /\ Last(n)
           [] step = "vote"     -> SaveVote(n, r.term, r.candidate) /\ Last(n)
@@ -178,8 +188,8 @@ Take(n, step) ==
                  /\ Start(n, r.last, r.committed)
                  /\ Last(n)
 
-(* For the person who asks why a record is not explained.  Of the nodes    *)
-(* that do not wait, only the blocked ones cannot take their step.         *)
+(* This prints why a record is not explained, with the state of each node  *)
+(* that has its turn.                                                      *)
 Tell ==
     /\ TLCGet("level") >= TellAt
     /\ PrintT("no step is possible")
@@ -204,6 +214,8 @@ TraceNext ==
               /\ LET n == CHOOSE n \in ns : TRUE IN Take(n, steps[n])
        \/ TellAt # 0 /\ Tell
 
+(* The entries that were committed before the records begin count as sent  *)
+(* and announced in term 0.                                                *)
 TraceInit ==
     /\ taken = 0
     /\ next = [n \in Nodes |-> 1]
@@ -217,11 +229,12 @@ TraceInit ==
     /\ pending = [n \in Nodes |-> <<>>]
     /\ asked = <<>>
     /\ votes = {}
-    /\ sent = <<>>
     /\ acked = <<>>
     /\ members = <<>>
     /\ LET ahead == CHOOSE n \in Nodes : \A m \in Nodes : Found[m].committed <= Found[n].committed
        IN  acknowledged = Prefix(Found[ahead].log, Found[ahead].committed)
+    /\ sent = (0 :> acknowledged)
+    /\ announced = (0 :> LastIndex(acknowledged))
 
 TraceSpec == TraceInit /\ [][TraceNext /\ taken' = taken + 1]_traceVars
 

@@ -7,12 +7,13 @@
 (* second half lets these steps happen in any order within the bounds of a *)
 (* model, and states the properties.                                       *)
 (*                                                                         *)
-(* The model has no messages.  A step reads the node's own state, and      *)
-(* facts that never go away: who voted for whom, what a leader sent, and   *)
-(* who acknowledged what.  So a message can be late, repeated or out of    *)
+(* The model keeps no messages.  A step reads the node's own state, and    *)
+(* what a message could have carried: a vote, an acknowledgement, or a     *)
+(* previous entry, new entries and a commit index.  It takes these from    *)
+(* facts that never go away.  So a message can be late, repeated or out of *)
 (* order, and a lost message is a step that does not happen.  In the same  *)
 (* way, a node that is down, paused or cut off is a node that takes no     *)
-(* steps.                                                                  *)
+(* steps.  Only the properties depend on the witness `acknowledged`.       *)
 (*                                                                         *)
 (* An election can begin at any time.  In the running code, timeouts,      *)
 (* refused connections and leaders that hand over decide when it begins,   *)
@@ -44,13 +45,14 @@ VARIABLES
     asked,          \* the log of each candidate, by term and node
     votes,          \* votes that were given: <<term, voter, candidate>>
     sent,           \* the log that the leader of a term has sent, by term
+    announced,      \* the highest commit index that the leader of a term has sent, by term
     acked,          \* up to which index nodes have acknowledged entries, by term and node
     members,        \* the configurations that the leader of a term has logged, by index
-    acknowledged    \* the longest log that a leader has known as committed
+    acknowledged    \* the longest log that a leader has known as committed: a witness
 
 diskVars   == <<term, vote, log, synced, durable>>
 memoryVars == <<role, commit, pending>>
-factVars   == <<asked, votes, sent, acked, members, acknowledged>>
+factVars   == <<asked, votes, sent, announced, acked, members, acknowledged>>
 vars       == <<diskVars, memoryVars, factVars>>
 
 -----------------------------------------------------------------------------
@@ -105,7 +107,8 @@ Save(n, t, candidate, newRole, given) ==
     /\ vote' = [vote EXCEPT ![n] = candidate]
     /\ role' = [role EXCEPT ![n] = newRole]
     /\ votes' = votes \cup given
-    /\ UNCHANGED <<log, synced, durable, commit, pending, sent, acked, members, acknowledged>>
+    /\ UNCHANGED <<log, synced, durable, commit, pending, sent, announced, acked, members,
+                   acknowledged>>
 
 (* Node n stands for election in a new term.                               *)
 Stand(n, t) ==
@@ -165,6 +168,7 @@ BecomeLeader(n, t) ==
     /\ members' = IF Members(n).old = {} THEN members
                   ELSE MembersWith(t, LastIndex(log'[n]), [Members(n) EXCEPT !.old = {}])
     /\ sent' = (t :> log'[n]) @@ sent
+    /\ announced' = (t :> commit[n]) @@ announced
     /\ acked' = (t :> [m \in Nodes |-> -1]) @@ acked
     /\ UNCHANGED <<term, vote, synced, durable, commit, pending, asked, votes, acknowledged>>
 
@@ -177,7 +181,7 @@ AppendAtLeader(n, last) ==
     /\ last > LastIndex(log[n])
     /\ log' = [log EXCEPT ![n] = Extend(@, term[n], last)]
     /\ sent' = [sent EXCEPT ![term[n]] = log'[n]]
-    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, acked, members,
+    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, announced, acked, members,
                    acknowledged>>
 
 (* The entries that n still has to acknowledge after its log was truncated *)
@@ -193,6 +197,13 @@ Acknowledge(n, owed, i) ==
     /\ pending' = [pending EXCEPT ![n] =
            [t \in {t \in DOMAIN owed : owed[t] > i} |-> owed[t]]]
 
+(* A message from the leader of term t names a previous entry by its index *)
+(* and its term, or none by the index -1.  This is whether node n has that *)
+(* entry.  The node cannot see the rest of the leader's log.               *)
+HasPrevious(n, t, previous) ==
+    /\ previous <= LastIndex(log[n])
+    /\ PreviousEntryChecked => TermAt(log[n], previous) = TermAt(sent[t], previous)
+
 (* Node n receives the entries after `previous` and up to `last` from the  *)
 (* leader of term t.  It keeps the entries that it already has, and        *)
 (* truncates its log where it differs, but it never replaces committed     *)
@@ -206,18 +217,21 @@ AcceptEntries(n, t, previous, last) ==
     /\ previous <= last
     /\ last <= LastIndex(sent[t])
     /\ previous < last => commit[n] <= previous
-    /\ LET same  == AgreeUpTo(log[n], sent[t])
+    /\ HasPrevious(n, t, previous)
+    /\ LET same  == SameTermsUpTo(log[n], sent[t], previous, last)
            isNew == last > same
            kept  == IF isNew THEN same ELSE LastIndex(log[n])
            owed  == PendingUpTo(n, kept)
            all   == IF t \in DOMAIN owed THEN Greatest(last, owed[t]) ELSE last
        IN
-        /\ previous <= same
-        /\ log' = IF isNew THEN [log EXCEPT ![n] = Prefix(sent[t], last)] ELSE log
+        /\ log' = IF isNew THEN [log EXCEPT ![n] = Splice(@, same, sent[t], last)] ELSE log
         /\ synced' = [synced EXCEPT ![n] = Least(@, kept)]
-        /\ Acknowledge(n, (t :> all) @@ owed, IF SyncedCounts THEN synced'[n] ELSE last)
+        /\ Acknowledge(n, (t :> all) @@ owed,
+                       CASE ~SyncedCounts     -> last
+                         [] ~TruncationCounts -> synced[n]
+                         [] OTHER             -> synced'[n])
     /\ role' = [role EXCEPT ![n] = "follower"]
-    /\ UNCHANGED <<term, vote, durable, commit, asked, votes, sent, members, acknowledged>>
+    /\ UNCHANGED <<term, vote, durable, commit, asked, votes, sent, announced, members, acknowledged>>
 
 (* Node n syncs its log up to index i, and sends the acknowledgements that *)
 (* waited for that.                                                        *)
@@ -227,7 +241,7 @@ Sync(n, i) ==
     /\ i <= LastIndex(log[n])
     /\ synced' = [synced EXCEPT ![n] = i]
     /\ Acknowledge(n, pending[n], i)
-    /\ UNCHANGED <<term, vote, log, durable, role, commit, asked, votes, sent, members,
+    /\ UNCHANGED <<term, vote, log, durable, role, commit, asked, votes, sent, announced, members,
                    acknowledged>>
 
 (* A leader counts itself and the voters that have acknowledged the entry. *)
@@ -240,18 +254,40 @@ IsOnMajority(n, i) ==
         /\ IF VotersCount THEN IsMajority(holders, c)
            ELSE 2 * Cardinality(holders) > Cardinality(c.voters)
 
-(* A leader commits the entries that a majority holds.  A follower learns  *)
-(* from a leader which entries are committed.                              *)
+(* A leader commits the entries that a majority holds, and sends its new   *)
+(* commit index with its next messages.                                    *)
 AdvanceCommit(n, i) ==
-    /\ IsUp(n)
+    /\ role[n] = "leader"
     /\ commit[n] < i
     /\ i <= synced[n]
-    /\ IF role[n] = "leader" THEN IsOnMajority(n, i) ELSE Agree(log[n], acknowledged, i)
+    /\ IsOnMajority(n, i)
     /\ commit' = [commit EXCEPT ![n] = i]
+    /\ announced' = [announced EXCEPT ![term[n]] = i]
     /\ acknowledged' =
            IF i > LastIndex(acknowledged) /\ Agree(log[n], acknowledged, LastIndex(acknowledged))
            THEN Prefix(log[n], i) ELSE acknowledged
     /\ UNCHANGED <<diskVars, role, pending, asked, votes, sent, acked, members>>
+
+(* Node n commits entries because of a message from the leader of term t.  *)
+(* The message carries the leader's commit index, and names one entry: the *)
+(* last one that it contains, or else its previous entry.  The node        *)
+(* commits only up to that entry, because its later entries may be from    *)
+(* another leader.  Ratis alone takes a heartbeat that names no entry as   *)
+(* proof that entry 0 matches.  The commit may take effect late, when the  *)
+(* node has moved on to a newer term.                                      *)
+FollowCommit(n, t, named, leaderCommit) ==
+    /\ IsUp(n)
+    /\ role[n] # "leader"
+    /\ t \in DOMAIN announced
+    /\ t <= term[n]
+    /\ named <= LastIndex(sent[t])
+    /\ leaderCommit <= announced[t]
+    /\ HasPrevious(n, t, named)
+    /\ LET matches == IF CommitIsLimited THEN named ELSE Greatest(named, 0)
+           i       == Least(Least(leaderCommit, matches), synced[n])
+       IN  /\ commit[n] < i
+           /\ commit' = [commit EXCEPT ![n] = i]
+    /\ UNCHANGED <<diskVars, role, pending, factVars>>
 
 (* Node n syncs the index up to which it has applied the log.  DNS answers *)
 (* come only from the state up to that index.                              *)
@@ -305,7 +341,8 @@ ChangeMembers(n, i, configuration) ==
     /\ log' = [log EXCEPT ![n] = Extend(@, term[n], i)]
     /\ sent' = [sent EXCEPT ![term[n]] = log'[n]]
     /\ members' = MembersWith(term[n], i, configuration)
-    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, acked, acknowledged>>
+    /\ UNCHANGED <<term, vote, synced, durable, memoryVars, asked, votes, announced, acked,
+                   acknowledged>>
 
 -----------------------------------------------------------------------------
 (* Reads *)
@@ -330,19 +367,20 @@ ConfirmRead(n, t, i) ==
 (* Snapshots *)
 
 (* Node n has fetched and synced a snapshot that ends with the entry of    *)
-(* term t at index i.  The snapshot replaces the log, unless the log       *)
-(* already has that entry.                                                 *)
+(* term t at index i.  A snapshot contains entries that some leader has    *)
+(* announced as committed.  It replaces the log, unless the log already    *)
+(* has an entry of that term at that index.                                *)
 InstallSnapshot(n, i, t) ==
     /\ IsUp(n)
     /\ role[n] # "leader"
     /\ commit[n] < i
-    /\ i <= LastIndex(acknowledged)
-    /\ t = TermAt(acknowledged, i) /\ t <= term[n]
-    /\ IF Agree(log[n], acknowledged, i) /\ LongerLogStays
-       THEN UNCHANGED <<log, pending>>
-       ELSE /\ log' = [log EXCEPT ![n] = Prefix(acknowledged, i)]
-            /\ pending' = [pending EXCEPT
-                   ![n] = PendingUpTo(n, AgreeUpTo(log[n], acknowledged))]
+    /\ t <= term[n]
+    /\ \E snapshot \in {Prefix(sent[u], i) : u \in {u \in DOMAIN announced : i <= announced[u]}} :
+          /\ t = LastTerm(snapshot)
+          /\ IF TermAt(log[n], i) = t /\ LongerLogStays
+             THEN UNCHANGED <<log, pending>>
+             ELSE /\ log' = [log EXCEPT ![n] = snapshot]
+                  /\ pending' = [pending EXCEPT ![n] = PendingUpTo(n, AgreeUpTo(log[n], snapshot))]
     /\ synced' = [synced EXCEPT ![n] = Greatest(Least(@, LastIndex(log'[n])), i)]
     /\ commit' = [commit EXCEPT ![n] = i]
     /\ UNCHANGED <<term, vote, durable, role, factVars>>
@@ -396,7 +434,7 @@ RepairVote(n, t) ==
     /\ vote' = [vote EXCEPT ![n] = IF DamageIsRepaired THEN n ELSE Nobody]
     /\ pending' = [pending EXCEPT ![n] = <<>>]
     /\ asked' = (<<t, n>> :> log[n]) @@ asked
-    /\ UNCHANGED <<log, synced, durable, commit, votes, sent, acked, members, acknowledged>>
+    /\ UNCHANGED <<log, synced, durable, commit, votes, sent, announced, acked, members, acknowledged>>
 
 (* The data folder of n is lost or replaced by an old copy, so n has       *)
 (* forgotten votes and entries.  The other members have recorded that n    *)
@@ -441,6 +479,7 @@ Init ==
     /\ asked = <<>>
     /\ votes = {}
     /\ sent = <<>>
+    /\ announced = <<>>
     /\ acked = <<>>
     /\ members = <<>>
     /\ acknowledged = <<>>
@@ -506,25 +545,28 @@ NewEntry(n)    == /\ IsQuiet /\ "members" \notin Parts
                   /\ LastIndex(log[n]) < Entries - 1 - (IF IsCalm THEN Terms - term[n] ELSE 0)
                   /\ AppendAtLeader(n, LastIndex(log[n]) + 1)
 
-(* A follower receives entries from a leader.                              *)
-Replication(n) == \E t \in 1 .. Terms, last \in Indices :
-                      IsQuiet /\ AcceptEntries(n, t, commit[n], last)
+(* A follower receives entries from a leader.  The message has one entry,  *)
+(* or all entries after those that the follower has committed.             *)
+Replication(n) == /\ IsQuiet
+                  /\ \E t \in DOMAIN sent, last \in Indices :
+                        \E previous \in {commit[n], last - 1} : AcceptEntries(n, t, previous, last)
 
 (* A node syncs its log.                                                   *)
 WrittenLog(n)  == IsQuiet /\ Sync(n, LastIndex(log[n]))
 
 (* The leader commits entries.                                             *)
-Commitment(n)  == \E i \in Indices : role[n] = "leader" /\ AdvanceCommit(n, i)
+Commitment(n)  == \E i \in Indices : AdvanceCommit(n, i)
 
 (* A follower learns that entries are committed.                           *)
-HeardCommit(n) == \E i \in Indices : Has("answers") /\ role[n] # "leader" /\ AdvanceCommit(n, i)
+HeardCommit(n) == /\ Has("answers")
+                  /\ \E t \in DOMAIN announced, named \in {-1} \cup Indices :
+                        \E leaderCommit \in 0 .. announced[t] : FollowCommit(n, t, named, leaderCommit)
 
 (* A node records entries as durable, and answers DNS from them.           *)
 NewAnswer(n)   == \E i \in Indices : Has("answers") /\ ~IsCalm /\ RecordDurable(n, i)
 
 (* A follower installs a snapshot.                                         *)
-Snapshot(n)    == \E i \in Indices :
-                      Has("snapshots") /\ InstallSnapshot(n, i, TermAt(acknowledged, i))
+Snapshot(n)    == Has("snapshots") /\ \E i \in Indices, t \in 1 .. Terms : InstallSnapshot(n, i, t)
 
 (* A node loses power, and starts again with what it had synced.           *)
 OutOfPower(n)  == /\ IsQuiet
@@ -571,6 +613,14 @@ CommitsAgree ==
     \A n \in Nodes :
         Agree(log[n], acknowledged, Least(commit[n], LastIndex(acknowledged)))
 
+(* Two logs that have an entry of the same term at the same index must be  *)
+(* equal up to that entry.  A follower relies on this when it compares     *)
+(* only the previous entry of a message.                                   *)
+LogsMatch ==
+    \A n, m \in Nodes : \A r \in DOMAIN log[n] :
+        LET i == Least(log[n][r].last, LastIndex(log[m]))
+        IN  TermAt(log[n], i) = TermAt(log[m], i) => Agree(log[n], log[m], i)
+
 (* Every node that could still win an election must have all entries that  *)
 (* were acknowledged.                                                      *)
 AcknowledgedStay ==
@@ -597,6 +647,39 @@ AnswersAreKept ==
            Answered(n)' >= Answered(n) /\ Agree(log'[n], log[n], Answered(n))]_vars
 
 -----------------------------------------------------------------------------
+(* The following properties are not promises.  Each one is false on        *)
+(* purpose, so that its counterexample shows that the model reaches the    *)
+(* state which its comment describes.                                      *)
+
+(* A leader knows that a majority holds an entry of an older term, but a   *)
+(* node with another entry at that index could still win an election.      *)
+(* This is figure 8 of the Raft paper.                                     *)
+NoFigureEight ==
+    \A n, m \in Nodes, i \in Indices :
+        ~ /\ role[n] = "leader"
+          /\ TermAt(log[n], i) \in 1 .. term[n] - 1
+          /\ IsMajority({n} \cup {h \in Nodes : acked[term[n]][h] >= i}, Members(n))
+          /\ TermAt(log[m], i) > TermAt(log[n], i)
+          /\ CanWin(m, Remaining)
+
+(* A follower can install a snapshot, and its log has another entry where  *)
+(* that snapshot ends.                                                     *)
+NoSnapshotOverConflict ==
+    \A n \in Nodes, i \in Indices, t \in 1 .. Terms :
+        TermAt(log[n], i) \notin {0, t} => ~ENABLED (Has("snapshots") /\ InstallSnapshot(n, i, t))
+
+(* One leader has begun a change of the voters, and another node has       *)
+(* completed and committed that change as the leader of a later term.      *)
+NoChangeAcrossTerms ==
+    \A n, m \in Nodes :
+        LET begun == Prefix(log[n], ConfigurationIndex(log[n]) - 1) IN
+        ~ /\ role[n] = "leader" /\ n # m
+          /\ ConfigurationIndex(log[n]) \in 0 .. commit[n]
+          /\ Configuration(begun).old # {}
+          /\ LastTerm(begun) < term[n]
+          /\ <<LastTerm(begun), m>> \in DOMAIN asked /\ <<LastTerm(begun), n>> \notin DOMAIN asked
+
+-----------------------------------------------------------------------------
 (* For TLC *)
 
 Symmetry == Permutations(FirstVoters)
@@ -607,6 +690,7 @@ Leads(n, t) == role[n] = "leader" /\ term[n] = t
 (* that no later step can read.                                            *)
 View ==
     << term, log, synced, durable, memoryVars, members, acknowledged,
+       IF Parts \cap {"answers", "snapshots"} = {} THEN <<>> ELSE <<sent, announced>>,
        {n \in Nodes : vote[n] = Nobody /\ \E m \in Nodes \ {n} :
                           term[m] < term[n] \/ (term[m] = term[n] /\ role[m] = "candidate")},
        {v \in votes : role[v[3]] = "candidate" /\ term[v[3]] = v[1]},

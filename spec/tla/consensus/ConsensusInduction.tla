@@ -1,11 +1,13 @@
 -------------------------- MODULE ConsensusInduction --------------------------
 (***************************************************************************)
-(* Why the nodes keep to one log however long they run.                    *)
+(* This module gives evidence that the nodes agree on one log however long *)
+(* they run.                                                               *)
 (*                                                                         *)
-(* TLC starts in states in which Inductive is true, reachable or not, and  *)
-(* takes one step: if Inductive is true again, no number of steps breaks   *)
-(* it.  There are too many of these states to visit all, so each run draws *)
-(* some by chance.  Members, folders and snapshots are left out.           *)
+(* TLC starts in states that satisfy Inductive, whether they are reachable *)
+(* or not, and takes one step.  If Inductive is always true after that     *)
+(* step, no number of steps can break it.  There are too many of these     *)
+(* states to visit all, so TLC draws a random sample.  Changes of the      *)
+(* members, lost folders and snapshots are left out.                       *)
 (***************************************************************************)
 EXTENDS Consensus, Randomization
 LOCAL INSTANCE Sequences
@@ -21,13 +23,16 @@ Written ==
 
 HasEntry(l, e) == TermAt(l, e[2]) = e[1]
 
-(* l without what is of term t or later.                                   *)
+(* The entries of l whose terms are older than t.                          *)
 Before(l, t) == SelectSeq(l, LAMBDA run : run.term < t)
 
-Winners(t) == {n \in Nodes : HasMajority(n, t)}
+(* The nodes that have won the election of term t.  The members never      *)
+(* change here, so this does not depend on the logs, which are drawn       *)
+(* later.                                                                  *)
+Winners(t) == {n \in Nodes : IsMajority({m \in Nodes : <<t, m, n>> \in votes}, FirstMembers)}
 
-(* Whether n counts as a holder of e for the leader that wrote it; and     *)
-(* whether it does or still may, because it will acknowledge e once synced.*)
+(* Holds is whether the leader that wrote entry e counts n as a holder of  *)
+(* it.  MayHold is also true if n will acknowledge e once it is synced.    *)
 Holds(n, e)   == acked[e[1]][n] >= e[2] \/ (n \in Winners(e[1]) /\ own[e[1]] >= e[2])
 MayHold(n, e) == Holds(n, e) \/ (e[1] \in DOMAIN pending[n] /\ pending[n][e[1]] >= e[2])
 
@@ -35,7 +40,7 @@ MayHold(n, e) == Holds(n, e) \/ (e[1] \in DOMAIN pending[n] /\ pending[n][e[1]] 
 IsDropped(e, t) == \E u \in DOMAIN sent : e[1] < u /\ u <= t /\ ~HasEntry(sent[u], e)
 
 -----------------------------------------------------------------------------
-(* What is always true, piece by piece.                                    *)
+(* The parts of the invariant follow.                                      *)
 
 (* A node votes once a term, and remembers its last vote.                  *)
 VotesFit ==
@@ -51,8 +56,10 @@ VotesFit ==
 LeadersFit ==
     /\ DOMAIN acked = DOMAIN sent
     /\ DOMAIN own = DOMAIN sent
+    /\ DOMAIN announced = DOMAIN sent
     /\ \A t \in DOMAIN sent :
           /\ LastTerm(sent[t]) = t
+          /\ Agree(sent[t], acknowledged, announced[t])
           /\ \E n \in Winners(t) : asked[<<t, n>>] = Before(sent[t], t)
     /\ \A n \in Nodes :
           LET t   == term[n]
@@ -87,13 +94,14 @@ HeldStay ==
     \A e \in Written, n \in Nodes :
         Holds(n, e) => (HasEntry(log[n], e) /\ e[2] <= synced[n]) \/ IsDropped(e, term[n])
 
-(* And it votes for candidates that have the entry.                        *)
+(* A node that may hold an entry votes only for candidates that have that  *)
+(* entry.                                                                  *)
 HeldIsAsked ==
     \A e \in Written, v \in votes :
         (e[1] < v[1] /\ MayHold(v[2], e)) =>
             HasEntry(asked[<<v[1], v[3]>>], e) \/ IsDropped(e, v[1] - 1)
 
-(* So a leader lacks an entry only if no majority will ever hold it.       *)
+(* A leader lacks an entry only if no majority will ever hold it.          *)
 DroppedIsFree ==
     \A e \in Written :
         IsDropped(e, Terms) =>
@@ -110,11 +118,13 @@ WithoutAsked ==
     /\ VotesFit /\ LeadersFit /\ LogsFit /\ IndicesFit
     /\ HeldStay /\ DroppedIsFree /\ CommittedIsHeld
 
+(* The invariant must be true again after every step.                      *)
 Inductive == WithoutAsked /\ HeldIsAsked
 
 -----------------------------------------------------------------------------
-(* Any state.  Most would contradict themselves, so each variable is drawn *)
-(* to fit those before it, as far as that is easy to say.                  *)
+(* The following definitions draw a random state.  Most states would       *)
+(* contradict themselves, so each variable is drawn to fit the earlier     *)
+(* ones where that is easy.                                                *)
 
 (* The logs of nodes that follow the leaders who have sent s.              *)
 AnyLog(s) == {<<>>} \cup {Prefix(s[t], i) : t \in DOMAIN s, i \in Indices}
@@ -186,6 +196,8 @@ DrawIndices ==
           /\ commit = [n \in Nodes |->
                 Least(i[n], Least(synced[n], AgreeUpTo(log[n], acknowledged)))]
           /\ durable = [n \in Nodes |-> Least(j[n], commit[n])]
+    /\ \E i \in OneOf([AnyTerm -> AnyIndex]) :
+          announced = [t \in DOMAIN sent |-> Least(i[t], AgreeUpTo(sent[t], acknowledged))]
 
 AnyState ==
     \E draw \in 1 .. Draws : members = <<>> /\ DrawVotes /\ DrawNodes /\ DrawIndices
@@ -194,7 +206,7 @@ StartInductive    == AnyState /\ Inductive
 StartWithoutAsked == AnyState /\ WithoutAsked
 
 -----------------------------------------------------------------------------
-(* One step, and no further.                                               *)
+(* TLC takes only one step from each initial state.                        *)
 Step ==
     /\ Next
     /\ own' = [t \in DOMAIN sent' |->

@@ -8,7 +8,8 @@ ASSUME Without \subseteq
     { "longest log wins", "synced counts", "own term commits", "voters count",
       "reads confirmed", "ready leader reads", "new nodes count", "two steps", "one at a time",
       "folders checked", "votes stay", "damage repaired", "one call at a time",
-      "longer log stays", "answers durable" }
+      "longer log stays", "answers durable", "previous entry checked",
+      "commit limited", "truncation counts" }
 
 \* A node votes only for a candidate whose log is as new as its own.
 LongestLogWins == "longest log wins" \notin Without
@@ -37,6 +38,15 @@ AnswersAreDurable == "answers durable" \notin Without
 
 \* A node acknowledges an entry once it is synced.
 SyncedCounts == "synced counts" \notin Without
+
+\* An entry that has replaced another one is not synced, even while the truncation is still queued.
+TruncationCounts == "truncation counts" \notin Without
+
+\* A follower accepts a message only if it has the entry that the message names as the previous one.
+PreviousEntryChecked == "previous entry checked" \notin Without
+
+\* A follower commits no entry beyond the last one that the leader's message names.
+CommitIsLimited == "commit limited" \notin Without
 
 \* A leader commits by counting only entries of its own term.
 OwnTermCommits == "own term commits" \notin Without

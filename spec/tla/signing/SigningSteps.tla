@@ -71,6 +71,7 @@ NotAsked == [all |-> {}, some |-> {}, ttl |-> -1]
 Starting(z, ttl) ==
     [z EXCEPT !.stage = "starting", !.age = -1, !.earlierTtl = Max({ttl, KeysCached(z)})]
 
+(* The operator signs the zone.                                            *)
 SignZone(ttl) ==
     /\ zone.stage = "unsigned"
     /\ made' = made + (IF OneKey THEN 1 ELSE 2)
@@ -80,12 +81,14 @@ SignZone(ttl) ==
 \* Cancels UnsignZone.
 SetSigning(ttl) == zone.stage = "ending" /\ Becomes(Starting(zone, ttl)) /\ UNCHANGED made
 
+(* The operator changes the validity of signatures.                        *)
 SetValidity ==
     /\ "validity" \in Commands
     /\ zone.stage \in {"starting", "signed"}
     /\ zone' = [zone EXCEPT !.validity = 3 - @, !.longestValidity = 2]
     /\ UNCHANGED made
 
+(* The operator starts the roll-over of a key.                             *)
 RollKey(ksk) ==
     LET rollsZsk == OneKey \/ ~ksk
         Rolled(role, whether) == IF whether THEN [role EXCEPT !.next = made + 1] ELSE role
@@ -98,7 +101,8 @@ RollKey(ksk) ==
         /\ made' = made + 1
         /\ zone' = [zone EXCEPT !.ksk = Rolled(@, ksk), !.zsk = Rolled(@, rollsZsk)]
 
-\* The key that signs the records is compromised, and its roll-over is shortened.
+(* The operator shortens the roll-over of a compromised key that signs the *)
+(* records.                                                                *)
 Hurry(ttl) ==
     /\ "compromised" \in Commands
     /\ zone.zsk.next # 0
@@ -127,6 +131,7 @@ BackTo(role, old) ==
 
 Fits(z) == z.seen = {} \/ z.seen \cap KeySigners(z) # {}
 
+(* The operator turns a roll-over back.                                    *)
 CancelRollover(ksk) ==
     LET rolled == IF ksk \/ OneKey THEN zone.ksk ELSE zone.zsk
         Back(role, whether) == IF whether THEN BackTo(role, rolled.key) ELSE role
@@ -211,7 +216,8 @@ SteppedAlgorithm(z, dsIsFree) ==
                 [z EXCEPT !.second = NoSecond]
           [] OTHER -> z
 
-\* `ttl` is the longest that the zone's records have or had.
+(* The store takes the next step of signing, if its waiting time is over.  *)
+(* `ttl` is the longest TTL that the zone's records have or had.           *)
 AdvanceSigning(everywhere, answered, ttl) ==
     LET byHand == answered = NotAsked /\ zone.confirmed
         view == IF byHand THEN [all |-> Awaited(zone), some |-> Awaited(zone), ttl |-> zone.dsTtl]
@@ -237,6 +243,7 @@ AdvanceSigning(everywhere, answered, ttl) ==
 
 Older(age) == IF age \in {-1, Oldest} THEN age ELSE age + 1
 
+(* One tick passes.                                                        *)
 TimePasses ==
     /\ zone' = [zone EXCEPT !.age = Older(@), !.zsk.age = Older(@), !.ksk.age = Older(@),
                             !.second.age = Older(@)]

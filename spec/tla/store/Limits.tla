@@ -132,6 +132,7 @@ EnactPlan(i, e) ==
               !.ages = IF NeededOnly /\ ~TargetReports THEN @
                        ELSE IF j = i THEN (e :> 0) @@ @ ELSE Aged(@, e)]]
 
+(* An enactor makes the newest plan of an endpoint live.                   *)
 EnactNewest(i, e) == EnactPlan(i, e) /\ WantedAt(i, e)
 
 (* An enactor claims a plan for an outside target.                         *)

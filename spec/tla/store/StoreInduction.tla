@@ -20,7 +20,7 @@ Quiet ==
     /\ claims = {} /\ held = <<>>
 
 -----------------------------------------------------------------------------
-(* Any state at all, piece by piece.                                       *)
+(* The following definitions list all values of each variable.             *)
 
 AnyZone == zone \in [exists : BOOLEAN, floor : 0..lastGeneration]
 
@@ -43,7 +43,7 @@ AnyPlans ==
                       : gs \in SUBSET (1..lastGeneration) }
 
 -----------------------------------------------------------------------------
-(* What is always true, piece by piece.                                    *)
+(* The parts of the invariant follow.                                      *)
 
 (* Every live generation has been allocated, the entries of a history are  *)
 (* older than the live one, and no content is newer than its generation.   *)
@@ -84,8 +84,9 @@ WithoutFloor ==
 PromisesAlone == ForwardOnly /\ NeverEmpty /\ LiveEqualsPlan
 
 -----------------------------------------------------------------------------
-(* Every state in which they are true; what is decided first is left out   *)
-(* first.                                                                  *)
+(* The initial states are all states that satisfy the invariant.  Each     *)
+(* condition follows its variables directly, so that TLC discards a state  *)
+(* early.                                                                  *)
 
 Start ==
     /\ Quiet

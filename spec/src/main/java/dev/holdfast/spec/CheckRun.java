@@ -110,6 +110,8 @@ public final class CheckRun {
       arguments.addAll(List.of("-coverage", "9999"));
     }
     arguments.addAll(List.of("-lncheck", "final"));
+    // ConsensusInduction draws random states, and must give the same result every time.
+    arguments.addAll(List.of("-seed", "1"));
     arguments.addAll(List.of("-metadir", folder.resolve("states").toString()));
     arguments.addAll(List.of("-config", folder.resolve(check.configuration() + ".cfg").toString()));
     arguments.add(folder.resolve(check.module() + ".tla").toString());

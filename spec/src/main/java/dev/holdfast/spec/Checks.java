@@ -1,7 +1,9 @@
 package dev.holdfast.spec;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Selects checks from the tables `spec/tla/SUBJECT/checks.txt`.
 public final class Checks {
@@ -71,6 +73,15 @@ public final class Checks {
     return matching(moduleOrConfiguration).stream()
         .filter(check -> !(check.expected() instanceof Expectation.Holds))
         .findFirst();
+  }
+
+  /// The configurations that stand in for those which a release had, by the released name.
+  public static Map<String, String> replaced() {
+    return Resources.table("replaced.txt")
+        .lines()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(line -> line.strip().split("\\s+"))
+        .collect(Collectors.toUnmodifiableMap(words -> words[0], words -> words[1]));
   }
 
   private static List<Check> withoutLong(List<Check> checks) {

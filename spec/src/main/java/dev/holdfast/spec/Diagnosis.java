@@ -17,6 +17,12 @@ final class Diagnosis {
 
   /// @param asked the configuration of the run
   static Finding of(TlcReport report, Configuration asked) {
+    // TLC only warns, and may then miss a counterexample or report a false one.
+    if (report.messages(Message.LIVENESS_WITH_SYMMETRY).findAny().isPresent()) {
+      return new Finding.Failed(
+          "TLC cannot check liveness reliably under SYMMETRY. Remove SYMMETRY from the"
+              + " configuration.");
+    }
     return switch (report.exitCode()) {
       case 0 -> held(report);
       case 10 -> failed("An assumption of the module is false", report);

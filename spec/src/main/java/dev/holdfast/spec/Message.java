@@ -15,6 +15,7 @@ public record Message(int code, boolean isError, List<String> lines) {
   static final int SUCCESS = 2193;
   static final int DEPTH = 2194;
   static final int STATES = 2199;
+  static final int LIVENESS_WITH_SYMMETRY = 2279;
   static final int ACTION_COVERAGE = 2772;
 
   /// A state of a counterexample.

@@ -130,6 +130,15 @@ class CheckerIT {
   }
 
   @Test
+  void refusesSymmetryWithLivenessButNotWithAPropertyOfSteps() throws Exception {
+    assertThat(why(run("Pair_live", HOLDS)))
+        .isEqualTo(
+            "TLC cannot check liveness reliably under SYMMETRY. Remove SYMMETRY from the"
+                + " configuration.");
+    assertThat(run("Pair", HOLDS).isAsExpected()).isTrue();
+  }
+
+  @Test
   void aMissingModuleOrConfigurationFails() throws Exception {
     assertThat(why(run("Nothing", HOLDS))).isEqualTo("There is no file Nothing.tla.");
     assertThat(why(run("Counter_nothing", HOLDS)))
@@ -186,11 +195,11 @@ class CheckerIT {
     assertThat(temporary).isEmptyDirectory();
   }
 
-  /// Runs a check that would take minutes, and returns whether it was interrupted.
+  /// Runs a check that would take a minute, and returns whether it was interrupted.
   private static boolean isInterrupted(CountDownLatch underWay) {
     try {
       Checker.run(
-          Checks.matching("AnyCaller_long"),
+          Checks.matching("PlanEnactCleanUp_fleet_five_long"),
           new ProgressListener() {
             @Override
             public void progressed(Check check, long distinctStates) {

@@ -6,7 +6,12 @@ import dev.holdfast.spec.Checks.Extent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class ChecksTest {
 
   private static final Path SOURCES = Path.of("tla");
+  private static final Path COMPARISONS = Path.of("src/test/java/dev/holdfast/spec/conformance");
 
   @Test
   void theTableListsExactlyTheModels() throws IOException {
@@ -58,6 +64,35 @@ class ChecksTest {
     }
   }
 
+  /// A property that no configuration breaks may be true whatever the model does. Invariants of
+  /// types are exempt, because they describe the model and promise nothing about Holdfast.
+  @Test
+  void everyPropertyThatHoldsIsBrokenInAnotherConfiguration() {
+    Set<String> held = new TreeSet<>();
+    Set<String> broken = new TreeSet<>();
+    Map<String, ModuleFamily> families = new HashMap<>();
+    for (Check check : Checks.all()) {
+      ModuleFamily family =
+          families.computeIfAbsent(check.module(), module -> ModuleFamily.of(module).orElseThrow());
+      UnaryOperator<String> qualified = name -> family.home(name).orElseThrow() + "!" + name;
+      switch (check.expected()) {
+        case Expectation.Holds _ -> {
+          Configuration model =
+              Configuration.read(Resources.model(check.configuration()).orElseThrow());
+          Stream.concat(model.invariants().stream(), model.properties().stream())
+              .filter(name -> !name.endsWith("TypeOK"))
+              .map(qualified)
+              .forEach(held::add);
+        }
+        case Expectation.Breaks(Breach breach) -> broken.add(qualified.apply(breach.property()));
+        case Expectation.Reaches _ -> {}
+      }
+    }
+    assertThat(held).contains("Core!NeverEmpty", "Promises!NeverEmpty");
+    held.removeAll(broken);
+    assertThat(held).as("properties that no configuration breaks").isEmpty();
+  }
+
   @Test
   void everyModuleHoldsWithAllRules() {
     List<String> modules =
@@ -90,6 +125,33 @@ class ChecksTest {
     }
   }
 
+  /// [LargerModelsIT] runs all other long checks.
+  @Test
+  void aTestComparesEveryLongModelOfCommandsWithTheCode() throws IOException {
+    StringBuilder tests = new StringBuilder();
+    for (String test :
+        List.of("GraphEqualityIT", "LargeGraphEqualityIT", "Mutation", "MutationIT")) {
+      tests.append(Files.readString(COMPARISONS.resolve(test + ".java")));
+    }
+    assertThat(Checks.all())
+        .filteredOn(check -> check.set() == Check.Set.LONG && !LargerModelsIT.runs(check))
+        .extracting(Check::configuration)
+        .isNotEmpty()
+        .isSubsetOf(
+            Pattern.compile("Commands_\\w+")
+                .matcher(tests)
+                .results()
+                .map(match -> match.group())
+                .toList());
+  }
+
+  @Test
+  void aReplacedNameHasNoModelAndLeadsToOne() throws IOException {
+    assertThat(models())
+        .containsAll(Checks.replaced().values())
+        .doesNotContainAnyElementsOf(Checks.replaced().keySet());
+  }
+
   @Test
   void checksAreFoundByModuleAndByConfiguration() {
     assertThat(Checks.matching("Incident"))
@@ -111,6 +173,8 @@ class ChecksTest {
         .contains(
             "Incident_empty",
             "Incident_wedge",
+            "Core",
+            "CoreRefinement",
             "PlanEnactCleanUp",
             "PlanEnactCleanUp_bug_one_step");
   }

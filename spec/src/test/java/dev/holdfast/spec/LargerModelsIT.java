@@ -1,24 +1,24 @@
 package dev.holdfast.spec;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.List;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.TestFactory;
 
-/// The fast checks in larger bounds, as far as they take a minute or two.
+/// The long checks have their expected results.
 @Tag("long")
 @Tag("part-3")
 class LargerModelsIT {
 
-  @ParameterizedTest
-  @ValueSource(strings = "PlanEnactCleanUp_fleet_five_long")
-  void modelsAlsoHoldInLargerBounds(String configuration) throws InterruptedException {
-    List<CheckResult> results = Checker.run(Checks.matching(configuration), ProgressListener.NONE);
+  @TestFactory
+  Stream<DynamicTest> everyLongCheckIsAsExpected() throws InterruptedException, IOException {
+    return DefaultSetIT.run(
+        DefaultSetIT.others(LargerModelsIT::runs), ProgressListener.NONE, "checks-long.txt");
+  }
 
-    assertThat(results)
-        .singleElement()
-        .satisfies(result -> assertThat(result.verdict()).isEqualTo(new Verdict.AsExpected()));
+  /// The models of `Commands` are left to the tests that compare them with the code.
+  static boolean runs(Check check) {
+    return check.set() == Check.Set.LONG && !check.module().equals("Commands");
   }
 }

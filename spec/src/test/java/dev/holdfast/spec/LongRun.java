@@ -1,13 +1,13 @@
 package dev.holdfast.spec;
 
-/// A program that runs a check of several minutes, and reports when it has started.
+/// A program that runs a check of about a minute, and reports when it has started.
 final class LongRun {
 
   private LongRun() {}
 
   public static void main(String... args) throws InterruptedException {
     Checker.run(
-        Checks.matching("AnyCaller_long"),
+        Checks.matching("PlanEnactCleanUp_fleet_five_long"),
         new ProgressListener() {
           @Override
           public void progressed(Check check, long distinctStates) {

@@ -45,6 +45,15 @@ class CheckCommandTest {
   }
 
   @Test
+  void aReleasedNameSelectsTheConfigurationThatReplacedIt() {
+    Cli run = Cli.run("check", "--list", "Guards_long");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out()).contains("\nGuards_two_endpoints ").hasLineCount(2);
+    assertThat(run.err()).contains("Guards_long was replaced by Guards_two_endpoints");
+  }
+
+  @Test
   void refusesArgumentsThatExcludeEachOther() {
     Cli options = Cli.run("check", "--all", "--list");
     Cli names = Cli.run("check", "Leases", "--trace", "Incident");

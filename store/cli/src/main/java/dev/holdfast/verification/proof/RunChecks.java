@@ -129,13 +129,25 @@ public final class RunChecks implements Callable<Integer> {
       return TraceVerdict.print(traceFiles, spec.commandLine().getOut());
     }
     if (trace.isPresent()) {
-      return printCounterexample(trace.get());
+      return printCounterexample(current(trace.get()));
     }
+    name = name.map(this::current);
     if (list) {
       print(CheckTable.list(select(Extent.ALL)));
       return ExitCode.DONE;
     }
     return check(select(all ? Extent.ALL : thorough ? Extent.THOROUGH : Extent.DEFAULT));
+  }
+
+  /// The configuration that has replaced the one with this name, or else the name itself.
+  private String current(String given) {
+    String current = Checks.replaced().getOrDefault(given, given);
+    if (!current.equals(given)) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.printf("%s was replaced by %s, which checks the same promises.%n", given, current);
+      err.flush();
+    }
+    return current;
   }
 
   private List<Check> select(Extent extent) {
