@@ -44,8 +44,8 @@ OpenPlan ==
 (* A planner adds some endpoints to its plan.  A planner that is wrong     *)
 (* gives them no address.                                                  *)
 StageRecordSets(g, es) ==
-    /\ \E content \in IF g \in WrongPlans THEN {g, NoAddress} ELSE {g} :
-          Store!StageRecordSets(g, [e \in es |-> content])
+    /\ \E c \in IF g \in WrongPlans THEN {g, NoAddress} ELSE {g} :
+          Store!StageRecordSets(g, [e \in es |-> c])
     /\ Witness({}) /\ UNCHANGED enactors
 
 SealPlan(g) == Store!SealPlan(g) /\ Witness({}) /\ UNCHANGED enactors
