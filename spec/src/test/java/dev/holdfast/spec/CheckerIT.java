@@ -199,7 +199,7 @@ class CheckerIT {
   private static boolean isInterrupted(CountDownLatch underWay) {
     try {
       Checker.run(
-          Checks.matching("PlanEnactCleanUp_fleet_five_long"),
+          Checks.matching("Claims_two_endpoints_long"),
           new ProgressListener() {
             @Override
             public void progressed(Check check, long distinctStates) {

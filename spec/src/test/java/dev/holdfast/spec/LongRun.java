@@ -7,7 +7,7 @@ final class LongRun {
 
   public static void main(String... args) throws InterruptedException {
     Checker.run(
-        Checks.matching("PlanEnactCleanUp_fleet_five_long"),
+        Checks.matching("Claims_two_endpoints_long"),
         new ProgressListener() {
           @Override
           public void progressed(Check check, long distinctStates) {
