@@ -23,6 +23,12 @@ import java.util.TreeMap;
 /// only what is true, and uses no override. The store has to refuse whatever else is unsafe.
 final class KeyOperator {
 
+  private static final String ACCEPTED = "commands accepted";
+  private static final String REFUSED = "commands refused";
+
+  /// About half of all commands are refused, so this many in a row are no coincidence.
+  private static final int REFUSALS_WITHOUT_SUCCESS = 20;
+
   private final SigningClient signing;
   private final String zone;
   private final SigningSettings first;
@@ -58,9 +64,9 @@ final class KeyOperator {
             this::exportKeys);
     try {
       commands.get(random.nextInt(commands.size())).run();
-      count("commands accepted");
+      count(ACCEPTED);
     } catch (RefusedException _) {
-      count("commands refused");
+      count(REFUSED);
     } catch (UnreachableException | OutcomeUnknownException | ThrottledException _) {
       count("commands unanswered");
     }
@@ -73,6 +79,13 @@ final class KeyOperator {
   /// May be called once no command runs any more.
   Map<String, Long> counts() {
     return counts;
+  }
+
+  /// Whether the store seems to refuse everything, in which case a run shows nothing about the
+  /// commands. May be called once no command runs any more.
+  boolean wasAlwaysRefused() {
+    return !counts.containsKey(ACCEPTED)
+        && counts.getOrDefault(REFUSED, 0L) >= REFUSALS_WITHOUT_SUCCESS;
   }
 
   /// Changes the settings. It also cancels the end of signing, or signs the zone again.

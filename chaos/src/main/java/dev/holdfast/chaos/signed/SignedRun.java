@@ -177,6 +177,9 @@ public final class SignedRun implements AutoCloseable {
     if (validator.validated() == 0) {
       against.add("the zone never asked for a DS");
     }
+    if (operator.wasAlwaysRefused()) {
+      against.add("the store refused every command of the operator");
+    }
     Map<String, Long> counts = validator.counts();
     counts.put("keys at the parent", (long) parent.keys());
     counts.putAll(operator.counts());

@@ -57,8 +57,7 @@ public final class AsWantedOrListed implements CommandListener {
     /// The wishes since it was last at rest.
     private final Set<RecordSets> wishes = new HashSet<>();
 
-    /// Those since it was last at rest. A planner's plan repeats the edit that it has seen, and
-    /// wins against a person's plan with a lower generation that goes live meanwhile.
+    /// The last edit of each type, and earlier ones that a planner's plan may still bring back.
     private final Map<RecordType, List<HandEdit>> edits = new HashMap<>();
 
     private boolean isLastWriteByHand;
@@ -169,9 +168,11 @@ public final class AsWantedOrListed implements CommandListener {
         Optional<RecordSet> left = is.contents().find(type);
         // A roll-back is meant for the whole name.
         if (command instanceof Command.RollBack || !left.equals(was.contents().find(type))) {
-          name.edits
-              .computeIfAbsent(type, _ -> new ArrayList<>())
-              .add(new HandEdit(left, Set.copyOf(name.wishes)));
+          List<HandEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
+          if (!canBeOvertaken(before, is)) {
+            edits.clear();
+          }
+          edits.add(new HandEdit(left, Set.copyOf(name.wishes)));
         }
       }
     } else if (name.hasRested && !was.contents().equals(is.contents())) {
@@ -180,6 +181,13 @@ public final class AsWantedOrListed implements CommandListener {
           "plan %d changes %s from %s to %s, although its file entry and health are the same"
               .formatted(is.generation(), is.owner(), was.contents(), is.contents()));
     }
+  }
+
+  /// Whether a planner has drawn a greater generation than that of a person's plan which goes live
+  /// only now. The planner's plan repeats the edit that it has seen, and wins.
+  private boolean canBeOvertaken(State state, NameState edited) {
+    return Stream.<Plan>concat(state.plans().open().stream(), waiting(state, edited))
+        .anyMatch(plan -> isOfPlanner(plan) && plan.generation() > edited.generation());
   }
 
   /// From here on only new refusals are a reason for drift, so planners have to try again.
