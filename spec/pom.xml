@@ -59,10 +59,6 @@
         <targetPath>dev/holdfast/spec/tla</targetPath>
         <directory>tla</directory>
       </resource>
-      <resource>
-        <targetPath>dev/holdfast/spec/models</targetPath>
-        <directory>models</directory>
-      </resource>
     </resources>
   </build>
 </project>

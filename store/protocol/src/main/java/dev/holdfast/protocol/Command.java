@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Everything that can change the store. The commands stand in the order of the actions of
-/// `spec/tla/Store.tla` and `spec/tla/Access.tla`. [CommandTable] names the method that carries
-/// each of them out, and [Outcome] has their results.
+/// `Store.tla` and `Access.tla`. [CommandTable] names the method that carries each of them out, and
+/// [Outcome] has their results.
 ///
 /// The caller and the reason are in the [Request] around the command. Lists keep the order that the
 /// caller gave them, so that the caller can match the outcome with its request.

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the [Provenance] of endpoints in one state, and what a write makes of it. These are the
-/// store's rules in `spec/tla/Reconcile.tla`.
+/// store's rules in `Reconcile.tla`.
 final class Provenances {
 
   /// Who writes an endpoint.

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The timing rules: which step of a zone's signing may be taken when. Each rule has its name from
-/// `spec/tla/Signing.tla`.
+/// `Signing.tla`.
 ///
 /// @param unknownDsTtl what the TTL of the DS counts as, if nobody has seen or stated it
 public record KeySteps(DomainName apex, Signing signing, Duration unknownDsTtl) {

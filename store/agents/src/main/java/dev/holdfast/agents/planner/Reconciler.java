@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The planner's decision, as a pure function of the files, the health results, the drains and the
-/// store. Its model is `ToPropose`, `ToWithdraw` and `Drift` in `spec/tla/Reconcile.tla`.
+/// store. Its model is `ToPropose`, `ToWithdraw` and `Drift` in `Reconcile.tla`.
 ///
 /// @param storesPools whether the format of the store has pools
 record Reconciler(

@@ -29,5 +29,5 @@
 /// belongs to the planner that took in its files last ([dev.holdfast.plan.FilesVersion]).
 ///
 /// Invariant: the contents of a plan are decided after its generation was drawn, so the fence
-/// refuses the plan wherever something newer has happened. `spec/tla/Reconcile.tla` is the model.
+/// refuses the plan wherever something newer has happened. `Reconcile.tla` is the model.
 package dev.holdfast.agents.planner;
