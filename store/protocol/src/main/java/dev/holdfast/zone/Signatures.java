@@ -38,8 +38,8 @@ public final class Signatures {
     Endpoint apex = zone.endpoint(zone.name()).orElseThrow();
     Live signed = apex.live();
     Optional<RecordSet> signatures = signed.contents().find(RecordType.RRSIG);
-    // A restore raises the serial too, and gives all endpoints the generation of the zone's floor.
-    return signed.generation() <= zone.floor()
+    // A restore raises the serial too, and lifts the zone's floor above all earlier changes.
+    return changedUnder(signed) <= zone.floor()
         || apex.previousOther()
             .filter(earlier -> earlier.contents().find(RecordType.RRSIG).equals(signatures))
             .isPresent()
@@ -49,9 +49,14 @@ public final class Signatures {
   /// The revision alone does not suffice. An import that keeps the serial can change other names
   /// and leave the apex as it is, which then gets only the import's generation.
   private static boolean isLater(Live live, Live apex) {
-    long changedUnder = live.change().generation();
     return live.change().revision() > apex.change().revision()
-        && (changedUnder == 0 ? live.generation() : changedUnder) > apex.generation();
+        && changedUnder(live) > apex.generation();
+  }
+
+  /// The generation that made these contents live. Formats before 6 do not store it, so for their
+  /// changes it is that of the last plan that has restated the contents.
+  private static long changedUnder(Live live) {
+    return live.change().generation() == 0 ? live.generation() : live.change().generation();
   }
 
   /// Whether `contents` hold something, and nothing but what signing adds.

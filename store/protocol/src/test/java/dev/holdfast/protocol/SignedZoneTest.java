@@ -105,6 +105,17 @@ class SignedZoneTest {
   }
 
   @Test
+  void planThatRestatesTheApexOfARestoredZoneDoesNotLockItAgain() {
+    Command put = store.put("www.example.", a(2));
+    store.restore(Restoration.of(store.state(), Restoration.USUAL_LEAP, "ada", "a backup"));
+
+    assertThat(store.refusals(store.enact(store.plan("example.", signed(1)), Command.Mode.ATOMIC)))
+        .isEmpty();
+
+    assertThat(store.refusals(put)).isEmpty();
+  }
+
+  @Test
   void importThatLeavesTheApexAsItIsKeepsTheZoneProtected() {
     assertThat(load(7, signed(1), "www.example.", signed(2, a(1, 2)))).isEmpty();
     assertThat(store.refusals(store.put("www.example.", a(1, 2)))).isEmpty();
