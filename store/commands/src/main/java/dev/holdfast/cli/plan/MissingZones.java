@@ -59,7 +59,7 @@ final class MissingZones {
                         .setResponsibleMailbox(zone.isRoot() ? "hostmaster." : "hostmaster." + zone)
                         .setRefreshSeconds(3600)
                         .setRetrySeconds(600)
-                        .setExpireSeconds(1_209_600)
+                        .setExpireSeconds(604_800)
                         .setMinimumSeconds(60)
                         .setTtlSeconds(TTL_SECONDS))
                 .addApex(

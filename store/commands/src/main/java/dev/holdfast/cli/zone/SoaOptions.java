@@ -40,7 +40,7 @@ final class SoaOptions {
       description =
           "How long secondaries keep answering while they cannot reach the primary."
               + " Default: ${DEFAULT-VALUE}.",
-      defaultValue = "1209600")
+      defaultValue = "604800")
   private int expire;
 
   @Option(
