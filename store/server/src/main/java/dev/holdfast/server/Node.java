@@ -182,6 +182,7 @@ public final class Node implements AutoCloseable {
             backends,
             waiting,
             secondaries::secondaries,
+            config.keys().resolver(),
             config.cluster(),
             currentMembers,
             Version.TEXT,

@@ -8,8 +8,10 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.server.call.Lanes;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
+import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.signing.OutsideParents;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.server.watch.WatchRegistry;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -43,6 +46,7 @@ public final class Services {
 
   /// The parts of the node that the services use.
   ///
+  /// @param resolver finds the servers of parent zones
   /// @param cluster the cluster's name
   /// @param members returns the current members
   /// @param version the version of this software
@@ -59,6 +63,7 @@ public final class Services {
       BackendHistory backends,
       WaitingNames waiting,
       Supplier<List<Secondary>> secondaries,
+      Optional<HostPort> resolver,
       String cluster,
       Supplier<Configuration> members,
       String version,
@@ -86,7 +91,8 @@ public final class Services {
     return new Services(
         List.of(
             new ZoneService(changes, reads, headers, node.secondaries()),
-            new SigningService(changes, reads, headers, encryption),
+            new SigningService(
+                changes, reads, headers, encryption, new OutsideParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches),
             new PlanService(changes, reads, headers, watches),
             new CleanUpService(changes),

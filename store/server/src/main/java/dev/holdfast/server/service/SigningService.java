@@ -6,20 +6,25 @@ import dev.holdfast.access.Role;
 import dev.holdfast.dns.signer.Algorithm;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.KeyChange;
 import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.ParentDs;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.signing.NewKeys;
+import dev.holdfast.server.signing.OutsideParents;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.SigningMessages;
 import dev.holdfast.server.translation.SigningRequests;
 import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
@@ -39,6 +44,7 @@ import dev.holdfast.v1.SigningServiceGrpc;
 import dev.holdfast.v1.SigningSettings;
 import dev.holdfast.v1.UnsignZoneRequest;
 import dev.holdfast.v1.UnsignZoneResponse;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
@@ -69,12 +75,19 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
   private final Reads reads;
   private final ResponseHeaders headers;
   private final KeyEncryption encryption;
+  private final OutsideParents parents;
 
-  SigningService(Changes changes, Reads reads, ResponseHeaders headers, KeyEncryption encryption) {
+  SigningService(
+      Changes changes,
+      Reads reads,
+      ResponseHeaders headers,
+      KeyEncryption encryption,
+      OutsideParents parents) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
     this.encryption = encryption;
+    this.parents = parents;
   }
 
   @Override
@@ -86,6 +99,9 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         signing(changes.state(), zone)
             .map(signing -> settings(zone, request, asked, signing))
             .orElseGet(() -> start(zone, request, asked));
+    if (change instanceof KeyChange.SignZone first && !changes.isAnswered(request.getHeader())) {
+      checkOutsideParent(first);
+    }
     var made = changes.make(request, new Command.ChangeKeys(change), Outcome.KeysChanged.class);
     observer.onNext(
         SignZoneResponse.newBuilder()
@@ -120,6 +136,45 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         asked.otherKeys(),
         changes.timeOfDay(),
         overrides);
+  }
+
+  /// The state machine cannot ask a parent on other servers, so this check runs before the log.
+  private void checkOutsideParent(KeyChange.SignZone sign) {
+    DomainName apex = sign.zone();
+    Dnskey ksk = sign.ksk().dnskey();
+    if (!needsOutsideParent(changes.state(), sign)) {
+      return;
+    }
+    List<Rdata> ds =
+        parents
+            .askOne(apex, sign.policy().parentServers())
+            .map(ParentView::atSome)
+            .orElse(List.of());
+    if (!Dnskey.tagsIn(ds).isEmpty() && !ksk.isTrusted(apex, ds)) {
+      throw changes.refused(new Refusal.DsWithoutKey(apex, Dnskey.tagsIn(ds), List.of(ksk.tag())));
+    }
+  }
+
+  /// The state machine checks a parent in this store, and the overrides. It also has the better
+  /// advice for a zone that was signed elsewhere with other keys.
+  private boolean needsOutsideParent(State state, KeyChange.SignZone sign) {
+    DomainName apex = sign.zone();
+    boolean isElsewhere =
+        !sign.policy().parentServers().isEmpty() || ParentDs.parent(state.zones(), apex).isEmpty();
+    boolean isOverridden =
+        sign.overrides().stream()
+            .map(state.overrides()::get)
+            .anyMatch(it -> it == null || it.lifts(Guards.SIGNED_ZONE, apex));
+    return state.isReconciling()
+        && isElsewhere
+        && !isOverridden
+        && !sign.shared()
+        && state
+            .zones()
+            .find(apex)
+            .filter(it ->
+                !Signatures.areIn(it) || published(apex).anyMatch(sign.ksk().dnskey()::equals))
+            .isPresent();
   }
 
   /// A zone that was signed with NSEC3 keeps it, so that nobody can list it at its secondaries.

@@ -1,6 +1,5 @@
 package dev.holdfast.server.signing;
 
-import dev.holdfast.dns.signer.ParentQuery;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.signing.KeySteps;
@@ -21,7 +20,6 @@ import java.util.concurrent.Semaphore;
 /// must not delay the renewal of signatures. Used by one thread.
 final class ParentWatch {
 
-  private static final int DNS_PORT = 53;
   private static final int ZONES_AT_A_TIME = 16;
 
   /// The longest pause between two queries while a step waits for the parent. At other times, the
@@ -49,18 +47,18 @@ final class ParentWatch {
     }
   }
 
-  private final Optional<HostPort> resolver;
+  private final OutsideParents parents;
   private final Map<DomainName, Entry> entries = new HashMap<>();
   private final Semaphore queries = new Semaphore(ZONES_AT_A_TIME);
 
   ParentWatch(Optional<HostPort> resolver) {
-    this.resolver = resolver;
+    this.parents = new OutsideParents(resolver);
   }
 
   /// What the parent has answered to a query that began after the first call for this version.
   Result poll(DomainName zone, Signing signing) {
     List<String> servers = signing.policy().parentServers();
-    if (servers.isEmpty() && resolver.isEmpty()) {
+    if (!parents.canFind(servers)) {
       return new Result(Optional.empty(), UNKNOWN);
     }
     Entry entry =
@@ -107,15 +105,8 @@ final class ParentWatch {
   }
 
   private ParentView ask(DomainName zone, List<String> named) {
-    ParentQuery query = new ParentQuery(zone);
     try {
-      return query.ask(
-          named.isEmpty()
-              ? query.servers(resolver.orElseThrow().toSocketAddress(), DNS_PORT)
-              : named.stream()
-                  .map(it ->
-                      new ParentQuery.Server(it, List.of(HostPort.parse(it).toSocketAddress())))
-                  .toList());
+      return parents.ask(zone, named);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed.getMessage(), failed);
     }
