@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -192,11 +193,13 @@ final class ZoneTransitions {
     if (freeze.isPresent()) {
       return Transition.refused(state, new Refusal.Frozen(name, freeze.get()));
     }
-    if (zone.get().signing().isPresent()) {
+    OverrideUse overrides = OverrideUse.of(state, command.overrides());
+    // A zone that has moved to another signer goes in one step, and leaves its DS at the parent.
+    if (zone.get().signing().isPresent()
+        && !(state.isReconciling() && overrides.lift(Guards.SIGNED_ZONE, name))) {
       return Transition.refused(state, new Refusal.StillSigned(name));
     }
     int answering = answering(zone.get());
-    OverrideUse overrides = OverrideUse.of(state, command.overrides());
     if (answering > 0 && !overrides.lift(Rule.ZONE_NOT_EMPTY, name)) {
       return Transition.refused(state, new Refusal.ZoneNotEmpty(name, answering));
     }

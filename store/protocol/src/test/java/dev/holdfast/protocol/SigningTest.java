@@ -127,6 +127,20 @@ class SigningTest {
   }
 
   @Test
+  void anOverrideDeletesASignedZoneFromFormatSixOnAndLeavesItsDs() {
+    store.format(5);
+    signAndWait();
+    Command delete = new Command.DeleteZone(APEX, List.of(store.grant(1, "signed-zone", CHILD)));
+    assertThat(store.refusals(delete)).containsExactly("keys-in-use " + CHILD);
+
+    store.format(6);
+
+    assertThat(store.refusals(delete)).isEmpty();
+    assertThat(store.state().zones().find(APEX)).isEmpty();
+    assertThat(ds()).containsExactly(KSK.dnskey().ds(APEX));
+  }
+
+  @Test
   void changesLeaveOutSignaturesAndKeys() {
     sign();
     RecordSet keys = RecordSet.of(RecordType.DNSKEY, 60, key(Dnskey.ZSK, 9).dnskey().rdata());

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes a zone with all its endpoints.",
       "If the zone still has records, first grant an override of zone-not-empty with"
-          + " 'holdfast override grant'."
+          + " 'holdfast override grant'. A zone that the nodes sign also needs one of signed-zone."
     },
     footer = {
       "  holdfast zone delete eu.example.",
