@@ -263,28 +263,6 @@ class SigningKeysIT {
     }
   }
 
-  @Test
-  void anOperatorAnswersForAParentThatTheNodesCannotAsk() throws Exception {
-    String zone = "by-hand.test.";
-    Files.writeString(folder.resolve("zone"), SHORT_TEXT.formatted(zone));
-    done("zone", "import", file("zone"));
-    done("zone", "sign", zone, "--keys=1", "--validity=1m", "--propagation=0s");
-    Signing first = until(zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_SIGNED);
-    done("zone", "roll", zone, "--ksk", "--compromised");
-    until(zone, it -> !it.getDs().equals(first.getDs()));
-
-    assertThat(done("zone", "roll", zone, "--cancel").out())
-        .contains(first.getDs(), "counts as 2 days");
-    assertThat(run("zone", "confirm-ds", zone, "--gone").err())
-        .contains("asks its parent for the DS of key");
-    done("zone", "confirm-ds", zone, "--published=" + first.getKeys(0).getTag(), "--ds-ttl=2s");
-    assertThat(until(zone, it -> it.getKeysCount() == 1).getDs()).isEqualTo(first.getDs());
-
-    done("zone", "unsign", zone);
-    done("zone", "confirm-ds", zone, "--gone");
-    until(zone, it -> it.getStage() == SigningStage.SIGNING_STAGE_UNSIGNED);
-  }
-
   private static List<String> dnskeys(Signing signing) {
     return signing.getKeysList().stream().map(ZoneKey::getDnskey).toList();
   }

@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The validating resolver `unbound` on a loopback port, which asks one server for everything.
 public final class Unbound implements AutoCloseable {
@@ -33,8 +35,20 @@ public final class Unbound implements AutoCloseable {
         val-log-level: 2
         module-config: "validator iterator"
         trust-anchor-file: "%s"
+      """;
+
+  /// After a failed validation, unbound would otherwise fetch the records and keys again, which
+  /// hides a step that came too early. The long timeouts are for servers on a busy machine.
+  private static final String STRICT =
+      """
+        local-zone: "test." nodefault
+        val-max-restart: 0
+        val-bogus-ttl: 1
+        harden-algo-downgrade: yes
+        infra-cache-min-rtt: 2000
       remote-control:
-        control-enable: no
+        control-enable: yes
+        control-interface: "%s"
       """;
 
   /// Names outside the zone are also asked for here, and not at the root servers.
@@ -47,10 +61,12 @@ public final class Unbound implements AutoCloseable {
 
   private final ChildProcess process;
   private final InetSocketAddress address;
+  private final Path file;
 
-  private Unbound(ChildProcess process, InetSocketAddress address) {
+  private Unbound(ChildProcess process, InetSocketAddress address, Path file) {
     this.process = process;
     this.address = address;
+    this.file = file;
   }
 
   /// @param anchor a file with the DNSKEY record that is trusted
@@ -63,19 +79,48 @@ public final class Unbound implements AutoCloseable {
   public static Unbound before(
       InetSocketAddress parent, InetSocketAddress server, String zone, Path anchor, Path folder)
       throws IOException {
+    String above = zone.substring(zone.indexOf('.') + 1);
+    return start(
+        anchor,
+        folder,
+        SERVER.formatted(".", parent.getPort())
+            + (above.isEmpty() ? "" : SERVER.formatted(above, parent.getPort()))
+            + SERVER.formatted(zone, server.getPort()));
+  }
+
+  /// A resolver that validates each answer only once, with the keys that it has cached. It asks
+  /// `server` for the zone `test.` and all other names, until [#useServers] names other servers.
+  public static Unbound strict(InetSocketAddress server, Path anchor, Path folder)
+      throws IOException {
+    return start(
+        anchor,
+        folder,
+        STRICT.formatted(folder.resolve("control"))
+            + SERVER.formatted(".", server.getPort())
+            + SERVER.formatted("test.", server.getPort()));
+  }
+
+  private static Unbound start(Path anchor, Path folder, String rest) throws IOException {
     Files.createDirectories(folder);
     int port = FreePorts.next();
-    String above = zone.substring(zone.indexOf('.') + 1);
     Path file =
         Files.writeString(
-            folder.resolve("unbound.conf"),
-            CONFIGURATION.formatted(port, folder, anchor)
-                + SERVER.formatted(".", parent.getPort())
-                + (above.isEmpty() ? "" : SERVER.formatted(above, parent.getPort()))
-                + SERVER.formatted(zone, server.getPort()));
+            folder.resolve("unbound.conf"), CONFIGURATION.formatted(port, folder, anchor) + rest);
     ChildProcess process =
         Program.of("unbound", "-d", "-c", file.toString()).logTo(folder.resolve("log")).start();
-    return new Unbound(process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    return new Unbound(
+        process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), file);
+  }
+
+  /// Lets a [#strict] resolver ask these servers for `zone`. Its cache stays as it is.
+  ///
+  /// @throws IOException if the resolver has not finished starting
+  public void useServers(String zone, List<InetSocketAddress> servers)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("unbound-control", "-c", file.toString(), "stub_add", zone));
+    servers.forEach(server -> command.add("127.0.0.1@" + server.getPort()));
+    Program.of(command).output();
   }
 
   public InetSocketAddress address() {
