@@ -77,6 +77,7 @@
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <opentelemetry-instrumentation.version>2.28.1-alpha</opentelemetry-instrumentation.version>
     <opentelemetry-proto.version>1.7.0-alpha</opentelemetry-proto.version>
+    <maxmind-db.version>4.2.0</maxmind-db.version>
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The newest Netty whose native transport is published for Linux. -->
     <netty.version>4.2.18.Final</netty.version>
@@ -252,6 +253,11 @@
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.maxmind.db</groupId>
+        <artifactId>maxmind-db</artifactId>
+        <version>${maxmind-db.version}</version>
       </dependency>
       <dependency>
         <!-- With the JDK's HTTP client only: the others would add several megabytes to the distribution. -->

@@ -301,3 +301,34 @@ tests:
             exp_annotations:
               summary: 'Planner p1 noticed a difference only in its slow comparison of all names'
               runbook: runbook.md#HoldfastPlannerMissedChange
+
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_dns_places_unusable{instance="n1"}', values: '0x1500'}
+      - {series: 'holdfast_dns_places_unusable{instance="n2"}', values: '1x1500'}
+      - {series: 'holdfast_dns_places_built_timestamp_seconds{instance="n1"}', values: '0x1500'}
+      - {series: 'holdfast_dns_places_built_timestamp_seconds{instance="n2"}', values: '1000x1500'}
+      - {series: 'holdfast_dns_places_missed_total{instance="n1"}', values: '0+1x20'}
+      - {series: 'holdfast_dns_places_missed_total{instance="n2"}', values: '0+1x5 5x15'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: HoldfastPlacesUnusable
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'n2 cannot use its file of places'
+              runbook: runbook.md#HoldfastPlacesUnusable
+      - eval_time: 10m
+        alertname: HoldfastPlacesMissing
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations:
+              summary: 'n1 has no table of places, and ignores the rules that need one'
+              runbook: runbook.md#HoldfastPlacesMissing
+      - eval_time: 25h
+        alertname: HoldfastPlacesDiffer
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'The nodes have different files of places'
+              runbook: runbook.md#HoldfastPlacesDiffer

@@ -214,6 +214,29 @@ groups:
           summary: 'The keys of {{ $value }} zones wait for a node, a secondary or the parent'
           runbook: runbook.md#HoldfastSigningWaits
 
+      - alert: HoldfastPlacesUnusable
+        expr: holdfast_dns_places_unusable > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} cannot use its file of places'
+          runbook: runbook.md#HoldfastPlacesUnusable
+
+      - alert: HoldfastPlacesMissing
+        expr: increase(holdfast_dns_places_missed_total[15m]) > 0 and holdfast_dns_places_built_timestamp_seconds == 0
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} has no table of places, and ignores the rules that need one'
+          runbook: runbook.md#HoldfastPlacesMissing
+
+      - alert: HoldfastPlacesDiffer
+        expr: max(holdfast_dns_places_built_timestamp_seconds) != min(holdfast_dns_places_built_timestamp_seconds)
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The nodes have different files of places'
+          runbook: runbook.md#HoldfastPlacesDiffer
+
       - alert: HoldfastBug
         expr: >-
           increase(holdfast_dns_failed_total[1h]) > 0

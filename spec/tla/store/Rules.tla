@@ -14,6 +14,7 @@ ASSUME Without \subseteq
       "live by value", "never empty", "no predecessor", "whole plans",
       "roll-back draws", "retired stay", "zone floor", "request table",
       "forgotten told",
+      "variants judged", "variant targets", "variants kept",
       "decide in store", "needed only", "spare wanted",
       "spare claimed", "spare held", "report forward", "only changes",
       "frozen in write", "frozen in deletion", "roll-back freezes",
@@ -168,6 +169,18 @@ OpenPlansRemember   == "open plans remember"   \notin Without
 
 \* The store keeps a deleted name while an outside target holds an older generation of it.
 TargetsRemember == "targets remember" \notin Without
+
+-----------------------------------------------------------------------------
+(* Variants *)
+
+\* The guards judge each variant of a record set, and not only the catch-all.
+VariantsJudged == "variants judged" \notin Without
+
+\* A change of a name is also judged at the aliases that lead to it only in a variant.
+VariantTargetsIndexed == "variant targets" \notin Without
+
+\* A record set loses its variants only to a writer that is known to mean it.
+VariantsKept == "variants kept" \notin Without
 
 -----------------------------------------------------------------------------
 (* Plans of differences *)

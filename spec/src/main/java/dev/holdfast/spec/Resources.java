@@ -12,7 +12,15 @@ public final class Resources {
   /// The folders of `spec/tla`, in the order in which their checks are listed.
   static final List<String> SUBJECTS =
       List.of(
-          "core", "store", "guards", "planner", "targets", "signing", "consensus", "conformance");
+          "core",
+          "store",
+          "guards",
+          "planner",
+          "variants",
+          "targets",
+          "signing",
+          "consensus",
+          "conformance");
 
   private Resources() {}
 

@@ -67,12 +67,13 @@ public final class DnsComparison {
       Duration warmUp,
       Duration measured,
       boolean tcp,
-      Optional<Integer> signedWith) {}
+      Optional<Integer> signedWith,
+      boolean variants) {}
 
   private DnsComparison(Options options, PrintWriter progress) {
     this.options = options;
     this.rounds = new Rounds(progress);
-    this.queries = queries(options.endpoints(), options.signedWith().isPresent());
+    this.queries = queries(options, options.signedWith().isPresent());
   }
 
   /// Starts the servers, measures them, and stops them.
@@ -86,18 +87,24 @@ public final class DnsComparison {
     return comparison.table.markdown();
   }
 
-  private static byte[][] queries(int endpoints, boolean dnssecOk) {
+  private static byte[][] queries(Options options, boolean dnssecOk) {
+    int endpoints = options.endpoints();
     Random random = new Random(1);
     byte[][] queries = new byte[Math.max(QUERIES, endpoints)][];
     for (int i = 0; i < queries.length; i++) {
       String owner = ZoneGenerator.owner(random.nextInt(endpoints));
-      queries[i] = Query.forAddress(owner + "." + LargeZone.APEX, dnssecOk);
+      String name = owner + "." + LargeZone.APEX;
+      queries[i] =
+          options.variants()
+              ? Query.forClient(name, random.nextInt(256), random.nextInt(256))
+              : Query.forAddress(name, dnssecOk);
     }
     return queries;
   }
 
   private void run() throws IOException, InterruptedException {
-    LargeZone zone = LargeZone.generate(options.endpoints(), 1);
+    LargeZone plain = LargeZone.generate(options.endpoints(), 1);
+    LargeZone zone = options.variants() ? new VariantLoad(options.endpoints()).zone(plain) : plain;
     Map<NameServer, ZoneFileServer> peers = new LinkedHashMap<>();
     TemporaryFolder folder = TemporaryFolder.create("holdfast-dns-");
     try (Cluster cluster = Cluster.start(NODE);
@@ -110,6 +117,8 @@ public final class DnsComparison {
       for (NameServer peer : options.peers()) {
         if (peer == NameServer.GDNSD && options.signedWith().isPresent()) {
           rounds.log("gdnsd has no DNSSEC and is left out");
+        } else if (peer != NameServer.GDNSD && options.variants()) {
+          rounds.log("%s is left out, because the rules are written only for gdnsd", peer);
         } else if (peer.isInstalled()) {
           peers.put(peer, start(peer, folder, text));
         } else {
@@ -120,7 +129,7 @@ public final class DnsComparison {
       compare(cluster, peers);
       if (options.signedWith().isPresent()) {
         firstAnswers(cluster, client, signed);
-      } else if (!options.tcp()) {
+      } else if (!options.tcp() && !options.variants()) {
         afterStart(cluster);
         withBothProcessors(cluster, steps);
       }
@@ -135,6 +144,9 @@ public final class DnsComparison {
       throws IOException, InterruptedException {
     if (options.signedWith().isPresent()) {
       return signed.sign(client, options.signedWith().get());
+    }
+    if (options.variants()) {
+      return new VariantLoad(options.endpoints()).gdnsdZone();
     }
     StringBuilder text = new StringBuilder();
     new ZoneGenerator(LargeZone.APEX, options.endpoints(), LargeZone.ADDRESSES_PER_FAMILY, 1)
@@ -176,7 +188,11 @@ public final class DnsComparison {
   private ZoneFileServer start(NameServer peer, TemporaryFolder folder, String text)
       throws IOException, InterruptedException {
     ZoneFileServer server =
-        peer.start(folder.path().resolve(peer.toString()), LargeZone.APEX.toString(), text);
+        peer.start(
+            folder.path().resolve(peer.toString()),
+            LargeZone.APEX.toString(),
+            text,
+            options.variants() ? new VariantLoad(options.endpoints()).gdnsdPlugins() : "");
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (QueryLoad.run(server.address(), queries, 1, Duration.ofMillis(10)).answered() == 0) {
       if (System.nanoTime() > deadline || !server.process().isAlive()) {
@@ -204,7 +220,7 @@ public final class DnsComparison {
               measure(peer.toString(), server.process().pid(), server.address(), table.of(peer)));
           measure("holdfast", node, address, table.own());
           if (options.signedWith().isPresent()) {
-            byte[][] plain = queries(options.endpoints(), false);
+            byte[][] plain = queries(options, false);
             unsigned.add(QueryLoad.run(address, plain, IN_FLIGHT, options.measured()).perSecond());
           }
         });

@@ -35,10 +35,14 @@ public enum NameServer {
   }
 
   /// Starts the server on processor [Processors#SERVER].
-  ZoneFileServer start(Path folder, String apex, String zoneText) {
+  ///
+  /// @param plugins for the configuration of gdnsd
+  ZoneFileServer start(Path folder, String apex, String zoneText, String plugins) {
     List<String> launcher = List.of("taskset", "-c", Integer.toString(Processors.SERVER));
     try {
-      return ZoneFileServer.start(kind, folder, apex, zoneText, launcher);
+      return this == GDNSD
+          ? ZoneFileServer.gdnsd(folder, apex, zoneText, plugins, launcher)
+          : ZoneFileServer.start(kind, folder, apex, zoneText, launcher);
     } catch (IOException failed) {
       throw new ClusterException("%s cannot be started: %s".formatted(kind.program(), failed));
     }

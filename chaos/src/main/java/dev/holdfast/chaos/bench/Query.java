@@ -30,8 +30,20 @@ final class Query {
         .array();
   }
 
+  /// A query for the A records of `name` from a client in 10.`second`.`third`.0/24.
+  static byte[] forClient(String name, int second, int third) {
+    byte[] plain = forAddress(name, false);
+    byte[] option = {0, 8, 0, 7, 0, 1, 24, 0, 10, (byte) second, (byte) third};
+    return ByteBuffer.allocate(plain.length + option.length)
+        .put(plain)
+        .put(option)
+        .putShort(plain.length - 2, (short) option.length)
+        .array();
+  }
+
   /// Whether `response` has addresses and, if `query` asks for it, one record more: the signature.
   static boolean isAnswered(byte[] query, byte[] response) {
+    // A query with a client subnet has the scope, which is 0, where others have the DO bit.
     boolean dnssecOk = query[query.length - 4] != 0;
     return (response[3] & 0xf) == 0
         && response[7] > (dnssecOk ? LargeZone.ADDRESSES_PER_FAMILY : 0);

@@ -60,7 +60,7 @@ final class TransferSpeed {
       StringBuilder text = new StringBuilder();
       new ZoneGenerator(LargeZone.APEX, endpoints, LargeZone.ADDRESSES_PER_FAMILY, 1).write(text);
       ZoneFileServer knot =
-          NameServer.KNOT.start(folder.path(), LargeZone.APEX.toString(), text.toString());
+          NameServer.KNOT.start(folder.path(), LargeZone.APEX.toString(), text.toString(), "");
       try {
         Processors.bind(ProcessHandle.current().pid(), Integer.toString(Processors.CLIENT));
         Processors.bind(cluster.nodes().getFirst().pid(), Integer.toString(Processors.SERVER));

@@ -10,14 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// The values among which health checks and drains may move an endpoint. They arrive with a plan
 /// that the zone's guard has judged, so the store can tell a fail-over from any other change
 /// without trusting the plan that makes it.
 ///
-/// @param inOrder the pools of each type in the order of preference; a record's own values are its
-///   last pool
+/// @param inOrder the pools of each type and variant in the order of preference; a record's own
+///   values are the last pool of each variant
 public record Pools(List<Pool> inOrder) {
 
   public static final Pools NONE = new Pools(List.of());
@@ -25,13 +25,18 @@ public record Pools(List<Pool> inOrder) {
   /// The octets of a pool beside its values, and of a value beside its own.
   private static final int OVERHEAD_OCTETS = 8;
 
-  public record Pool(RecordType type, int ttlSeconds, List<Rdata> values) {
+  /// @param variant the number of the variant that may publish the values; 0 for the catch-all
+  public record Pool(RecordType type, int ttlSeconds, List<Rdata> values, int variant) {
 
     public Pool {
       if (!type.isAddress() && !type.equals(RecordType.CNAME)) {
         throw new IllegalArgumentException("a pool has the type A, AAAA or CNAME, not " + type);
       }
       values = values.stream().sorted().distinct().toList();
+    }
+
+    public Pool(RecordType type, int ttlSeconds, List<Rdata> values) {
+      this(type, ttlSeconds, values, 0);
     }
   }
 
@@ -44,20 +49,35 @@ public record Pools(List<Pool> inOrder) {
   }
 
   /// Whether the change only moves the endpoint among these values. Each record set that differs
-  /// must be of a pooled type, and must either be deleted or have only values of the pools.
+  /// must be of a pooled type, and must either be deleted or have only values of the pools. The
+  /// conditions of its variants must stay, and each variant must keep to its own pools.
   public boolean allows(RecordSets live, RecordSets next) {
     return !isEmpty()
         && live.asList().stream().allMatch(set -> next.has(set.type()) || has(set.type()))
         && next.asList().stream()
-            .allMatch(set ->
-                live.asList().contains(set) || holds(set.type(), set.ttlSeconds(), set.rdata()));
+            .allMatch(
+                set -> live.asList().contains(set) || (hasConditions(live, set) && holds(set)));
+  }
+
+  private static boolean hasConditions(RecordSets live, RecordSet set) {
+    return live.find(set.type())
+        .map(RecordSet::conditions)
+        .orElse(List.of())
+        .equals(set.conditions());
+  }
+
+  /// Whether each variant of `set` has only values of its pools.
+  public boolean holds(RecordSet set) {
+    return IntStream.rangeClosed(0, set.variants().size())
+        .allMatch(
+            number -> holds(set.type(), number, set.ttlSeconds(), set.variant(number).rdata()));
   }
 
   /// Whether `next` would allow a fail-over that these pools do not allow.
   public boolean widens(Pools next) {
     return !equals(next)
         && !next.inOrder.stream()
-            .allMatch(pool -> holds(pool.type(), pool.ttlSeconds(), pool.values()));
+            .allMatch(pool -> holds(pool.type(), pool.variant(), pool.ttlSeconds(), pool.values()));
   }
 
   /// The addresses that the change removes in favour of an earlier pool.
@@ -71,30 +91,34 @@ public record Pools(List<Pool> inOrder) {
   }
 
   /// The addresses that only `one` has, and whose rank is, or is not, at least as good as the best
-  /// rank in `other`.
+  /// rank in `other`. Each variant has ranks of its own.
   private List<Rdata> rankedOnlyIn(RecordSets one, RecordSets other, boolean isAsGood) {
     List<Rdata> found = new ArrayList<>();
     for (RecordSet set : one) {
       if (set.type().isAddress()) {
-        Map<Rdata, Integer> ranks = ranks(set.type());
-        Set<Rdata> others =
-            Set.copyOf(other.find(set.type()).map(RecordSet::rdata).orElse(List.of()));
-        int none = Integer.MAX_VALUE;
-        int best = others.stream().mapToInt(it -> ranks.getOrDefault(it, none)).min().orElse(none);
-        set.rdata().stream()
-            .filter(it -> ranks.containsKey(it) && !others.contains(it))
-            .filter(it -> (ranks.get(it) <= best) == isAsGood)
-            .forEach(found::add);
+        List<RecordSet> theirs = other.find(set.type()).map(RecordSet::split).orElse(List.of());
+        for (int number = 0; number <= set.variants().size(); number++) {
+          Map<Rdata, Integer> ranks = ranks(set.type(), number);
+          Set<Rdata> others =
+              number < theirs.size() ? Set.copyOf(theirs.get(number).rdata()) : Set.of();
+          int none = Integer.MAX_VALUE;
+          int best =
+              others.stream().mapToInt(it -> ranks.getOrDefault(it, none)).min().orElse(none);
+          set.variant(number).rdata().stream()
+              .filter(it -> ranks.containsKey(it) && !others.contains(it))
+              .filter(it -> (ranks.get(it) <= best) == isAsGood)
+              .forEach(found::add);
+        }
       }
     }
     return found;
   }
 
   /// The place of the first pool that has each value.
-  private Map<Rdata, Integer> ranks(RecordType type) {
+  private Map<Rdata, Integer> ranks(RecordType type, int variant) {
     Map<Rdata, Integer> ranks = new HashMap<>();
     for (int rank = 0; rank < inOrder.size(); rank++) {
-      if (inOrder.get(rank).type().equals(type)) {
+      if (inOrder.get(rank).type().equals(type) && inOrder.get(rank).variant() == variant) {
         for (Rdata value : inOrder.get(rank).values()) {
           ranks.putIfAbsent(value, rank);
         }
@@ -104,17 +128,22 @@ public record Pools(List<Pool> inOrder) {
   }
 
   private boolean has(RecordType type) {
-    return ofType(type).findAny().isPresent();
+    return inOrder.stream().anyMatch(pool -> pool.type().equals(type));
   }
 
-  private boolean holds(RecordType type, int ttlSeconds, List<Rdata> values) {
+  private boolean holds(RecordType type, int variant, int ttlSeconds, List<Rdata> values) {
     Set<Rdata> all = new HashSet<>();
-    ofType(type).filter(it -> it.ttlSeconds() == ttlSeconds).forEach(it -> all.addAll(it.values()));
+    of(type, variant).stream()
+        .filter(it -> it.ttlSeconds() == ttlSeconds)
+        .forEach(it -> all.addAll(it.values()));
     return has(type) && all.containsAll(values);
   }
 
-  private Stream<Pool> ofType(RecordType type) {
-    return inOrder.stream().filter(pool -> pool.type().equals(type));
+  /// The pools of one variant, in the order of preference.
+  public List<Pool> of(RecordType type, int variant) {
+    return inOrder.stream()
+        .filter(pool -> pool.type().equals(type) && pool.variant() == variant)
+        .toList();
   }
 
   /// What they add to the size of a plan.

@@ -22,6 +22,10 @@ public final class Families implements Guard {
 
   @Override
   public Optional<Violation> judge(GuardedChange change) {
+    return change.inAnyVariant(Families::judgeVariant);
+  }
+
+  private static Optional<Violation> judgeVariant(GuardedChange change) {
     ReachableAddresses after = change.reachable();
     boolean on = change.settings().bothFamilies().orElse(false);
     if (!on || after.size() == 0 || (after.hasV4() && after.hasV6())) {

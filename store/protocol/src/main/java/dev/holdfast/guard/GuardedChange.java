@@ -4,7 +4,10 @@ import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One endpoint before and after a change, as guards see it.
@@ -27,6 +30,20 @@ public record GuardedChange(
   /// altogether, because no part of a single address can be kept.
   public boolean replacesOnlyAddress() {
     return reached.size() == 1 && reachable.size() > 0;
+  }
+
+  /// The first violation that `guard` finds in the change as the clients of one variant see it.
+  Optional<Guard.Violation> inAnyVariant(Function<GuardedChange, Optional<Guard.Violation>> guard) {
+    if (reached.parts().isEmpty() && reachable.parts().isEmpty()) {
+      return guard.apply(this);
+    }
+    List<ReachableAddresses> before = reached.forVariantsOf(reachable);
+    List<ReachableAddresses> after = reachable.byVariant();
+    return IntStream.range(0, after.size())
+        .mapToObj(
+            i -> new GuardedChange(settings, live, next, before.get(i), after.get(i), lostLately))
+        .flatMap(variant -> guard.apply(variant).stream())
+        .findFirst();
   }
 
   /// What is left of a fail-over once the addresses in `back` have returned and the spares are

@@ -32,11 +32,14 @@ public final class Guards {
   /// override that names the zone's apex.
   public static final String SIGNED_ZONE = "signed-zone";
 
+  /// A record set does not lose its variants to a writer that may not know of them.
+  public static final String KEEP_VARIANTS = "keep-variants";
+
   /// The names an override may lift, sorted.
   public static final List<String> LIFTABLE =
       Stream.concat(
               OF_ENDPOINTS.stream().map(Guard::rule),
-              Stream.of(MaxEndpointsChanged.RULE, SIGNED_ZONE, ZONE_NOT_EMPTY))
+              Stream.of(KEEP_VARIANTS, MaxEndpointsChanged.RULE, SIGNED_ZONE, ZONE_NOT_EMPTY))
           .sorted()
           .toList();
 

@@ -3,7 +3,8 @@ package dev.holdfast.guard;
 import java.util.Optional;
 
 /// An endpoint with addresses has at least this many. One that has fewer already may keep or add
-/// addresses; one that leads out of the store cannot be counted and passes.
+/// addresses; one that leads out of the store cannot be counted and passes. Each variant counts by
+/// itself.
 public final class MinAddresses implements Guard {
 
   public static final String RULE = "min-addresses";
@@ -20,6 +21,10 @@ public final class MinAddresses implements Guard {
 
   @Override
   public Optional<Violation> judge(GuardedChange change) {
+    return change.inAnyVariant(MinAddresses::judgeVariant);
+  }
+
+  private static Optional<Violation> judgeVariant(GuardedChange change) {
     int least = change.settings().minAddresses().orElse(0);
     int before = change.reached().size();
     int after = change.reachable().size();

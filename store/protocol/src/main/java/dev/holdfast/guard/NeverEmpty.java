@@ -6,7 +6,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.util.Optional;
 
-/// An endpoint that answers keeps answering.
+/// An endpoint that answers keeps answering, for the clients of every variant.
 ///
 /// An endpoint must not lose the last of any of these four things: the addresses that it leads to
 /// (A, AAAA, or those at the end of a CNAME), its name servers (without them no name below it
@@ -29,6 +29,10 @@ public final class NeverEmpty implements Guard {
 
   @Override
   public Optional<Violation> judge(GuardedChange change) {
+    return change.inAnyVariant(NeverEmpty::judgeVariant);
+  }
+
+  private static Optional<Violation> judgeVariant(GuardedChange change) {
     RecordSets live = change.live();
     RecordSets next = change.next();
     return runsOut(Essential.ADDRESS, addresses(change.reached()), addresses(change.reachable()))

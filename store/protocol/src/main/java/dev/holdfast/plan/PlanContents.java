@@ -7,6 +7,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.Variant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,9 @@ public record PlanContents(
 
   /// Octets of a value beside its own: its length, and its weight.
   private static final int VALUE_OCTETS = 8;
+
+  /// Octets of a subnet or a place: as many as an IPv6 address takes as a value.
+  private static final long CONDITION_OCTETS = VALUE_OCTETS + 16;
 
   public PlanContents with(DomainName owner, RecordSets contents) {
     return withAll(new LinkedHashMap<>(Map.of(owner, contents)));
@@ -83,10 +87,18 @@ public record PlanContents(
   public static long octets(DomainName owner, RecordSets contents) {
     long octets = owner.wireLength();
     for (RecordSet set : contents) {
-      octets += SET_OCTETS;
-      for (Rdata value : set.rdata()) {
-        octets += VALUE_OCTETS + value.length();
+      octets += octets(set.rdata());
+      for (Variant variant : set.variants()) {
+        octets += octets(variant.rdata()) + CONDITION_OCTETS * variant.clients().size();
       }
+    }
+    return octets;
+  }
+
+  private static long octets(List<Rdata> values) {
+    long octets = SET_OCTETS;
+    for (Rdata value : values) {
+      octets += VALUE_OCTETS + value.length();
     }
     return octets;
   }

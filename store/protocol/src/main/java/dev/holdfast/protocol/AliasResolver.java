@@ -3,43 +3,78 @@ package dev.holdfast.protocol;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Aliases;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /// Finds the addresses that contents lead to, by following CNAMEs through the store as a resolver
-/// would. A CNAME in a loop, or to an empty name, reaches nothing.
+/// would. A CNAME in a loop, or to an empty name, reaches nothing. Every target of a CNAME with
+/// variants or weights is followed.
 final class AliasResolver {
 
-  private AliasResolver() {}
+  private record Visit(Rdata target, int hop) {}
+
+  private final Zones zones;
+
+  /// The zones whose delegations and DNAMEs count.
+  private final Zones cut;
+
+  /// CNAMEs with several targets can lead to one name on very many paths. It is resolved only once
+  /// for each length of the path.
+  private final Map<Visit, ReachableAddresses> visited = new HashMap<>();
+
+  private AliasResolver(Zones zones, Zones cut) {
+    this.zones = zones;
+    this.cut = cut;
+  }
 
   static ReachableAddresses of(Zones zones, RecordSets contents) {
-    return of(zones, zones, contents);
+    return new AliasResolver(zones, zones).from(contents, 0);
   }
 
   /// Whether `contents` lead to something in `live` that a delegation or DNAME hides in `after`.
   static boolean isHidden(Zones live, Zones after, RecordSets contents) {
-    return of(live, after, contents).outside() && !of(live, contents).outside();
+    return new AliasResolver(live, after).from(contents, 0).outside()
+        && !of(live, contents).outside();
   }
 
-  /// @param cut the zones whose delegations and DNAMEs count
-  private static ReachableAddresses of(Zones zones, Zones cut, RecordSets contents) {
-    RecordSets last = contents;
-    for (int hop = 0; hop <= Aliases.LONGEST_CHAIN; hop++) {
-      Optional<DomainName> target = last.aliasTarget();
-      if (target.isEmpty()) {
-        return ReachableAddresses.direct(last);
-      }
-      Optional<Zone> zone = zones.enclosing(target.get());
-      if (zone.isEmpty() || leaves(cut.find(zone.get().name()).orElseThrow(), target.get())) {
-        return ReachableAddresses.OUTSIDE;
-      }
-      last = answer(zone.get(), target.get());
+  /// @param hop how many CNAMEs have led to `contents`
+  private ReachableAddresses from(RecordSets contents, int hop) {
+    if (hop > Aliases.LONGEST_CHAIN) {
+      return ReachableAddresses.NOTHING;
     }
-    return ReachableAddresses.NOTHING;
+    Optional<RecordSet> alias = contents.find(RecordType.CNAME);
+    if (alias.isEmpty()) {
+      return ReachableAddresses.direct(contents);
+    }
+    return alias.get().hasVariants() || alias.get().isWeighted()
+        ? ReachableAddresses.through(alias.get(), target -> once(new Visit(target, hop + 1)))
+        : at(alias.get().rdata().getFirst(), hop + 1);
+  }
+
+  private ReachableAddresses once(Visit visit) {
+    ReachableAddresses reach = visited.get(visit);
+    if (reach == null) {
+      reach = at(visit.target(), visit.hop());
+      visited.put(visit, reach);
+    }
+    return reach;
+  }
+
+  private ReachableAddresses at(Rdata value, int hop) {
+    DomainName target = DomainName.fromWire(value.toBytes());
+    Optional<Zone> zone = zones.enclosing(target);
+    if (zone.isEmpty() || leaves(cut.find(zone.get().name()).orElseThrow(), target)) {
+      return ReachableAddresses.OUTSIDE;
+    }
+    return from(answer(zone.get(), target), hop);
   }
 
   /// Whether a delegation or a DNAME at or above `name` sends resolvers elsewhere.

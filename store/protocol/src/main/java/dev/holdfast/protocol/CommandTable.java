@@ -77,6 +77,9 @@ final class CommandTable {
   }
 
   private static int formatOfKind(Command command) {
+    if (VariantRules.areNeededBy(command)) {
+      return Formats.RECONCILING;
+    }
     return switch (command) {
       case Command.OpenPlan open when open.stated().isPresent() -> Formats.RECONCILING;
       case Command.ReportBackends report when report.isPart() || !report.removed().isEmpty() ->

@@ -10,7 +10,7 @@ package dev.holdfast.protocol;
 /// | 3 | only real changes make history, serials and events; each limit has a way on; plans can be abandoned; planners report backends; TSIG keys |
 /// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
 /// | 5 | zones that the nodes sign; encrypted TSIG keys |
-/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed; refusals are stored with their causes; `max-endpoints-changed` judges whole plans and can be a budget; pools of endpoints, and verified fail-overs; `velocity` remembers at aliases; drains; deleted names are forgotten; a zone that changed after it was signed elsewhere is not guarded as signed; the check of DS records; roll-overs of the algorithm, and steps of signing by hand |
+/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed; refusals are stored with their causes; `max-endpoints-changed` judges whole plans and can be a budget; pools of endpoints, and verified fail-overs; `velocity` remembers at aliases; drains; variants of record sets, and weights of CNAMEs; deleted names are forgotten; a zone that changed after it was signed elsewhere is not guarded as signed; the check of DS records; roll-overs of the algorithm, and steps of signing by hand |
 public final class Formats {
 
   public static final int OLDEST = 1;

@@ -158,9 +158,11 @@ final class LiveWriter {
         refuse(new Refusal.VoidsSignatures(owner, apex));
         return;
       }
-      Optional<Refusal> tooLarge = tooLarge(found, contents);
-      if (tooLarge.isPresent()) {
-        refuse(tooLarge.get());
+      Optional<Refusal> refusal =
+          tooLarge(found, contents)
+              .or(() -> VariantRules.refusal(found, contents, writer, plan, overrides));
+      if (refusal.isPresent()) {
+        refuse(refusal.get());
         return;
       }
     }

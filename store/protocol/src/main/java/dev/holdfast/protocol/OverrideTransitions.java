@@ -16,7 +16,12 @@ final class OverrideTransitions {
     Optional<String> unknown =
         command.rules().stream().filter(rule -> !Guards.LIFTABLE.contains(rule)).findFirst();
     if (unknown.isPresent()) {
-      return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), Guards.LIFTABLE));
+      // Formats before 6 store the text of this refusal, and have no keep-variants.
+      List<String> liftable =
+          Guards.LIFTABLE.stream()
+              .filter(rule -> state.isReconciling() || !rule.equals(Guards.KEEP_VARIANTS))
+              .toList();
+      return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), liftable));
     }
     TreePMap<Long, GuardOverride> granted = state.overrides();
     if (state.isBounded() && granted.size() >= state.most(Limit.OVERRIDES)) {

@@ -11,6 +11,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Serial;
@@ -554,6 +555,18 @@ public sealed interface Refusal {
           name.toString(),
           "an import of " + zone + " with new signatures, or an override at " + zone,
           "a change that makes resolvers reject all of the zone");
+    }
+  }
+
+  @Stored(120)
+  record DropsVariants(DomainName name, RecordType type) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Guards.KEEP_VARIANTS,
+          name.toString(),
+          "variants in the record set that replaces " + type,
+          "none");
     }
   }
 

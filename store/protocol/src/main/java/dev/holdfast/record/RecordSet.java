@@ -9,19 +9,34 @@ import java.util.stream.IntStream;
 /// All records of one type at one owner name (RFC 2181, section 5): one TTL, at least one rdata, no
 /// rdata twice, in canonical order. The owner is the key under which the set is kept.
 ///
-/// Addresses may carry weights. A weighted set answers each query with one address, drawn by
-/// weight; one without weights answers with the whole set.
+/// Addresses and the targets of a CNAME may carry weights. A weighted set answers each query with
+/// one value, drawn by weight; one without weights answers with the whole set.
+///
+/// Such a set may also have variants, which give some clients other values. A client gets the first
+/// variant that has its subnet, or else the first that has its place, or else the set's own values:
+/// the catch-all. No variant is empty, so whether a name has a type never depends on the client.
+/// Variants have the numbers 1, 2, 3 and so on, and the catch-all has the number 0.
 ///
 /// @param ttlSeconds how long a resolver may keep the set, 0 to [#MAX_TTL_SECONDS]
 /// @param weights one weight for each rdata, in the same order, each 0 to [#MAX_WEIGHT]; none at
 ///   all where the set is not weighted. A weight of 0 keeps an address out of the answers, unless
 ///   all weights are 0, which makes them equal
-public record RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List<Integer> weights) {
+public record RecordSet(
+    RecordType type,
+    int ttlSeconds,
+    List<Rdata> rdata,
+    List<Integer> weights,
+    List<Variant> variants) {
 
   /// The greatest TTL (RFC 2181, section 8).
   public static final int MAX_TTL_SECONDS = Integer.MAX_VALUE;
 
   public static final int MAX_WEIGHT = 65_535;
+
+  public static final int MAX_VARIANTS = 100;
+
+  /// The most subnets and places of all variants together. A query is compared with each of them.
+  public static final int MAX_CONDITIONS = 1000;
 
   public RecordSet {
     if (type.isMeta()) {
@@ -48,10 +63,18 @@ public record RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List
         throw new InvalidRecordException("record set %s holds a value twice".formatted(type));
       }
     }
-    if (rdata.size() > 1 && (type.equals(RecordType.CNAME) || type.equals(RecordType.DNAME))) {
+    boolean hasOneTarget =
+        type.equals(RecordType.DNAME) || (type.equals(RecordType.CNAME) && weights.isEmpty());
+    if (rdata.size() > 1 && hasOneTarget) {
       throw new InvalidRecordException(
           "record set %s has %d values; it may have 1".formatted(type, rdata.size()));
     }
+    variants = variants.isEmpty() ? List.of() : checked(type, ttlSeconds, variants);
+  }
+
+  /// A set without variants.
+  public RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List<Integer> weights) {
+    this(type, ttlSeconds, rdata, weights, List.of());
   }
 
   /// A set without weights.
@@ -63,13 +86,40 @@ public record RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List
     return new RecordSet(type, ttlSeconds, List.of(rdata));
   }
 
+  /// Whether sets of `type` may have weights and variants.
+  public static boolean canVary(RecordType type) {
+    return type.isAddress() || type.equals(RecordType.CNAME);
+  }
+
+  private static List<Variant> checked(RecordType type, int ttlSeconds, List<Variant> variants) {
+    if (!canVary(type)) {
+      throw new InvalidRecordException(
+          "record set %s has variants; only A, AAAA and CNAME may have them".formatted(type));
+    }
+    if (variants.size() > MAX_VARIANTS) {
+      throw new InvalidRecordException(
+          "record set %s has %d variants; it may have %d"
+              .formatted(type, variants.size(), MAX_VARIANTS));
+    }
+    int conditions = variants.stream().mapToInt(variant -> variant.clients().size()).sum();
+    if (conditions > MAX_CONDITIONS) {
+      throw new InvalidRecordException(
+          "the variants of record set %s have %d subnets and places; they may have %d"
+              .formatted(type, conditions, MAX_CONDITIONS));
+    }
+    return variants.stream()
+        .map(it ->
+            Variant.of(it.clients(), new RecordSet(type, ttlSeconds, it.rdata(), it.weights())))
+        .toList();
+  }
+
   private static void checkWeights(RecordType type, List<Rdata> rdata, List<Integer> weights) {
     if (weights.isEmpty()) {
       return;
     }
-    if (!type.isAddress()) {
+    if (!canVary(type)) {
       throw new InvalidRecordException(
-          "record set %s has weights; only A and AAAA may have them".formatted(type));
+          "record set %s has weights; only A, AAAA and CNAME may have them".formatted(type));
     }
     if (weights.size() != rdata.size()) {
       throw new InvalidRecordException(
@@ -106,7 +156,76 @@ public record RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List
     return !weights.isEmpty();
   }
 
-  /// How many of the values some answer may hold: those of weight 0 are in none, unless all are.
+  public boolean hasVariants() {
+    return !variants.isEmpty();
+  }
+
+  /// Whether the set has variants, or is a CNAME with weights. A lookup must then choose before it
+  /// can go on, and formats before 6 cannot store the set.
+  public boolean needsChoice() {
+    return hasVariants() || (isWeighted() && !type.isAddress());
+  }
+
+  /// The conditions of the variants, in their order.
+  public List<Clients> conditions() {
+    return variants.stream().map(Variant::clients).toList();
+  }
+
+  /// The variant with this number as a set of its own; 0 is the catch-all.
+  public RecordSet variant(int number) {
+    if (number == 0) {
+      return hasVariants() ? new RecordSet(type, ttlSeconds, rdata, weights) : this;
+    }
+    Variant variant = variants.get(number - 1);
+    return new RecordSet(type, ttlSeconds, variant.rdata(), variant.weights());
+  }
+
+  /// The catch-all and the variants as sets of their own, by number.
+  public List<RecordSet> split() {
+    return IntStream.rangeClosed(0, variants.size()).mapToObj(this::variant).toList();
+  }
+
+  /// The opposite of [#split].
+  ///
+  /// @param parts one more than `conditions`
+  public static RecordSet joined(List<RecordSet> parts, List<Clients> conditions) {
+    RecordSet first = parts.getFirst();
+    if (conditions.isEmpty()) {
+      return first;
+    }
+    return new RecordSet(
+        first.type,
+        first.ttlSeconds,
+        first.rdata,
+        first.weights,
+        IntStream.range(0, conditions.size())
+            .mapToObj(i -> Variant.of(conditions.get(i), parts.get(i + 1)))
+            .toList());
+  }
+
+  public RecordSet withTtl(int seconds) {
+    return new RecordSet(type, seconds, rdata, weights, variants);
+  }
+
+  /// The values that some client may get, from any variant, in canonical order.
+  public List<Rdata> answered() {
+    if (hasVariants()) {
+      return split().stream()
+          .flatMap(part -> part.answered().stream())
+          .sorted()
+          .distinct()
+          .toList();
+    }
+    return answerable() == rdata.size()
+        ? rdata
+        : IntStream.range(0, rdata.size())
+            .filter(i -> weights.get(i) > 0)
+            .mapToObj(rdata::get)
+            .toList();
+  }
+
+  /// How many of the catch-all's values some answer may hold: those of weight 0 are in none, unless
+  /// all are.
   public int answerable() {
     int weighty = 0;
     for (int weight : weights) {
@@ -120,18 +239,22 @@ public record RecordSet(RecordType type, int ttlSeconds, List<Rdata> rdata, List
     return weights.isEmpty() || weights.get(index) > 0 || answerable() == rdata.size();
   }
 
-  /// The set without weights, for formats that have none, and without the values that no answer may
-  /// hold.
+  /// A set without variants keeps the text that it has in earlier releases, because planners
+  /// compute digests of that text.
+  @Override
+  public String toString() {
+    return "RecordSet[type=%s, ttlSeconds=%d, rdata=%s, weights=%s%s]"
+        .formatted(type, ttlSeconds, rdata, weights, hasVariants() ? ", variants=" + variants : "");
+  }
+
+  /// The set for formats that have neither weights nor variants: the values that an answer of the
+  /// catch-all may hold. A CNAME gets the first of its targets with the greatest weight.
   public RecordSet flattened() {
     if (!isWeighted()) {
-      return this;
+      return variant(0);
     }
-    boolean whole = answerable() == rdata.size();
-    List<Rdata> values =
-        IntStream.range(0, rdata.size())
-            .filter(i -> whole || weights.get(i) > 0)
-            .mapToObj(rdata::get)
-            .toList();
-    return new RecordSet(type, ttlSeconds, values);
+    return type.isAddress()
+        ? new RecordSet(type, ttlSeconds, variant(0).answered())
+        : of(type, ttlSeconds, rdata.get(weights.indexOf(Collections.max(weights))));
   }
 }

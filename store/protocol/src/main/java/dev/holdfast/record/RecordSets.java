@@ -81,10 +81,28 @@ public final class RecordSets implements Iterable<RecordSet> {
     return Optional.empty();
   }
 
-  /// Where the CNAME leads, if there is one.
+  public boolean hasVariants() {
+    for (int i = 0; i < sets.size(); i++) {
+      if (sets.get(i).hasVariants()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// All names to which the CNAME leads any client.
+  public List<DomainName> aliasTargets() {
+    Optional<RecordSet> alias = find(RecordType.CNAME);
+    return alias.isEmpty()
+        ? List.of()
+        : alias.get().answered().stream().map(it -> DomainName.fromWire(it.toBytes())).toList();
+  }
+
+  /// Where the CNAME leads, if there is one. See [RecordSet#flattened] for one with several
+  /// targets.
   public Optional<DomainName> aliasTarget() {
     return find(RecordType.CNAME)
-        .map(alias -> DomainName.fromWire(alias.rdata().getFirst().toBytes()));
+        .map(alias -> DomainName.fromWire(alias.flattened().rdata().getFirst().toBytes()));
   }
 
   /// These contents with `set` in place of the one of its type.

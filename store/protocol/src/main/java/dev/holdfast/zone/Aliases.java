@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -47,13 +46,19 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget) {
 
   /// These aliases after the contents of `owner` went from `before` to `after`.
   Aliases moved(DomainName owner, RecordSets before, RecordSets after) {
-    Optional<DomainName> from = before.aliasTarget();
-    Optional<DomainName> to = after.aliasTarget();
+    List<DomainName> from = before.aliasTargets();
+    List<DomainName> to = after.aliasTargets();
     if (from.equals(to)) {
       return this;
     }
-    Aliases without = from.map(target -> without(target, owner)).orElse(this);
-    return to.map(target -> without.with(target, owner)).orElse(without);
+    Aliases moved = this;
+    for (DomainName target : from) {
+      moved = moved.without(target, owner);
+    }
+    for (DomainName target : to) {
+      moved = moved.with(target, owner);
+    }
+    return moved;
   }
 
   private Aliases with(DomainName target, DomainName owner) {

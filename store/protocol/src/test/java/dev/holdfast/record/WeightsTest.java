@@ -63,11 +63,11 @@ class WeightsTest {
   }
 
   @Test
-  void onlyAddressesHaveWeights() {
+  void onlyAddressesAndCnamesHaveWeights() {
     assertThatThrownBy(() ->
             new RecordSet(RecordType.TXT, 5, List.of(Rdata.of(new byte[] {1, 'x'})), List.of(1)))
         .isInstanceOf(InvalidRecordException.class)
-        .hasMessageContaining("only A and AAAA");
+        .hasMessageContaining("only A, AAAA and CNAME");
   }
 
   private static RecordSet weighted(List<Rdata> rdata, List<Integer> weights) {

@@ -15,7 +15,9 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.KeyChange;
 import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Reply;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -55,6 +57,7 @@ final class FormatSixStory {
     overrideForEnactors();
     drains();
     budgetAndPools();
+    variants();
     keysByHand();
     submit.apply(
         new Command.Freeze(
@@ -164,6 +167,20 @@ final class FormatSixStory {
     submit.apply(
         new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
     return plan;
+  }
+
+  private void variants() {
+    Clients clients =
+        new Clients(
+            List.of(Network.of("10.0.0.0/8"), Network.of("2001:db8::/32")),
+            List.of(new Place("NA-US-KY")));
+    RecordSet weighted =
+        new RecordSet(RecordType.A, 60, FormatStory.addresses(60, 91, 92).rdata(), List.of(1, 3));
+    RecordSet set =
+        RecordSet.joined(List.of(FormatStory.addresses(60, 90), weighted), List.of(clients));
+    submit.apply(
+        new Command.PutRecordSets(
+            List.of(new Command.Put(FormatStory.name("by-place"), set)), List.of(), List.of()));
   }
 
   private void backends() {

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.State;
 import dev.holdfast.protocol.Step;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupManifest;
 import dev.holdfast.replica.backup.BackupReader;
@@ -95,7 +96,12 @@ class PreviousFormatTest {
         .allMatch(it -> it.provenance() instanceof Provenance.Unknown && it.pools().isEmpty())
         .allMatch(it -> it.live().change().generation() == 0)
         .map(it -> it.live().contents())
-        .isEqualTo(endpoints(state).stream().map(it -> it.live().contents()).toList());
+        .isEqualTo(
+            endpoints(state).stream()
+                .map(it ->
+                    RecordSets.of(
+                        it.live().contents().asList().stream().map(set -> set.variant(0)).toList()))
+                .toList());
     assertThat(copy.audit().entries().values()).allMatch(entry -> entry.facts().isEmpty());
   }
 

@@ -1,10 +1,12 @@
 package dev.holdfast.server;
 
+import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.ResponseOptions;
 import dev.holdfast.dns.server.DnsServer;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.server.DnsServerTls;
+import dev.holdfast.dns.subnet.PlaceFile;
 import dev.holdfast.dns.transfer.SecondaryNotifier;
 import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.transfer.ZoneHistory;
@@ -35,6 +37,7 @@ import dev.holdfast.server.metrics.CertificateMeter;
 import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
+import dev.holdfast.server.metrics.PlaceMeter;
 import dev.holdfast.server.metrics.ReplicaMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
 import dev.holdfast.server.metrics.SigningMeter;
@@ -66,6 +69,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -86,14 +90,18 @@ public final class Node implements AutoCloseable {
   /// The history for incremental zone transfers holds one changed name for this many bytes of heap.
   private static final int HEAP_OCTETS_PER_CHANGED_NAME = 1 << 13;
 
+  private static final Duration PLACES_CHECKED_EVERY = Duration.ofSeconds(2);
+
   private final NodeConfig config;
   private final PortShares shares;
+  private final PlaceFile places;
   private final Closer closing = new Closer();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private Node(NodeConfig config) {
     this.config = config;
     this.shares = PortShares.of(config);
+    this.places = PlaceFile.of(config.dns().places());
   }
 
   /// Opens a node's replica.
@@ -160,6 +168,7 @@ public final class Node implements AutoCloseable {
     WaitingNames waiting = new WaitingNames();
     DriftMeter.bind(replica, waiting, metrics);
     BackendMeter.bind(replica, metrics.registry());
+    followPlaces(metrics);
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
     AuditSignal audit = closing.add(AuditSignal.of(replica));
     CurrentMembers currentMembers = new CurrentMembers(replica.members(), config);
@@ -190,7 +199,8 @@ public final class Node implements AutoCloseable {
             calls::refused,
             calls::targetAnswered,
             queries::repliesByRcode,
-            keys::secret);
+            keys::secret,
+            places);
     Services services = Services.on(dependencies);
     closing.add(
         new KeyManager(config, replica, keys, dependencies::askMembers, secondaries::secondaries));
@@ -224,6 +234,21 @@ public final class Node implements AutoCloseable {
     closing.add(health).begin();
     closing.add(new LeadershipTransfer(replica, HAND_OVER_TIMEOUT));
     logAddresses();
+  }
+
+  private void followPlaces(Metrics metrics) {
+    PlaceMeter.bind(places, metrics.registry());
+    if (config.dns().places().isPresent()) {
+      AtomicBoolean open = new AtomicBoolean(true);
+      closing.add(() -> open.set(false));
+      RepeatedWork.start(
+          "places",
+          open::get,
+          () -> {
+            places.reload();
+            Thread.sleep(PLACES_CHECKED_EVERY);
+          });
+    }
   }
 
   private Console console(
@@ -262,7 +287,8 @@ public final class Node implements AutoCloseable {
         DnsServerOptions.on(config.self().dns().toSocketAddress())
             .withThreads(config.dns().threads())
             .withConnections(shares.dns())
-            .withResponses(new ResponseOptions(Optional.of(config.node()), limits.cookies()))
+            .withResponses(
+                new ResponseOptions(Optional.of(config.node()), limits.cookies(), places))
             .withRateLimit(rateLimit)
             .withUpdates(updates(replica, services, peers, keys))
             .withTransfers(

@@ -98,7 +98,7 @@ class BadRecordSetTest {
             set("api.example.", "A", "192.0.2.1").toBuilder().setTtlSeconds(-1).build()),
         badPut(
             "record_sets[0].weights",
-            "only A and AAAA sets may have weights, not TXT",
+            "only A, AAAA and CNAME sets may have weights, not TXT",
             set("api.example.", "TXT", "text").toBuilder().addWeights(1).build()),
         badPut(
             "record_sets[0].weights",

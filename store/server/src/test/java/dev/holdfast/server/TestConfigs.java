@@ -148,7 +148,8 @@ final class TestConfigs {
             dns.tls(),
             limits,
             transfers,
-            localUpdates));
+            localUpdates,
+            dns.places()));
   }
 
   static NodeConfig with(NodeConfig config, TracingConfig tracing) {

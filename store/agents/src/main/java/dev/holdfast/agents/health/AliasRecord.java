@@ -79,9 +79,7 @@ public record AliasRecord(int ttlSeconds, List<Target.Lookup> lookups) {
     RecordSets wanted = stated.without(TYPE);
     RecordSets keeping = wanted;
     for (Target.Lookup lookup : lookupsBeside(stated)) {
-      Optional<RecordSet> was =
-          live.find(lookup.type())
-              .map(set -> new RecordSet(set.type(), ttlSeconds, set.rdata(), set.weights()));
+      Optional<RecordSet> was = live.find(lookup.type()).map(set -> set.withTtl(ttlSeconds));
       Optional<List<Rdata>> addresses = found.apply(lookup);
       Optional<RecordSet> set =
           addresses.isEmpty()

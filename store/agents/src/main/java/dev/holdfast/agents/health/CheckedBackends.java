@@ -195,7 +195,7 @@ final class CheckedBackends {
         break;
       }
       for (PooledRecordSet set : sets) {
-        for (Pool pool : set.pools()) {
+        for (Pool pool : set.allPools()) {
           if (has(pool, backend.check)) {
             String name =
                 set.owner()
@@ -223,7 +223,7 @@ final class CheckedBackends {
 
   private static String source(Backend backend) {
     return backend.users.firstEntry().getValue().stream()
-        .filter(set -> set.pools().stream().anyMatch(pool -> has(pool, backend.check)))
+        .filter(set -> set.allPools().stream().anyMatch(pool -> has(pool, backend.check)))
         .findFirst()
         .orElseThrow()
         .source();

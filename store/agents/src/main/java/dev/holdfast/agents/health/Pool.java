@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Addresses that serve the same purpose, or the one target of a CNAME.
+/// Addresses that serve the same purpose, or targets of a CNAME.
 public record Pool(String name, List<Member> members) {
 
   /// Whether an address is published.
@@ -31,8 +31,9 @@ public record Pool(String name, List<Member> members) {
       return new Member(address, weight, status, options.at(address));
     }
 
-    public static Member ofName(Rdata name, Status status, HealthCheck.Options options) {
-      return new Member(name, 1, status, options.at(DomainName.fromWire(name.toBytes())));
+    public static Member ofName(
+        Rdata name, int weight, Status status, HealthCheck.Options options) {
+      return new Member(name, weight, status, options.at(DomainName.fromWire(name.toBytes())));
     }
 
     /// A member whose status is not [Status#OBEY], so that its check never runs.
@@ -83,9 +84,13 @@ public record Pool(String name, List<Member> members) {
   }
 
   /// A pool whose members all have the same weight has a record set without weights, so that each
-  /// answer has all addresses.
+  /// answer has all addresses. An answer has only one target of a CNAME, so several always have
+  /// weights.
   RecordSet recordSet(RecordType type, int ttlSeconds, List<Member> chosen) {
-    boolean weighted = members.stream().mapToInt(Member::weight).distinct().count() > 1;
+    boolean weighted =
+        type.equals(RecordType.CNAME)
+            ? chosen.size() > 1
+            : members.stream().mapToInt(Member::weight).distinct().count() > 1;
     return new RecordSet(
         type,
         ttlSeconds,

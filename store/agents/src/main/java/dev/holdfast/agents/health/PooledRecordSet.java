@@ -1,15 +1,18 @@
 package dev.holdfast.agents.health;
 
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,9 +22,21 @@ import java.util.stream.Stream;
 /// @param source file, line and key, for messages
 /// @param lastResort the record's own values, published by [FailurePolicy.Action#FALLBACK] if no
 ///   pool has a healthy address
-/// @param pools each followed by its fallback
+/// @param pools those of the catch-all, each followed by its fallback
+/// @param rules one for each variant. Each chooses among its pools as a record set of its own would
 public record PooledRecordSet(
-    String source, DomainName owner, RecordSet lastResort, List<Pool> pools, FailurePolicy policy) {
+    String source,
+    DomainName owner,
+    RecordSet lastResort,
+    List<Pool> pools,
+    FailurePolicy policy,
+    List<Rule> rules) {
+  /// @param pools each followed by its fallback
+  public record Rule(Clients clients, List<Pool> pools) {
+    public Rule {
+      pools = List.copyOf(pools);
+    }
+  }
 
   /// What becomes of the live record set.
   public sealed interface Change {
@@ -34,6 +49,11 @@ public record PooledRecordSet(
 
     /// It is deleted.
     record Delete() implements Change {}
+
+    /// Some variants stay, and others may be replaced; see [#published].
+    ///
+    /// @param byVariant a [Publish] or a [Keep] for each variant, by number
+    record KeepSome(List<Change> byVariant) implements Change {}
   }
 
   /// @param warning set if too few addresses are healthy
@@ -41,11 +61,42 @@ public record PooledRecordSet(
 
   public PooledRecordSet {
     pools = List.copyOf(pools);
+    rules = List.copyOf(rules);
+  }
+
+  /// A record set that is the same for all clients.
+  public PooledRecordSet(
+      String source,
+      DomainName owner,
+      RecordSet lastResort,
+      List<Pool> pools,
+      FailurePolicy policy) {
+    this(source, owner, lastResort, pools, policy, List.of());
+  }
+
+  /// The pools of the catch-all and of all rules, each once.
+  public List<Pool> allPools() {
+    return rules.isEmpty()
+        ? pools
+        : Stream.concat(pools.stream(), rules.stream().flatMap(rule -> rule.pools().stream()))
+            .distinct()
+            .toList();
+  }
+
+  public List<Clients> conditions() {
+    return rules.stream().map(Rule::clients).toList();
+  }
+
+  /// The catch-all and each rule as a record set without rules, by the number of the variant.
+  public List<PooledRecordSet> split() {
+    return Stream.concat(Stream.of(pools), rules.stream().map(Rule::pools))
+        .map(chain -> new PooledRecordSet(source, owner, lastResort, chain, policy))
+        .toList();
   }
 
   /// The checks that decide over the addresses.
   public Set<HealthCheck> checks() {
-    return pools.stream()
+    return allPools().stream()
         .flatMap(pool -> pool.members().stream())
         .filter(member -> member.status() == Pool.Status.OBEY)
         .map(Pool.Member::check)
@@ -54,7 +105,7 @@ public record PooledRecordSet(
 
   /// The addresses that may be published.
   public Set<Rdata> usable() {
-    return pools.stream()
+    return allPools().stream()
         .flatMap(pool -> pool.usable().stream())
         .map(Pool.Member::address)
         .collect(Collectors.toSet());
@@ -64,7 +115,7 @@ public record PooledRecordSet(
   public boolean hasAddress(Predicate<Rdata> test) {
     return lastResort.type().isAddress()
         && (lastResort.rdata().stream().anyMatch(test)
-            || pools.stream()
+            || allPools().stream()
                 .flatMap(pool -> pool.members().stream())
                 .anyMatch(
                     member -> member.status() != Pool.Status.DOWN && test.test(member.address())));
@@ -84,21 +135,40 @@ public record PooledRecordSet(
   }
 
   private Stream<Pools.Pool> storedPools() {
+    List<PooledRecordSet> parts = split();
+    return IntStream.range(0, parts.size())
+        .boxed()
+        .flatMap(number -> parts.get(number).storedPoolsOf(number));
+  }
+
+  private Stream<Pools.Pool> storedPoolsOf(int variant) {
     return Stream.concat(
             pools.stream().map(pool -> pool.usable().stream().map(Pool.Member::address).toList()),
             Stream.of(lastResort.rdata()))
         .filter(values -> !values.isEmpty())
-        .map(values -> new Pools.Pool(lastResort.type(), lastResort.ttlSeconds(), values));
+        .map(values -> new Pools.Pool(lastResort.type(), lastResort.ttlSeconds(), values, variant));
   }
 
   /// The same with the weights that backends report.
   public PooledRecordSet withWeights(Map<HealthCheck, Integer> weights) {
-    List<Pool> weighted = pools.stream().map(pool -> pool.withWeights(weights)).toList();
-    return new PooledRecordSet(source, owner, lastResort, weighted, policy);
+    UnaryOperator<List<Pool>> weighted =
+        chain -> chain.stream().map(pool -> pool.withWeights(weights)).toList();
+    return new PooledRecordSet(
+        source,
+        owner,
+        lastResort,
+        weighted.apply(pools),
+        policy,
+        rules.stream()
+            .map(rule -> new Rule(rule.clients(), weighted.apply(rule.pools())))
+            .toList());
   }
 
   /// The record set as long as no check has failed.
   public RecordSet whole() {
+    if (!rules.isEmpty()) {
+      return RecordSet.joined(split().stream().map(PooledRecordSet::whole).toList(), conditions());
+    }
     return pools.stream()
         .filter(pool -> !pool.usable().isEmpty())
         .findFirst()
@@ -111,6 +181,9 @@ public record PooledRecordSet(
   /// policy could publish again. A drain that would leave the record set without an address is
   /// ignored.
   public Selection select(Set<HealthCheck> down, Predicate<Rdata> isDrained) {
+    if (!rules.isEmpty()) {
+      return selectByRule(down, isDrained);
+    }
     if (!hasAddress(isDrained)) {
       return select(down);
     }
@@ -130,6 +203,67 @@ public record PooledRecordSet(
     return undrained.change() instanceof Change.Delete
         ? undrained
         : selection(undrained.change(), "a drain would leave no address, so it is ignored");
+  }
+
+  /// No variant can be empty, so one that the policy would delete gets the record's own values.
+  private Selection selectByRule(Set<HealthCheck> down, Predicate<Rdata> isDrained) {
+    List<Change> changes = new ArrayList<>();
+    List<RecordSet> published = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    for (PooledRecordSet part : split()) {
+      Selection one = part.select(down, isDrained);
+      if (one.change() instanceof Change.Delete) {
+        one =
+            selection(
+                new Change.Publish(without(lastResort, isDrained).orElse(lastResort)),
+                "no pool has a healthy address, so its own values are published");
+      }
+      String rule = changes.isEmpty() ? " (catch-all)" : " (rule %d)".formatted(changes.size());
+      one.warning().ifPresent(text -> warnings.add(text + rule));
+      changes.add(one.change());
+      if (one.change() instanceof Change.Publish(RecordSet set)) {
+        published.add(set);
+      }
+    }
+    return new Selection(
+        published.size() == changes.size()
+            ? new Change.Publish(RecordSet.joined(published, conditions()))
+            : new Change.KeepSome(changes),
+        warnings.stream().reduce((one, other) -> one + "; " + other));
+  }
+
+  /// The record set after `change`; empty if it is deleted.
+  public Optional<RecordSet> published(
+      Change change, Optional<RecordSet> live, Predicate<Rdata> isDrained) {
+    return switch (change) {
+      case Change.Publish(RecordSet set) -> Optional.of(set);
+      case Change.Keep() -> Optional.of(kept(live.map(set -> set.variant(0)), isDrained));
+      case Change.Delete() -> Optional.empty();
+      case Change.KeepSome(List<Change> byVariant) -> {
+        List<PooledRecordSet> parts = split();
+        List<RecordSet> sets =
+            IntStream.range(0, parts.size())
+                .mapToObj(number ->
+                    parts
+                        .get(number)
+                        .published(
+                            byVariant.get(number),
+                            live.flatMap(set -> variantIn(set, number)),
+                            isDrained)
+                        .orElseThrow())
+                .toList();
+        yield Optional.of(RecordSet.joined(sets, conditions()).withTtl(lastResort.ttlSeconds()));
+      }
+    };
+  }
+
+  /// The variant of `live` that has the same clients as this record set's variant `number`.
+  private Optional<RecordSet> variantIn(RecordSet live, int number) {
+    if (number == 0) {
+      return Optional.of(live.variant(0));
+    }
+    int index = live.conditions().indexOf(rules.get(number - 1).clients());
+    return index < 0 ? Optional.empty() : Optional.of(live.variant(index + 1));
   }
 
   /// What to publish for [Change.Keep]: the live set, without its drained addresses if there are
@@ -166,6 +300,9 @@ public record PooledRecordSet(
 
   /// What to publish while the backends of these checks are down.
   public Selection select(Set<HealthCheck> down) {
+    if (!rules.isEmpty()) {
+      return selectByRule(down, _ -> false);
+    }
     for (Pool pool : pools) {
       List<Pool.Member> healthy = pool.healthy(down);
       boolean enough = policy.hasEnough(Pool.weight(healthy), Pool.weight(pool.usable()));

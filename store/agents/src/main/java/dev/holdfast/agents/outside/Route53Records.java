@@ -115,6 +115,9 @@ final class Route53Records {
     if (set.healthCheckId() != null) {
       return Optional.of("it has a health check");
     }
+    if (set.weight() != null && set.type() == RRType.CNAME) {
+      return Optional.of("it is a CNAME with a weight");
+    }
     boolean weighted = set.weight() != null && set.resourceRecords().size() == 1;
     return set.setIdentifier() == null || weighted
         ? Optional.empty()

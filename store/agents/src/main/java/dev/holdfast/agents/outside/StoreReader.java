@@ -134,12 +134,15 @@ final class StoreReader {
     return target.expressible(DnsRecords.managed(owner, zone, contents));
   }
 
+  /// Outside targets get only the catch-all, and one target of a CNAME.
   private static RecordSet recordSet(dev.holdfast.v1.RecordSet set) {
     RecordType type = TypeText.parse(set.getType());
-    return new RecordSet(
-        type,
-        set.getTtlSeconds(),
-        set.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
-        set.getWeightsList());
+    RecordSet catchAll =
+        new RecordSet(
+            type,
+            set.getTtlSeconds(),
+            set.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
+            set.getWeightsList());
+    return type.isAddress() ? catchAll : catchAll.flattened();
   }
 }

@@ -2,9 +2,14 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.guard.Network;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Place;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Variant;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import java.util.List;
@@ -29,8 +34,21 @@ public final class EndpointMessages {
     return new dev.holdfast.record.RecordSet(
         type,
         message.getTtlSeconds(),
-        message.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
-        message.getWeightsList());
+        values(type, message.getValuesList()),
+        message.getWeightsList(),
+        message.getVariantsList().stream().map(variant -> variant(type, variant)).toList());
+  }
+
+  private static Variant variant(RecordType type, dev.holdfast.v1.Variant message) {
+    Clients clients =
+        new Clients(
+            message.getSubnetsList().stream().map(Network::of).toList(),
+            message.getPlacesList().stream().map(Place::new).toList());
+    return new Variant(clients, values(type, message.getValuesList()), message.getWeightsList());
+  }
+
+  private static List<Rdata> values(RecordType type, List<String> texts) {
+    return texts.stream().map(value -> RdataText.parse(type, value)).toList();
   }
 
   private static RecordSet message(dev.holdfast.record.RecordSet set) {
@@ -40,6 +58,13 @@ public final class EndpointMessages {
             .setTtlSeconds(set.ttlSeconds())
             .addAllWeights(set.weights());
     set.rdata().forEach(value -> message.addValues(RdataText.print(set.type(), value)));
+    for (Variant variant : set.variants()) {
+      dev.holdfast.v1.Variant.Builder one =
+          message.addVariantsBuilder().addAllWeights(variant.weights());
+      variant.clients().subnets().forEach(subnet -> one.addSubnets(subnet.toString()));
+      variant.clients().places().forEach(place -> one.addPlaces(place.code()));
+      variant.rdata().forEach(value -> one.addValues(RdataText.print(set.type(), value)));
+    }
     return message.build();
   }
 }

@@ -248,7 +248,7 @@ public record PlannedContents(
         sets =
             switch (set.select(down).change()) {
               case Change.Publish(RecordSet healthy) -> replaced(sets, healthy);
-              case Change.Keep _ -> {
+              case Change.Keep _, Change.KeepSome _ -> {
                 types.add(type);
                 yield sets.without(type);
               }
@@ -301,7 +301,7 @@ public record PlannedContents(
           Optional<RecordSet> now = endpoints.get(owner).find(set.lastResort().type());
           return switch (set.select(down).change()) {
             case Change.Publish(RecordSet healthy) -> now.equals(Optional.of(healthy));
-            case Change.Keep _ -> true;
+            case Change.Keep _, Change.KeepSome _ -> true;
             case Change.Delete _ -> now.isEmpty() && !isKept(set);
           };
         });

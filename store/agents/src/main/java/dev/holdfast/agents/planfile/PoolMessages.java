@@ -40,7 +40,8 @@ public final class PoolMessages {
           message
               .addPoolsBuilder()
               .setType(TypeText.print(pool.type()))
-              .setTtlSeconds(pool.ttlSeconds());
+              .setTtlSeconds(pool.ttlSeconds())
+              .setVariant(pool.variant());
       pool.values().forEach(value -> one.addValues(RdataText.print(pool.type(), value)));
     }
     return message.build();
@@ -57,6 +58,7 @@ public final class PoolMessages {
     return new Pools.Pool(
         type,
         message.getTtlSeconds(),
-        message.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList());
+        message.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
+        message.getVariant());
   }
 }

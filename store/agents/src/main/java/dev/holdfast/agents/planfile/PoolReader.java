@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 
-/// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and one rule that names
-/// the first pool.
+/// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and the rules that name
+/// the first pool for each client.
 final class PoolReader {
 
   static final String KEY = "dynamic";
@@ -23,14 +23,12 @@ final class PoolReader {
   static final int MAX_WEIGHT = 100;
 
   private static final String POOLS = "pools";
-  private static final String RULES = "rules";
-  private static final String POOL = "pool";
+
   private static final String VALUES = "values";
   private static final String FALLBACK = "fallback";
   private static final String VALUE = "value";
   private static final String WEIGHT = "weight";
   private static final String STATUS = "status";
-  private static final List<String> PLACES = List.of("geos", "subnets");
 
   private final Fields pools;
   private final RecordSet lastResort;
@@ -53,17 +51,30 @@ final class PoolReader {
       throw record.problem(KEY, "only records of type A, AAAA and CNAME can have pools");
     }
     Fields dynamic = record.child(KEY);
-    dynamic.allowOnly(List.of(POOLS, RULES), "'dynamic'");
+    dynamic.allowOnly(List.of(POOLS, RuleReader.KEY), "'dynamic'");
     HoldfastOptions own = HoldfastOptions.of(record);
     HealthCheck.Options options = HealthCheckReader.read(owner, record, own, reader.remarks());
     PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, options, reader);
-    List<Pool> chain = pools.chain(dynamic);
+    SequencedMap<String, Pool> all = new LinkedHashMap<>();
+    pools.pools.mapping().entries().keySet().forEach(name -> all.put(name, pools.pool(name)));
+    RuleReader.Rules stated = RuleReader.read(dynamic);
+    List<PooledRecordSet.Rule> rules =
+        stated.conditional().stream()
+            .map(rule -> new PooledRecordSet.Rule(rule.clients(), pools.chain(rule.fields(), all)))
+            .toList();
+    List<Pool> chain = pools.chain(stated.catchAll(), all);
     if (isOfNames) {
       own.refuseCapacity();
-      pools.remarkTargetsInZone(dynamic, chain);
     }
-    return new PooledRecordSet(
-        source(record, reader.remarks()), owner, lastResort, chain, own.policy());
+    PooledRecordSet set =
+        new PooledRecordSet(
+            source(record, reader.remarks()), owner, lastResort, chain, own.policy(), rules);
+    all.values().removeAll(set.allPools());
+    all.keySet().forEach(pools::remarkUnused);
+    if (isOfNames && set.split().stream().anyMatch(part -> pools.targetsInZone(part.pools()) > 1)) {
+      pools.remarkTargetsInZone(dynamic);
+    }
+    return set;
   }
 
   /// The file, line and key of a record, for the planner's log.
@@ -71,31 +82,29 @@ final class PoolReader {
     return "%s:%d: %s".formatted(remarks.file(), record.mapping().line(), record.key());
   }
 
+  private long targetsInZone(List<Pool> chain) {
+    return chain.stream()
+        .flatMap(pool -> pool.members().stream())
+        .filter(member -> DomainName.fromWire(member.address().toBytes()).isWithin(reader.zone()))
+        .count();
+  }
+
   /// The store counts the addresses behind a CNAME if it has them.
-  private void remarkTargetsInZone(Fields dynamic, List<Pool> chain) {
-    long inZone =
-        chain.stream()
-            .map(pool -> DomainName.fromWire(pool.members().getFirst().address().toBytes()))
-            .filter(target -> target.isWithin(reader.zone()))
-            .count();
-    if (inZone > 1) {
-      reader
-          .remarks()
-          .add(
-              dynamic.mapping().line(),
-              dynamic.key(),
-              "a fail-over between names of this zone replaces all addresses at once, which the guards max-removal and velocity can refuse; if they are set, use pools of addresses");
-    }
+  private void remarkTargetsInZone(Fields dynamic) {
+    reader
+        .remarks()
+        .add(
+            dynamic.mapping().line(),
+            dynamic.key(),
+            "a fail-over between names of this zone replaces all addresses at once, which the guards max-removal and velocity can refuse; if they are set, use pools of addresses");
   }
 
   /// Returns the pool that the rule names, followed by its chain of fallbacks.
-  private List<Pool> chain(Fields dynamic) {
-    SequencedMap<String, Pool> all = new LinkedHashMap<>();
-    pools.mapping().entries().keySet().forEach(name -> all.put(name, pool(name)));
+  private List<Pool> chain(Fields rule, SequencedMap<String, Pool> all) {
     List<Pool> chain = new ArrayList<>();
-    Fields from = rule(dynamic);
-    String key = POOL;
-    String name = from.text(List.of(POOL));
+    Fields from = rule;
+    String key = RuleReader.POOL;
+    String name = from.text(List.of(key));
     do {
       if (!all.containsKey(name)) {
         throw from.problem(key, "there is no pool '%s'".formatted(name));
@@ -108,8 +117,7 @@ final class PoolReader {
       key = FALLBACK;
       name = from.text(key, "");
     } while (!name.isEmpty());
-    all.values().removeAll(chain);
-    all.keySet().forEach(this::remarkUnused);
+
     return chain;
   }
 
@@ -118,36 +126,6 @@ final class PoolReader {
     reader
         .remarks()
         .add(pool.mapping().line(), pool.key(), "the pool is not used: no rule leads to it");
-  }
-
-  private static Fields rule(Fields dynamic) {
-    YamlTree tree = dynamic.required(RULES);
-    String key = YamlPath.below(dynamic.key(), RULES);
-    List<YamlTree> rules = tree.asList(key);
-    for (int i = 0; i < rules.size(); i++) {
-      Fields rule = Fields.of(rules.get(i), YamlPath.item(key, i));
-      for (String place : PLACES) {
-        if (rule.find(place).filter(places -> !isEmpty(places)).isPresent()) {
-          throw rule.problem(
-              place,
-              "answers by '%s' are not supported; write one rule with a pool only"
-                  .formatted(place));
-        }
-      }
-      rule.without(PLACES).allowOnly(List.of(POOL), "a rule");
-    }
-    if (rules.size() != 1) {
-      throw new YamlProblem(
-          tree.line(),
-          key,
-          "it has %d rules; write one, as in [{pool: a}]".formatted(rules.size()));
-    }
-    return Fields.of(rules.getFirst(), YamlPath.item(key, 0));
-  }
-
-  private static boolean isEmpty(YamlTree list) {
-    return list instanceof YamlTree.Nothing
-        || list instanceof YamlTree.Sequence(_, List<YamlTree> items) && items.isEmpty();
   }
 
   private Pool pool(String name) {
@@ -161,13 +139,10 @@ final class PoolReader {
     if (members.isEmpty()) {
       throw pool.problem(VALUES, "the list is empty");
     }
-    if (members.size() > 1 && lastResort.type().equals(RecordType.CNAME)) {
+    if (members.stream().map(Pool.Member::address).distinct().count() < members.size()) {
       throw pool.problem(
           VALUES,
-          "a CNAME has one target, and Holdfast cannot share the answers among several; give each name its own pool, and join the pools with 'fallback'");
-    }
-    if (members.stream().map(Pool.Member::address).distinct().count() < members.size()) {
-      throw pool.problem(VALUES, "an address is given twice");
+          lastResort.type().isAddress() ? "an address is given twice" : "a name is given twice");
     }
     return new Pool(name, members);
   }
@@ -178,7 +153,7 @@ final class PoolReader {
     Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));
     return lastResort.type().isAddress()
         ? Pool.Member.of(address, weight, status(member), options)
-        : Pool.Member.ofName(address, status(member), options);
+        : Pool.Member.ofName(address, weight, status(member), options);
   }
 
   private static Pool.Status status(Fields member) {

@@ -70,6 +70,7 @@ final class TableChanges<V> {
             .allMatch(i ->
                 before.get(i).lastResort().equals(after.get(i).lastResort())
                     && before.get(i).pools().equals(after.get(i).pools())
+                    && before.get(i).rules().equals(after.get(i).rules())
                     && before.get(i).policy().equals(after.get(i).policy()));
   }
 }

@@ -58,6 +58,7 @@ record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
   private static Digest pools(DomainName owner, List<PooledRecordSet> sets) {
     StringBuilder text = new StringBuilder(owner.toString());
     sets.forEach(set -> text.append(set.lastResort()).append(set.pools()).append(set.policy()));
+    sets.forEach(set -> set.rules().forEach(text::append));
     return Digest.ofContent(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// What planners would publish from plan files if the health of one backend changed.
 public final class HealthPreview {
@@ -66,13 +67,22 @@ public final class HealthPreview {
         + text(set.select(down).change(), set.select(then).change());
   }
 
+  private static String values(RecordSet set) {
+    return set.rdata().stream()
+        .map(value -> RdataText.print(set.type(), value))
+        .collect(Collectors.joining(", "));
+  }
+
   private static String text(Change now, Change then) {
     return switch (then) {
       case Change.Publish(RecordSet set) ->
           (then.equals(now) ? "stays " : "becomes ")
-              + set.rdata().stream()
-                  .map(value -> RdataText.print(set.type(), value))
-                  .collect(Collectors.joining(", "));
+              + IntStream.rangeClosed(0, set.variants().size())
+                  .mapToObj(number ->
+                      (number == 0 ? "" : "for rule %d ".formatted(number))
+                          + values(set.variant(number)))
+                  .collect(Collectors.joining("; "));
+      case Change.KeepSome _ -> "keeps the live addresses of the rules whose pools fail";
       case Change.Keep _ -> "keeps its live addresses";
       case Change.Delete _ -> "is deleted";
     };

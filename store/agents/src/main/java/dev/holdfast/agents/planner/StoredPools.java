@@ -6,9 +6,9 @@ import dev.holdfast.agents.health.Pool;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,35 +27,46 @@ record StoredPools(EndpointStatus name, List<PooledRecordSet> ofFiles, HealthRes
   List<PooledRecordSet> sets() {
     List<PooledRecordSet> sets = new ArrayList<>();
     for (RecordSet live : name.live()) {
-      List<Pools.Pool> stored =
-          name.pools().inOrder().stream().filter(pool -> pool.type().equals(live.type())).toList();
-      if (name.pools().allows(RecordSets.NONE, RecordSets.of(live))) {
-        sets.add(set(live, stored));
+      if (name.pools().holds(live)) {
+        sets.add(set(live));
       }
     }
     return sets;
   }
 
-  private PooledRecordSet set(RecordSet live, List<Pools.Pool> stored) {
+  private PooledRecordSet set(RecordSet live) {
     List<PooledRecordSet> file =
         ofFiles.stream().filter(set -> set.lastResort().type().equals(live.type())).toList();
+    List<PooledRecordSet.Rule> rules = new ArrayList<>();
+    for (Clients clients : live.conditions()) {
+      rules.add(new PooledRecordSet.Rule(clients, chain(live, rules.size() + 1, file)));
+    }
+    FailurePolicy policy =
+        file.stream().findFirst().map(PooledRecordSet::policy).orElse(FailurePolicy.STANDARD);
+    RecordSet own =
+        new RecordSet(
+            live.type(), live.ttlSeconds(), name.pools().of(live.type(), 0).getLast().values());
+    return new PooledRecordSet("", name.owner(), own, chain(live, 0, file), policy, rules);
+  }
+
+  /// The pools of one variant, without the record's own values.
+  private List<Pool> chain(RecordSet live, int variant, List<PooledRecordSet> file) {
+    List<Pools.Pool> stored = name.pools().of(live.type(), variant);
+    RecordSet answer = live.variant(variant);
     List<Pool> pools = new ArrayList<>();
     for (Pools.Pool pool : stored.subList(0, stored.size() - 1)) {
       pools.add(
           new Pool(
               String.valueOf(pools.size() + 1),
-              pool.values().stream().map(value -> member(value, live, file)).toList()));
+              pool.values().stream().map(value -> member(value, answer, file)).toList()));
     }
-    FailurePolicy policy =
-        file.stream().findFirst().map(PooledRecordSet::policy).orElse(FailurePolicy.STANDARD);
-    RecordSet own = new RecordSet(live.type(), live.ttlSeconds(), stored.getLast().values());
-    return new PooledRecordSet("", name.owner(), own, pools, policy);
+    return pools;
   }
 
   private Pool.Member member(Rdata value, RecordSet live, List<PooledRecordSet> file) {
     Optional<Pool.Member> stated =
         file.stream()
-            .flatMap(set -> set.pools().stream())
+            .flatMap(set -> set.allPools().stream())
             .flatMap(pool -> pool.members().stream())
             .filter(member -> member.address().equals(value))
             .findFirst();

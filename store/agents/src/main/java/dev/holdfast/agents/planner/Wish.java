@@ -11,6 +11,7 @@ import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What the files, the health checks and the drains ask for at one name.
@@ -109,7 +111,7 @@ final class Wish {
   private void choose(PooledRecordSet set, Collection<Rdata> present) {
     Set<HealthCheck> down = new HashSet<>();
     Map<HealthCheck, Integer> weights = new HashMap<>();
-    for (Pool pool : set.pools()) {
+    for (Pool pool : set.allPools()) {
       for (Pool.Member member : pool.members()) {
         if (member.status() != Pool.Status.OBEY) {
           continue;
@@ -153,12 +155,8 @@ final class Wish {
     for (int i = 0; i < pooled.size(); i++) {
       PooledRecordSet set = pooled.get(i);
       RecordType type = set.lastResort().type();
-      wanted =
-          switch (choices.get(i)) {
-            case Change.Publish(RecordSet healthy) -> wanted.with(healthy);
-            case Change.Keep() -> wanted.with(set.kept(base.find(type), isDrained));
-            case Change.Delete() -> wanted.without(type);
-          };
+      Optional<RecordSet> next = set.published(choices.get(i), base.find(type), isDrained);
+      wanted = next.isPresent() ? wanted.with(next.get()) : wanted.without(type);
     }
     if (alias.isPresent()) {
       wanted =
@@ -238,8 +236,12 @@ final class Wish {
   }
 
   private static boolean isChoiceOf(PooledRecordSet set, RecordSet live) {
+    List<PooledRecordSet> parts = set.split();
     return live.ttlSeconds() == set.lastResort().ttlSeconds()
-        && values(set).containsAll(live.rdata());
+        && live.conditions().equals(set.conditions())
+        && IntStream.range(0, parts.size())
+            .allMatch(
+                number -> values(parts.get(number)).containsAll(live.variant(number).rdata()));
   }
 
   /// All that the record set may publish.
@@ -263,15 +265,14 @@ final class Wish {
     ReachableAddresses before = ReachableAddresses.direct(live);
     ReachableAddresses after = ReachableAddresses.direct(wanted);
     int lost = before.lost(after);
-    if (lost == 0 || before.size() == 1 && after.size() > 0) {
+    if (lost == 0 && !wanted.hasVariants() || before.size() == 1 && after.size() > 0) {
       return wanted;
     }
     List<Rdata> spares = isFailOver ? name.pools().sparesGivenUp(live, wanted) : List.of();
     List<Rdata> leaving =
         before.addresses().stream()
             .filter(address -> !after.addresses().contains(address))
-            .sorted(
-                Comparator.<Rdata, Boolean>comparing(dead::contains).thenComparing(isDrained::test))
+            .sorted(keptFirst())
             .toList();
     List<Rdata> counted = leaving.stream().filter(address -> !spares.contains(address)).toList();
     Set<Rdata> back = new HashSet<>();
@@ -279,6 +280,9 @@ final class Wish {
         .filter(this::mayStay)
         .limit(Math.max(0, counted.size() - name.removable()))
         .forEach(back::add);
+    if (live.hasVariants() || wanted.hasVariants()) {
+      return variantsWithinGuards(wanted, name, back);
+    }
     int missing = Math.min(before.size(), name.leastAddresses()) - after.size() - back.size();
     back.addAll(
         leaving.stream()
@@ -294,6 +298,61 @@ final class Wish {
       }
     }
     return allowed;
+  }
+
+  private Comparator<Rdata> keptFirst() {
+    return Comparator.<Rdata, Boolean>comparing(dead::contains).thenComparing(isDrained::test);
+  }
+
+  /// Leaves each address of `back` in the variants that have it, and keeps as many more in each
+  /// variant as `min-addresses` needs. A change of the rules is an edit, which is not made in
+  /// steps.
+  private RecordSets variantsWithinGuards(RecordSets wanted, EndpointStatus name, Set<Rdata> back) {
+    Map<Optional<Clients>, List<Rdata>> needed = neededByVariant(wanted, name, back);
+    RecordSets allowed = wanted;
+    for (RecordSet was : name.live()) {
+      RecordSet next = wanted.find(was.type()).orElse(null);
+      if (next == null || !was.type().isAddress() || !next.conditions().equals(was.conditions())) {
+        continue;
+      }
+      List<RecordSet> parts = new ArrayList<>();
+      for (RecordSet part : next.split()) {
+        int number = parts.size();
+        Optional<Clients> clients =
+            number == 0 ? Optional.empty() : Optional.of(next.variants().get(number - 1).clients());
+        List<Rdata> more = needed.getOrDefault(clients, List.of());
+        List<Rdata> own =
+            was.variant(number).rdata().stream()
+                .filter(
+                    it -> !part.rdata().contains(it) && (back.contains(it) || more.contains(it)))
+                .toList();
+        parts.add(own.isEmpty() ? part : joined(part, part.rdata(), was.variant(number), own));
+      }
+      allowed = allowed.with(RecordSet.joined(parts, next.conditions()));
+    }
+    return allowed;
+  }
+
+  /// The live addresses that each variant must keep beside `back`, to have enough addresses.
+  private Map<Optional<Clients>, List<Rdata>> neededByVariant(
+      RecordSets wanted, EndpointStatus name, Set<Rdata> back) {
+    ReachableAddresses after = ReachableAddresses.direct(wanted);
+    List<ReachableAddresses> before = ReachableAddresses.direct(name.live()).forVariantsOf(after);
+    Map<Optional<Clients>, List<Rdata>> needed = new HashMap<>();
+    for (int i = 0; i < after.parts().size(); i++) {
+      List<Rdata> next = after.parts().get(i).least().addresses();
+      int missing = Math.min(before.get(i).size(), name.leastAddresses()) - next.size();
+      needed.put(
+          after.parts().get(i).clients(),
+          before.get(i).addresses().stream()
+              .filter(address -> !next.contains(address) && mayStay(address))
+              .sorted(
+                  Comparator.<Rdata, Boolean>comparing(address -> !back.contains(address))
+                      .thenComparing(keptFirst()))
+              .limit(Math.max(0, missing))
+              .toList());
+    }
+    return needed;
   }
 
   /// An address that an edit of the files removes is not taken out in steps, because the guards are
@@ -339,7 +398,7 @@ final class Wish {
   private static List<Rdata> values(RecordSets contents) {
     return contents
         .find(RecordType.CNAME)
-        .map(RecordSet::rdata)
+        .map(RecordSet::answered)
         .orElseGet(() -> ReachableAddresses.direct(contents).addresses());
   }
 }

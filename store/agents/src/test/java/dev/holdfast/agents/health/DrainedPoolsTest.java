@@ -56,6 +56,7 @@ class DrainedPoolsTest {
         switch (set.select(failed, isDrained).change()) {
           case Change.Publish(RecordSet chosen) -> chosen.rdata();
           case Change.Keep() -> set.kept(Optional.of(set.whole()), isDrained).rdata();
+          case Change.KeepSome _ -> throw new AssertionError("the record set has no rules");
           case Change.Delete() -> List.of();
         };
 

@@ -94,7 +94,7 @@ class LaggingNetworkTest {
   private static int addresses(Change change) {
     return switch (change) {
       case Change.Publish(RecordSet set) -> set.rdata().size();
-      case Change.Keep _, Change.Delete _ -> 0;
+      case Change.Keep _, Change.KeepSome _, Change.Delete _ -> 0;
     };
   }
 

@@ -7,6 +7,7 @@ import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.agents.health.HealthCheck.Options;
 import dev.holdfast.agents.health.HealthCheck.Protocol;
 import dev.holdfast.agents.health.HealthCheck.Schedule;
+import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -83,11 +84,15 @@ class PoolReaderTest {
       value = {
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: b}] | rules[0].pool | there is no pool 'b'",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: ''}] | rules[0].pool | there is no pool ''",
-        "{a: {values: [{value: 192.0.2.1}]}} | [] | rules | 0 rules",
-        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [EU]}, {pool: a}] | rules[0].geos |"
-            + " not supported",
+        "{a: {values: [{value: 192.0.2.1}]}} | [] | rules | lacks a catch-all",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [EU-UK]}, {pool: a}] | rules[0].geos[0] | unknown country UK",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [Europe]}, {pool: a}] | rules[0].geos[0] | is not a place",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, geos: [EU]}, {pool: a, geos: [EU-DE]}, {pool: a}] | rules[1].geos[0] | never matches",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, subnets: [10.0.0.0/8]}, {pool: a, subnets: [10.1.0.0/16]}, {pool: a}] | rules[1].subnets[0] | never matches",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, subnets: [10.0.0.1/8]}, {pool: a}] | rules[0].subnets[0] | write 10.0.0.0/8",
+        "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a}, {pool: a, geos: [EU]}] | rules[0] | must be the last rule",
         "{a: {values: [{value: 192.0.2.1}]}} | [{pool: a, subnets: [10.0.0.0/8]}] |"
-            + " rules[0].subnets | not supported",
+            + " rules | lacks a catch-all",
         "{a: {fallback: b, values: [{value: 192.0.2.1}]}} | [{pool: a}] | pools.a.fallback | there"
             + " is no pool 'b'",
         "{a: {fallback: a, values: [{value: 192.0.2.1}]}} | [{pool: a}] | pools.a.fallback | lead"
@@ -179,11 +184,30 @@ class PoolReaderTest {
   }
 
   @Test
-  void refusesAPoolOfSeveralNames() {
-    String pools = "{a: {values: [{value: a.example.}, {value: b.example.}]}}";
+  void aPoolOfSeveralNamesHasWeightsUntilOneIsLeft() throws IOException {
+    PlannedContents contents =
+        read(
+            ofNames(
+                "{a: {values: [{value: a.example., weight: 3, status: up}, {value: b.example.}]}}"));
+    PooledRecordSet pooled = contents.pooled().getFirst();
 
-    assertThatThrownBy(() -> read(ofNames(pools)))
-        .hasMessageContaining("www.dynamic.pools.a.values: a CNAME has one target");
+    assertThat(pooled.whole().weights()).containsExactly(3, 1);
+    assertThat(pooled.select(contents.checks()).change())
+        .isEqualTo(new PooledRecordSet.Change.Publish(pooled.lastResort()));
+  }
+
+  @Test
+  void aDrainTakesAnAddressOutOfEveryRule() throws IOException {
+    String pools =
+        "{a: {fallback: b, values: [{value: 192.0.2.1}]}, b: {values: [{value: 192.0.2.2}]}}";
+    PooledRecordSet pooled =
+        read(record(pools, "[{pool: a, geos: [EU]}, {pool: b}]")).pooled().getFirst();
+    RecordSet whole = pooled.whole();
+
+    assertThat(pooled.select(Set.of(), whole.variant(1).rdata()::contains).change())
+        .isEqualTo(
+            new PooledRecordSet.Change.Publish(
+                RecordSet.joined(List.of(whole.variant(0), whole.variant(0)), whole.conditions())));
   }
 
   @Test

@@ -86,6 +86,12 @@ public final class CompareDns implements Callable<Integer> {
               + " (ECDSA P-256, the default) or 15 (Ed25519).")
   private Optional<Integer> signed = Optional.empty();
 
+  @Option(
+      names = "--variants",
+      description =
+          "Give every name four rules with four subnets each, and send random client subnets. Only gdnsd is compared.")
+  private boolean variants;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -99,6 +105,10 @@ public final class CompareDns implements Callable<Integer> {
       throw CommandException.usage(
           "--signed is %d. It must be 13 (ECDSA P-256) or 15 (Ed25519).".formatted(signed.get()));
     }
+    if (signed.isPresent() && variants) {
+      throw CommandException.usage(
+          "--signed cannot be combined with --variants, because gdnsd has no DNSSEC.");
+    }
     if (signed.isPresent() && tcp) {
       throw CommandException.usage(
           "--signed cannot be combined with --tcp. Signed answers are measured over UDP only.");
@@ -106,7 +116,8 @@ public final class CompareDns implements Callable<Integer> {
     try {
       String table =
           DnsComparison.run(
-              new DnsComparison.Options(against, endpoints, rounds, warmUp, measured, tcp, signed),
+              new DnsComparison.Options(
+                  against, endpoints, rounds, warmUp, measured, tcp, signed, variants),
               spec.commandLine().getErr());
       spec.commandLine().getOut().print(table);
       spec.commandLine().getOut().flush();

@@ -3,6 +3,7 @@ package dev.holdfast.cli.console;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.Variant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,11 +16,26 @@ public final class WeightedValues {
 
   private WeightedValues() {}
 
+  /// The values of the variants, each with its rule, and then those of the catch-all.
   public static List<String> print(RecordSet set) {
-    return set.getWeightsCount() == 0
-        ? set.getValuesList()
-        : IntStream.range(0, set.getValuesCount())
-            .mapToObj(i -> set.getValues(i) + "=" + set.getWeights(i))
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < set.getVariantsCount(); i++) {
+      Variant variant = set.getVariants(i);
+      List<String> clients = new ArrayList<>(variant.getSubnetsList());
+      clients.addAll(variant.getPlacesList());
+      String rule = " (rule %d: %s)".formatted(i + 1, String.join(" ", clients));
+      print(variant.getValuesList(), variant.getWeightsList())
+          .forEach(value -> lines.add(value + rule));
+    }
+    lines.addAll(print(set.getValuesList(), set.getWeightsList()));
+    return lines;
+  }
+
+  private static List<String> print(List<String> values, List<Integer> weights) {
+    return weights.isEmpty()
+        ? values
+        : IntStream.range(0, values.size())
+            .mapToObj(i -> values.get(i) + "=" + weights.get(i))
             .toList();
   }
 

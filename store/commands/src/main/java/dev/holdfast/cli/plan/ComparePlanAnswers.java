@@ -11,7 +11,6 @@ import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.config.HostPort;
@@ -237,7 +236,8 @@ final class ComparePlanAnswers implements Callable<Integer> {
     }
   }
 
-  /// The servers choose from a set with weights at random, so any of its addresses is right.
+  /// The servers choose from a set with weights at random, so any of its addresses is right. They
+  /// may also place this client differently, so any variant is right.
   private boolean isSameDraw(
       Question question, NameServer.Answer old, NameServer.Answer now, PlannedContents files) {
     return (ignoresTtl || old.ttlSeconds() == now.ttlSeconds())
@@ -245,7 +245,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
             .endpoints()
             .get(question.name())
             .find(question.type())
-            .filter(RecordSet::isWeighted)
+            .filter(set -> set.isWeighted() || set.hasVariants())
             .filter(set -> old.isPartOf(set) && now.isPartOf(set))
             .isPresent();
   }

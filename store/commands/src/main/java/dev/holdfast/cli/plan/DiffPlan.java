@@ -108,6 +108,7 @@ final class DiffPlan extends ClusterCommand {
                     .formatted(zone)));
     DiffPlanResponse diff =
         FileDiff.of(named(reader.completed(files)), all, reading.message(), client);
+    CatchAllWarnings.of(diff.getEndpointsList()).ifPresent(console::note);
     console.show(diff, () -> DiffText.ofFiles(diff));
     return ExitCode.DONE;
   }
@@ -130,6 +131,7 @@ final class DiffPlan extends ClusterCommand {
       whole.clearChangeRefusals();
       whole.mergeFrom(page).setNextPageToken(page.getNextPageToken());
     } while (!whole.getNextPageToken().isEmpty());
+    CatchAllWarnings.of(whole.getEndpointsList()).ifPresent(console::note);
     console.show(whole, () -> DiffText.of(generation, whole, atomic) + next(whole));
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE

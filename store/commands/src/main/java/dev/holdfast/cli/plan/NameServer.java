@@ -97,9 +97,10 @@ final class NameServer {
     }
 
     boolean isPartOf(RecordSet set) {
-      return !records.isEmpty()
-          && records.stream()
-              .allMatch(one -> set.rdata().contains(Rdata.of(one.rdataToWireCanonical())));
+      List<Rdata> values =
+          records.stream().map(one -> Rdata.of(one.rdataToWireCanonical())).toList();
+      return !values.isEmpty()
+          && set.split().stream().anyMatch(variant -> variant.rdata().containsAll(values));
     }
 
     /// Providers split long texts at different places, so the strings of a text are joined.

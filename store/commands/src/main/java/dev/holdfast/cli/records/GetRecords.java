@@ -2,6 +2,7 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  holdfast records get api.eu.example.",
-      "  holdfast records get api.eu.example. www.eu.example. --type A,AAAA --output json"
+      "  holdfast records get api.eu.example. www.eu.example. --type A,AAAA --output json",
+      "  holdfast records get api.eu.example. --client 198.51.100.7"
     })
 final class GetRecords extends ClusterCommand {
 
@@ -37,6 +39,13 @@ final class GetRecords extends ClusterCommand {
       description = "Show only record sets of these types, separated by commas.")
   private List<String> types = new ArrayList<>();
 
+  @Option(
+      names = "--client",
+      paramLabel = "ADDRESS",
+      description =
+          "Show the values that a client with this address or subnet gets, and the rule that selects them. The called node looks up the client's place.")
+  private String address = "";
+
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
   @Override
@@ -45,11 +54,21 @@ final class GetRecords extends ClusterCommand {
         GetRecordSetsRequest.newBuilder()
             .addAllNames(names)
             .addAllTypes(types)
+            .setClient(address)
             .setRead(reading.message())
             .build();
     GetRecordSetsResponse response = client.recordSets().read(request);
+    if (!address.isEmpty() && !response.hasClientView()) {
+      throw CommandException.refused(
+          "The node's release does not have --client. Upgrade it, or call another node.");
+    }
     if (console.isJson() || response.getEndpointsCount() > 0) {
-      console.show(response, () -> LiveTable.of(response.getEndpointsList()));
+      console.show(
+          response,
+          () ->
+              address.isEmpty()
+                  ? LiveTable.of(response.getEndpointsList())
+                  : ClientTable.of(address, response.getClientView()));
     }
     response.getMissingList().forEach(name -> console.note("Nothing was ever live at " + name));
     return response.getMissingCount() == 0 ? ExitCode.DONE : ExitCode.REFUSED;

@@ -1,18 +1,13 @@
 package dev.holdfast.cli.zone;
 
+import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.client.ZoneExport;
-import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Zone;
 import dev.holdfast.zone.Soa;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,14 +33,7 @@ final class ExportedZone {
   }
 
   static RecordSets contents(LiveEndpoint endpoint) {
-    return RecordSets.of(endpoint.getRecordSetsList().stream().map(ExportedZone::set).toList());
-  }
-
-  private static RecordSet set(dev.holdfast.v1.RecordSet message) {
-    RecordType type = TypeText.parse(message.getType());
-    List<Rdata> rdata =
-        message.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList();
-    return new RecordSet(type, message.getTtlSeconds(), rdata, message.getWeightsList());
+    return EndpointMessages.contents(endpoint.getRecordSetsList());
   }
 
   static Soa soa(dev.holdfast.v1.Soa soa) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Answers queries from one version of all zones.
 public final class Lookup {
@@ -24,19 +25,34 @@ public final class Lookup {
 
   private Lookup() {}
 
-  /// The answer for `name` and `type`; REFUSED if no zone here contains the name.
+  /// The answer for a client that no variant is meant for.
   public static Answer answer(Zones zones, DomainName name, RecordType type) {
+    return answer(
+        zones, name, type, set -> set.type().isAddress() ? set.variant(0) : set.flattened());
+  }
+
+  /// The answer for `name` and `type`; REFUSED if no zone here contains the name.
+  ///
+  /// @param choice is called for each set that [RecordSet#needsChoice], and returns one that needs
+  ///   none
+  public static Answer answer(
+      Zones zones, DomainName name, RecordType type, UnaryOperator<RecordSet> choice) {
     return authority(zones, name, type)
-        .map(zone -> new ZoneLookup(zones, zone, type, Optional.empty()).answer(name))
+        .map(zone -> new ZoneLookup(zones, zone, type, Optional.empty(), choice).answer(name))
         .orElse(NO_ZONE);
   }
 
   /// Like [#answer], but adds the signatures and proofs if the zone was signed elsewhere.
   public static Answer signedAnswer(
-      Zones zones, DomainName name, RecordType type, SignedZones signed) {
+      Zones zones,
+      DomainName name,
+      RecordType type,
+      SignedZones signed,
+      UnaryOperator<RecordSet> choice) {
     return authority(zones, name, type)
         .map(zone ->
-            new ZoneLookup(zones, zone, type, signed.find(zones, zone).map(Proofs.class::cast))
+            new ZoneLookup(
+                    zones, zone, type, signed.find(zones, zone).map(Proofs.class::cast), choice)
                 .answer(name))
         .orElse(NO_ZONE);
   }
@@ -52,13 +68,15 @@ public final class Lookup {
       DomainName name,
       RecordType type,
       ZoneSigner signer,
-      Function<RecordSet, Rdata> draw) {
+      Function<RecordSet, Rdata> draw,
+      UnaryOperator<RecordSet> choice) {
     CompactProofs proofs = new CompactProofs(zones, signer, draw);
     boolean asksForProof = type.equals(RecordType.NSEC) || type.equals(RecordType.RRSIG);
     Answer answer =
         (asksForProof ? proofAt(name, type, signer.zone(), proofs) : Optional.<Answer>empty())
-            .orElseGet(
-                () -> new ZoneLookup(zones, signer.zone(), type, Optional.of(proofs)).answer(name));
+            .orElseGet(() ->
+                new ZoneLookup(zones, signer.zone(), type, Optional.of(proofs), choice)
+                    .answer(name));
     List<OwnedSet> additional = new ArrayList<>();
     for (OwnedSet set : answer.additional()) {
       // The zone must not sign addresses below a cut, because it has no authority there.

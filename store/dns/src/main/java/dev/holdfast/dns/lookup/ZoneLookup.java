@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// One query to one zone: follows aliases from the name in the query to data, a negative answer or
 /// a referral. Aliases that leave the zone are left to the client.
@@ -29,6 +30,7 @@ final class ZoneLookup {
   private final Zone zone;
   private final RecordType type;
   private final Optional<Proofs> proofs;
+  private final UnaryOperator<RecordSet> choice;
 
   private final List<OwnedSet> answer = new ArrayList<>(2);
   private final AdditionalAddresses additional;
@@ -37,11 +39,17 @@ final class ZoneLookup {
   private boolean authoritative = true;
 
   /// @param proofs present if the answer must have signatures
-  ZoneLookup(Zones zones, Zone zone, RecordType type, Optional<Proofs> proofs) {
+  ZoneLookup(
+      Zones zones,
+      Zone zone,
+      RecordType type,
+      Optional<Proofs> proofs,
+      UnaryOperator<RecordSet> choice) {
     this.zones = zones;
     this.zone = zone;
     this.type = type;
     this.proofs = proofs;
+    this.choice = choice;
     this.additional = new AdditionalAddresses(zone);
   }
 
@@ -89,7 +97,7 @@ final class ZoneLookup {
     Optional<RecordSet> found =
         type.equals(ANY) ? smallest(contents) : contents.find(type).or(() -> keys(name));
     if (found.isPresent()) {
-      add(answer, new OwnedSet(name, found.get()), data.source());
+      add(answer, new OwnedSet(name, chosen(found.get())), data.source());
       additional.addHosts(name, found.get());
       return Optional.empty();
     }
@@ -97,7 +105,7 @@ final class ZoneLookup {
       add(answer, SoaSet.of(zone), name);
       return Optional.empty();
     }
-    Optional<RecordSet> cname = contents.find(RecordType.CNAME);
+    Optional<RecordSet> cname = contents.find(RecordType.CNAME).map(this::chosen);
     if (cname.isPresent()) {
       add(answer, new OwnedSet(name, cname.get()), data.source());
       return Optional.of(RdataNames.target(cname.get().rdata().getFirst()));
@@ -108,6 +116,10 @@ final class ZoneLookup {
             data.source().equals(name)
                 ? signed.noType(name)
                 : signed.noTypeAtWildcard(name, data.source()));
+  }
+
+  private RecordSet chosen(RecordSet set) {
+    return set.needsChoice() ? choice.apply(set) : set;
   }
 
   /// Returns the requested DNSKEY, CDS or CDNSKEY records, if `name` is the apex of a zone that the
@@ -251,7 +263,7 @@ final class ZoneLookup {
                   .find(set.type())
                   .ifPresent(service -> addresses.add(new OwnedSet(host, service)));
             }
-            add(addresses, host, contents);
+            addUnlessVaried(host, contents);
           });
     }
 
@@ -263,7 +275,11 @@ final class ZoneLookup {
       for (Rdata rdata : nameServers.rdata()) {
         DomainName host = RdataNames.target(rdata);
         if (host.isWithin(zone.name())) {
-          add(host.isWithin(cut) ? glue : addresses, host, zone.contents(host));
+          if (host.isWithin(cut)) {
+            add(glue, host, zone.contents(host));
+          } else {
+            addUnlessVaried(host, zone.contents(host));
+          }
         }
       }
     }
@@ -280,9 +296,19 @@ final class ZoneLookup {
       };
     }
 
+    /// Resolvers cache the additional section for all their clients (RFC 7871, section 7.3.1), so
+    /// it leaves out hosts with variants. Glue cannot be left out, and has the catch-all.
+    private void addUnlessVaried(DomainName host, RecordSets contents) {
+      if (!contents.hasVariants()) {
+        add(addresses, host, contents);
+      }
+    }
+
     private static void add(List<OwnedSet> section, DomainName host, RecordSets contents) {
-      contents.find(RecordType.A).ifPresent(set -> section.add(new OwnedSet(host, set)));
-      contents.find(RecordType.AAAA).ifPresent(set -> section.add(new OwnedSet(host, set)));
+      contents.find(RecordType.A).ifPresent(set -> section.add(new OwnedSet(host, set.variant(0))));
+      contents
+          .find(RecordType.AAAA)
+          .ifPresent(set -> section.add(new OwnedSet(host, set.variant(0))));
     }
   }
 }

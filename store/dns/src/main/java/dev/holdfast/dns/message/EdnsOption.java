@@ -1,12 +1,14 @@
 package dev.holdfast.dns.message;
 
 import dev.holdfast.dns.lookup.ExtendedError;
+import dev.holdfast.dns.subnet.ClientSubnet;
 import java.nio.charset.StandardCharsets;
 
 /// An option of an OPT record (RFC 6891, section 6.1.2).
 public record EdnsOption(int code, byte[] data) {
 
   public static final int SERVER_ID = 3;
+  public static final int CLIENT_SUBNET = 8;
   public static final int COOKIE = 10;
   public static final int PADDING = 12;
 
@@ -28,10 +30,14 @@ public record EdnsOption(int code, byte[] data) {
     return new EdnsOption(PADDING, new byte[0]);
   }
 
-  /// Whether an option of a query may have this length. A COOKIE option has a client cookie of 8
-  /// octets, and optionally a server cookie of 8 to 32 (RFC 7873, section 4).
-  public static boolean isWellFormed(int code, int octets) {
-    return code != COOKIE || octets == 8 || (octets >= 16 && octets <= 40);
+  /// Whether an option of a query may have the data of `octets` octets at `at`. A COOKIE option has
+  /// a client cookie of 8 octets, and optionally a server cookie of 8 to 32 (RFC 7873, section 4).
+  public static boolean isWellFormed(int code, byte[] message, int at, int octets) {
+    return switch (code) {
+      case COOKIE -> octets == 8 || (octets >= 16 && octets <= 40);
+      case CLIENT_SUBNET -> ClientSubnet.isValidOption(message, at, octets);
+      default -> true;
+    };
   }
 
   /// The length of this option in a message.

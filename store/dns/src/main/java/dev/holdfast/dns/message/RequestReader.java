@@ -161,7 +161,8 @@ public final class RequestReader {
     while (option + Wire.OPTION_HEADER_OCTETS <= at) {
       int data = option + Wire.OPTION_HEADER_OCTETS;
       int end = data + Wire.u16(octets, option + 2);
-      if (end > at || !EdnsOption.isWellFormed(Wire.u16(octets, option), end - data)) {
+      if (end > at
+          || !EdnsOption.isWellFormed(Wire.u16(octets, option), octets, data, end - data)) {
         return Optional.empty();
       }
       options.add(new EdnsOption(Wire.u16(octets, option), Arrays.copyOfRange(octets, data, end)));

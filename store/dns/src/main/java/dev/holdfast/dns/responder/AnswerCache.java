@@ -123,6 +123,25 @@ public final class AnswerCache {
     answers.put(answer);
   }
 
+  /// Adds the answer for one variant to `all`, unless that has left the cache or the zones have
+  /// changed since `version`.
+  synchronized void addVariant(
+      Version version, UsualQuery query, CompiledAnswer all, int variant, CompiledAnswer answer) {
+    AnswerTable answers = current.answers;
+    CompiledVariants variants = all.variants().orElseThrow();
+    if (version != current
+        || answers.find(query.question(), query.questionOctets(), query.hash()) != all
+        || variants.find(variant) != null) {
+      return;
+    }
+    if (answers.octets() + answer.octets() > maxOctets) {
+      current = new Version(current.zones, new AnswerTable(answers.slots()));
+      return;
+    }
+    variants.put(variant, answer);
+    answers.octets += answer.octets();
+  }
+
   /// The number of slots for the next table: at least twice as many, and if the memory permits, two
   /// for each name of the zones. Growing in few steps matters, because each new table starts empty.
   private int larger(int slots) {

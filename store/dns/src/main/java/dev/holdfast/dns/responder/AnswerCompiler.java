@@ -11,6 +11,7 @@ import dev.holdfast.dns.message.Request;
 import dev.holdfast.dns.message.Response;
 import dev.holdfast.dns.message.ResponseWriter;
 import dev.holdfast.dns.responder.AnswerCache.ZoneVersion;
+import dev.holdfast.dns.subnet.VariantSelector;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Compiles the response to a [UsualQuery], and adds it to the cache if it is likely to be needed
 /// again.
@@ -43,51 +45,107 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
   /// Larger sets are therefore not compiled.
   private static final int MOST_SIGNED_ADDRESSES = 16;
 
-  /// The answer to `query`, or null if it cannot be compiled.
+  /// The answer to `query`, or null if it cannot be compiled. If it depends on the client, the
+  /// result only has [CompiledAnswer#variants], which [#compileVariant] fills.
   CompiledAnswer compile(AnswerCache.Version version, UsualQuery query) {
     Zones zones = version.zones().get();
     if (zones == null) {
       return null;
     }
-    byte[] wire = Arrays.copyOf(query.question(), query.nameOctets());
-    DomainName name = DomainName.fromWire(wire);
-    RecordType type = new RecordType(query.type());
-    Answer answer = Lookup.answer(zones, name, type);
-    Optional<RecordSet> weighted = trailingWeightedSet(answer);
-    if (answer.reason().isPresent() || (weighted.isEmpty() && WeightedDraw.applies(answer))) {
+    Asked asked = Asked.of(zones, query, 0);
+    Answer answer = asked.lookUp();
+    if (answer.reason().isPresent()) {
       return null;
     }
-    Zone zone = Lookup.authority(zones, name, type).orElseThrow();
-    boolean cacheable = isCacheable(zone, name, type);
-    boolean signedByNodes = query.dnssecOk() && zone.signing().isPresent();
-    List<Answer> variants =
-        signedByNodes || (query.dnssecOk() && Signatures.areIn(zone))
-            ? signedVariants(
-                new SignedAnswers.Query(zones, name, type, true), cacheable, weighted, zone)
-            : List.of(FIRST.from(answer));
-    List<byte[]> messages = messages(new Question(name, wire, type.code(), 1), variants);
-    if (messages.isEmpty()) {
+    Zone zone = asked.zone();
+    boolean cacheable = isCacheable(zone, asked.question().name(), asked.type());
+    ZoneVersion dependency = cacheable ? dependency(answer, zone, query) : ZoneVersion.ANY;
+    Optional<RecordSet> varying = asked.choice().first();
+    if (varying.isPresent() && !(cacheable && varying.get().hasVariants())) {
       return null;
     }
     CompiledAnswer compiled =
-        new CompiledAnswer(
-            query.hash(),
-            limit.isOn() ? RateLimit.group(zones, name, answer) : 0,
-            messages.getFirst(),
-            variants.getFirst().rcode(),
-            weighted,
-            signedByNodes && weighted.isPresent() ? messages : List.of(),
-            cacheable ? dependency(answer, zone, query) : ZoneVersion.ANY,
-            signedByNodes);
-    if (cacheable) {
+        varying.isPresent()
+            ? withVariants(asked, query, varying.get(), dependency)
+            : compile(asked, query, answer, cacheable, dependency);
+    if (compiled != null && cacheable) {
       cache.add(version, compiled);
     }
     return compiled;
   }
 
+  private static CompiledAnswer withVariants(
+      Asked asked, UsualQuery query, RecordSet set, ZoneVersion dependency) {
+    return new CompiledAnswer(
+        query.hash(),
+        0,
+        messages(asked.question(), List.of(Answer.bare(Rcode.NOERROR))).getFirst(),
+        Rcode.NOERROR,
+        Optional.empty(),
+        List.of(),
+        dependency,
+        false,
+        Optional.of(new CompiledVariants(new VariantSelector(set))));
+  }
+
+  /// The answer to `query` for the clients of one variant of `all`, or null if it cannot be
+  /// compiled.
+  CompiledAnswer compileVariant(
+      AnswerCache.Version version, UsualQuery query, CompiledAnswer all, int variant) {
+    Zones zones = version.zones().get();
+    if (zones == null) {
+      return null;
+    }
+    Asked asked = Asked.of(zones, query, variant);
+    Answer answer = asked.lookUp();
+    // Another thread may have compiled `all` from newer zones, in which the variants differ.
+    RecordSet set = all.variants().orElseThrow().selector().set();
+    if (!asked.choice().isOnlyChoiceIn(set)) {
+      return null;
+    }
+    CompiledAnswer compiled = compile(asked, query, answer, true, all.zone());
+    if (compiled != null) {
+      cache.addVariant(version, query, all, variant, compiled);
+    }
+    return compiled;
+  }
+
+  private CompiledAnswer compile(
+      Asked asked, UsualQuery query, Answer answer, boolean cacheable, ZoneVersion dependency) {
+    Optional<RecordSet> weighted = trailingWeightedSet(answer);
+    if (weighted.isEmpty() && WeightedDraw.applies(answer)) {
+      return null;
+    }
+    Zone zone = asked.zone();
+    DomainName name = asked.question().name();
+    boolean signedByNodes = query.dnssecOk() && zone.signing().isPresent();
+    List<Answer> draws =
+        signedByNodes || (query.dnssecOk() && Signatures.areIn(zone))
+            ? signedDraws(
+                new SignedAnswers.Query(asked.zones(), name, asked.type(), true, asked.choice()),
+                cacheable,
+                weighted,
+                zone)
+            : List.of(FIRST.from(answer));
+    List<byte[]> messages = messages(asked.question(), draws);
+    if (messages.isEmpty()) {
+      return null;
+    }
+    return new CompiledAnswer(
+        query.hash(),
+        limit.isOn() ? RateLimit.group(asked.zones(), name, answer) : 0,
+        messages.getFirst(),
+        draws.getFirst().rcode(),
+        weighted,
+        signedByNodes && weighted.isPresent() ? messages : List.of(),
+        dependency,
+        signedByNodes,
+        Optional.empty());
+  }
+
   /// Returns the signed answer, or for a weighted set one answer for each address. Returns an empty
   /// list if the answer is not worth compiling, or if its signatures are not ready.
-  private List<Answer> signedVariants(
+  private List<Answer> signedDraws(
       SignedAnswers.Query query, boolean cacheable, Optional<RecordSet> weighted, Zone zone) {
     if (!cacheable
         || weighted
@@ -95,17 +153,17 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
             .isPresent()) {
       return List.of();
     }
-    List<Answer> variants = new ArrayList<>();
+    List<Answer> draws = new ArrayList<>();
     if (weighted.isEmpty()) {
-      signed.cachedAnswer(query, FIRST).ifPresent(variants::add);
+      signed.cachedAnswer(query, FIRST).ifPresent(draws::add);
     } else {
       for (int i = 0; i < weighted.get().rdata().size(); i++) {
-        variants.add(signed.answer(query, WeightedDraw.of(weighted.get(), i)));
+        draws.add(signed.answer(query, WeightedDraw.of(weighted.get(), i)));
       }
     }
     // A denial is not compiled, because its response code depends on the client's CO flag.
-    return variants.stream().allMatch(it -> it.rcode() == Rcode.NOERROR && it.reason().isEmpty())
-        ? variants
+    return draws.stream().allMatch(it -> it.rcode() == Rcode.NOERROR && it.reason().isEmpty())
+        ? draws
         : List.of();
   }
 
@@ -167,5 +225,53 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
     }
     RecordType type = answer.answer().getFirst().set().type();
     return type.isAddress() || type.equals(RecordType.TXT);
+  }
+
+  private record Asked(Zones zones, Question question, RecordType type, FixedChoice choice) {
+    static Asked of(Zones zones, UsualQuery query, int variant) {
+      byte[] wire = Arrays.copyOf(query.question(), query.nameOctets());
+      Question question = new Question(DomainName.fromWire(wire), wire, query.type(), 1);
+      return new Asked(zones, question, new RecordType(query.type()), new FixedChoice(variant));
+    }
+
+    Answer lookUp() {
+      return Lookup.answer(zones, question.name(), type, choice);
+    }
+
+    Zone zone() {
+      return Lookup.authority(zones, question.name(), type).orElseThrow();
+    }
+  }
+
+  /// Chooses a given variant of the first set that needs a choice. An answer that needs a second
+  /// choice, of a variant or of a CNAME's target, is not compiled.
+  private static final class FixedChoice implements UnaryOperator<RecordSet> {
+    private final int variant;
+    private Optional<RecordSet> first = Optional.empty();
+    private boolean needsMore;
+
+    FixedChoice(int variant) {
+      this.variant = variant;
+    }
+
+    @Override
+    public RecordSet apply(RecordSet set) {
+      first = first.or(() -> Optional.of(set));
+      if (!first.get().equals(set)
+          || variant > set.variants().size()
+          || set.variant(variant).needsChoice()) {
+        needsMore = true;
+        return set.flattened();
+      }
+      return set.variant(variant);
+    }
+
+    Optional<RecordSet> first() {
+      return first;
+    }
+
+    boolean isOnlyChoiceIn(RecordSet set) {
+      return !needsMore && first.equals(Optional.of(set));
+    }
   }
 }

@@ -1,6 +1,10 @@
 package dev.holdfast.dns.responder;
 
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.subnet.ClientSubnet;
+import dev.holdfast.dns.subnet.Places;
+import dev.holdfast.dns.subnet.VariantSelector;
+import java.util.function.Supplier;
 
 /// The fast path for UDP. It answers a [UsualQuery] by copying a [CompiledAnswer], and sends
 /// exactly the octets that a [Responder] would send. It leaves all other queries to the responder.
@@ -20,8 +24,10 @@ public final class CachedResponder {
   private final WeightedDraw draw;
   private final ServerCookies cookies;
   private final RateLimit limit;
+  private final Supplier<Places> places;
   private final UsualQuery query = new UsualQuery();
   private Rcode rcode = Rcode.NOERROR;
+  private int scopeBits;
 
   public CachedResponder(
       AnswerCache cache,
@@ -37,6 +43,7 @@ public final class CachedResponder {
     this.draw = new WeightedDraw(random);
     this.cookies = options.cookies();
     this.limit = limit;
+    this.places = options.places();
   }
 
   /// Writes the response to the first `length` octets of `request`, and returns its length. Returns
@@ -54,14 +61,33 @@ public final class CachedResponder {
     if (answer == null || !answer.zone().isCurrent()) {
       answer = compiler.compile(version, query);
     }
+    scopeBits = 0;
+    if (answer != null && answer.variants().isPresent()) {
+      answer = variant(version, answer, request, sender);
+    }
     if (answer == null || !answer.fits(query) || (answer.signed() && !signed.mayUseCompiled())) {
       return 0;
     }
     rcode = answer.rcode();
     if (!query.hasCookies() && !limit.isOn()) {
-      return finish(answer.write(request, query, draw, response), NO_COOKIES, response);
+      return finish(request, answer.write(request, query, draw, response), NO_COOKIES, response);
     }
     return respondWithinLimit(answer, request, sender, response);
+  }
+
+  /// The answer for this client among the variants of `all`, or null if it cannot be compiled.
+  private CompiledAnswer variant(
+      AnswerCache.Version version, CompiledAnswer all, byte[] request, byte[] sender) {
+    CompiledVariants variants = all.variants().orElseThrow();
+    boolean hasSubnet = query.hasSubnet(request);
+    VariantSelector.Choice choice =
+        variants
+            .selector()
+            .choose(
+                hasSubnet ? query.subnet(request) : ClientSubnet.ofSender(sender), places.get());
+    scopeBits = hasSubnet ? choice.scopeBits() : 0;
+    CompiledAnswer answer = variants.find(choice.variant());
+    return answer != null ? answer : compiler.compileVariant(version, query, all, choice.variant());
   }
 
   private int respondWithinLimit(
@@ -74,20 +100,25 @@ public final class CachedResponder {
       valid = checked.valid();
     }
     return switch (valid ? RateLimit.Verdict.SEND : limit.check(sender, answer.group())) {
-      case SEND -> finish(answer.write(request, query, draw, response), responseCookies, response);
+      case SEND ->
+          finish(request, answer.write(request, query, draw, response), responseCookies, response);
       case TRUNCATE -> {
         rcode = RateLimit.truncatedCode(query.hasCookies());
-        yield finish(query.writeTruncated(request, rcode, response), responseCookies, response);
+        scopeBits = 0;
+        yield finish(
+            request, query.writeTruncated(request, rcode, response), responseCookies, response);
       }
       case DROP -> LIMITED;
     };
   }
 
   /// Appends an OPT record if the query has one.
-  private int finish(int length, byte[] responseCookies, byte[] response) {
-    return query.edns()
-        ? OptRecord.append(response, length, rcode, query.flags(), responseCookies)
-        : length;
+  private int finish(byte[] request, int length, byte[] responseCookies, byte[] response) {
+    if (!query.edns()) {
+      return length;
+    }
+    int end = OptRecord.append(response, length, rcode, query, responseCookies);
+    return query.echoSubnet(request, scopeBits, response, end);
   }
 
   /// The code of the last response.

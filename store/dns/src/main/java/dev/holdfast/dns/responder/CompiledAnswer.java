@@ -15,26 +15,30 @@ import java.util.Optional;
 /// @param group identifies similar responses for the [RateLimit]
 /// @param message the response without an OPT record, and with the question in lower case
 /// @param weighted the weighted set whose address ends the message; each response selects one anew
-/// @param variants for a signed weighted set, one message for each address; otherwise empty
+/// @param signedDraws for a signed weighted set, one message for each address; otherwise empty
 /// @param zone the version of the zone that the answer was made from, or [ZoneVersion#ANY] if the
 ///   answer depends only on the records of the queried name
 /// @param signed whether the answer has signatures that this node made
+/// @param variants present if the answer depends on the client. The message then has only the
+///   question, and is never sent
 record CompiledAnswer(
     int hash,
     int group,
     byte[] message,
     Rcode rcode,
     Optional<RecordSet> weighted,
-    List<byte[]> variants,
+    List<byte[]> signedDraws,
     ZoneVersion zone,
-    boolean signed) {
+    boolean signed,
+    Optional<CompiledVariants> variants) {
 
   /// The heap for this object, the header of its array, and two slots of the table.
-  private static final int OVERHEAD_OCTETS = 64;
+  static final int OVERHEAD_OCTETS = 72;
 
   /// How many bytes of heap this answer takes.
   int octets() {
-    return (message.length + OVERHEAD_OCTETS) * Math.max(1, variants.size());
+    return (message.length + OVERHEAD_OCTETS) * Math.max(1, signedDraws.size())
+        + variants.map(CompiledVariants::octets).orElse(0);
   }
 
   /// Whether this answers the question in the first `length` octets of `question`.
@@ -53,15 +57,15 @@ record CompiledAnswer(
   /// Writes the response to `request`, which `query` has read, and returns its length.
   int write(byte[] request, UsualQuery query, WeightedDraw draw, byte[] response) {
     int length = message.length;
-    boolean hasVariants = weighted.isPresent() && signed;
-    byte[] template = hasVariants ? variants.get(draw.index(weighted.get())) : message;
+    boolean hasSignedDraws = weighted.isPresent() && signed;
+    byte[] template = hasSignedDraws ? signedDraws.get(draw.index(weighted.get())) : message;
     System.arraycopy(template, 0, response, 0, length);
     response[0] = request[0];
     response[1] = request[1];
     response[2] |= (byte) (request[2] & 1);
     System.arraycopy(
         request, UsualQuery.HEADER_OCTETS, response, UsualQuery.HEADER_OCTETS, query.nameOctets());
-    if (weighted.isPresent() && !hasVariants) {
+    if (weighted.isPresent() && !hasSignedDraws) {
       var address = draw.one(weighted.get());
       address.copyTo(response, length - address.length());
     }

@@ -13,11 +13,11 @@ final class OptRecord {
 
   private OptRecord() {}
 
-  /// Appends the record to the first `length` octets of `response`, and returns the new length.
+  /// Appends the record to the first `length` octets of `response`, and returns the new length. The
+  /// record's length includes the echo of the client subnet, which the caller must append.
   ///
-  /// @param flags the first octet of the EDNS flags
   /// @param cookies for the client; empty if it sent none
-  static int append(byte[] response, int length, Rcode rcode, byte flags, byte[] cookies) {
+  static int append(byte[] response, int length, Rcode rcode, UsualQuery query, byte[] cookies) {
     // A datagram has no room for 255 additional records, so the count stays within its low octet.
     response[11]++;
     response[length] = 0;
@@ -27,15 +27,14 @@ final class OptRecord {
     response[length + 4] = (byte) Transport.UDP_PAYLOAD_OCTETS;
     response[length + 5] = (byte) (rcode.code() >>> 4);
     response[length + 6] = 0;
-    response[length + 7] = flags;
+    response[length + 7] = query.flags();
     response[length + 8] = 0;
     response[length + 9] = 0;
     int end = length + OCTETS;
+    response[end - 1] = (byte) (query.optOctets() - OCTETS);
     if (cookies.length == 0) {
-      response[end - 1] = 0;
       return end;
     }
-    response[end - 1] = COOKIE_OCTETS;
     response[end] = 0;
     response[end + 1] = EdnsOption.COOKIE;
     response[end + 2] = 0;

@@ -16,11 +16,13 @@ import dev.holdfast.dns.tsig.ResponseSigner;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.tsig.TsigVerifier;
 import dev.holdfast.dns.tsig.Verification;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zones;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,11 +122,12 @@ public final class Responder {
   private Reply send(
       Zones zones, Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     int limit = client.transport().limit(query.edns());
+    ClientChoice choice = choice(query, client);
     Function<Answer, Reply.Message> message =
-        answer -> reply(write(query, answer, cookies, client, limit));
-    Optional<SignedAnswers.Query> dnssecQuery = dnssecQuery(zones, query);
+        answer -> reply(write(query, answer, cookies, choice, client, limit));
+    Optional<SignedAnswers.Query> dnssecQuery = dnssecQuery(zones, query, choice);
     if (dnssecQuery.isEmpty() || client.transport() != Transport.UDP || error(query).isPresent()) {
-      return message.apply(answer(zones, query));
+      return message.apply(answer(zones, query, choice));
     }
     Optional<Answer> ready = signed.cachedAnswer(dnssecQuery.get(), draw);
     return ready.isPresent()
@@ -141,7 +144,9 @@ public final class Responder {
       case Verification.Verified(String _, ResponseSigner signer) -> {
         int limit = client.transport().limit(query.edns()) - signer.octets();
         Optional<ServerCookies.Checked> cookies = options.cookies(query.edns(), client);
-        yield reply(write(query, answer(zones, query), cookies, client, limit), signer);
+        ClientChoice choice = choice(query, client);
+        yield reply(
+            write(query, answer(zones, query, choice), cookies, choice, client, limit), signer);
       }
       case Verification.Rejected(ResponseSigner signer, String reason) -> {
         LOG.debug("refused a signed query for {}: {}", query.question().name(), reason);
@@ -171,14 +176,15 @@ public final class Responder {
             RateLimit.group(
                 zones,
                 query.question().name(),
-                error(query).orElseGet(() -> unsigned(zones, query))));
+                error(query).orElseGet(() -> unsigned(zones, query, RecordSet::flattened))));
   }
 
   private Reply truncated(
       Request.Query query, Optional<ServerCookies.Checked> cookies, Client client) {
     Rcode rcode = RateLimit.truncatedCode(cookies.isPresent());
     int limit = client.transport().limit(query.edns());
-    byte[] octets = write(query, Answer.bare(rcode), cookies, client, limit).octets();
+    byte[] octets =
+        write(query, Answer.bare(rcode), cookies, choice(query, client), client, limit).octets();
     if (rcode == Rcode.NOERROR) {
       // Set the TC flag.
       octets[2] |= 2;
@@ -186,24 +192,30 @@ public final class Responder {
     return new Reply.Message(octets, rcode, false);
   }
 
+  private ClientChoice choice(Request.Query query, Client client) {
+    return new ClientChoice(query.edns(), client, options.places().get(), draw);
+  }
+
   private Response write(
       Request.Query query,
       Answer answer,
       Optional<ServerCookies.Checked> cookies,
+      ClientChoice choice,
       Client client,
       int limit) {
     return ResponseWriter.write(
         query,
         answer,
-        options.of(query.edns(), answer, cookies, client.transport()),
+        options.of(query.edns(), answer, cookies, choice.echo(), client.transport()),
         limit,
         Transport.UDP_PAYLOAD_OCTETS);
   }
 
-  private Answer answer(Zones zones, Request.Query query) {
+  private Answer answer(Zones zones, Request.Query query, ClientChoice choice) {
     return error(query)
-        .or(() -> dnssecQuery(zones, query).map(dnssecQuery -> signed.answer(dnssecQuery, draw)))
-        .orElseGet(() -> draw.from(unsigned(zones, query)));
+        .or(() ->
+            dnssecQuery(zones, query, choice).map(dnssecQuery -> signed.answer(dnssecQuery, draw)))
+        .orElseGet(() -> draw.from(unsigned(zones, query, choice)));
   }
 
   /// Returns the error for a query that is rejected before the lookup, or empty for any other
@@ -228,18 +240,25 @@ public final class Responder {
     return policy.mayAnswer() ? Optional.empty() : Optional.of(NOT_READY);
   }
 
-  private static Answer unsigned(Zones zones, Request.Query query) {
-    return Lookup.answer(zones, query.question().name(), new RecordType(query.question().type()));
+  private static Answer unsigned(
+      Zones zones, Request.Query query, UnaryOperator<RecordSet> choice) {
+    return Lookup.answer(
+        zones, query.question().name(), new RecordType(query.question().type()), choice);
   }
 
   /// Returns the query for [SignedAnswers], or empty if it lacks the DO bit or has the invalid type
   /// 0.
-  private static Optional<SignedAnswers.Query> dnssecQuery(Zones zones, Request.Query query) {
+  private static Optional<SignedAnswers.Query> dnssecQuery(
+      Zones zones, Request.Query query, ClientChoice choice) {
     Question question = query.question();
     return query.edns() instanceof Edns.Offered offered && offered.dnssecOk() && question.type() > 0
         ? Optional.of(
             new SignedAnswers.Query(
-                zones, question.name(), new RecordType(question.type()), offered.compactOk()))
+                zones,
+                question.name(),
+                new RecordType(question.type()),
+                offered.compactOk(),
+                choice))
         : Optional.empty();
   }
 

@@ -3,19 +3,31 @@ package dev.holdfast.dns.responder;
 import dev.holdfast.dns.lookup.Answer;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
+import dev.holdfast.dns.subnet.PlaceFile;
+import dev.holdfast.dns.subnet.Places;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Selects the EDNS options of a response.
 public final class ResponseOptions {
 
   private final Optional<EdnsOption> serverId;
   private final ServerCookies cookies;
+  private final Supplier<Places> places;
+
+  /// For a server without a table of places.
+  public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
+    this(serverId, cookies, PlaceFile.of(Optional.empty()));
+  }
 
   /// @param serverId sent to clients that ask which server answers (NSID, RFC 5001)
-  public ResponseOptions(Optional<String> serverId, ServerCookies cookies) {
+  /// @param places called for each query that needs a variant; must be quick and must not block
+  public ResponseOptions(
+      Optional<String> serverId, ServerCookies cookies, Supplier<Places> places) {
+    this.places = places;
     this.serverId =
         serverId.map(
             id -> new EdnsOption(EdnsOption.SERVER_ID, id.getBytes(StandardCharsets.US_ASCII)));
@@ -25,6 +37,10 @@ public final class ResponseOptions {
   /// Without a server id, and with a cookie secret that no other server has.
   public static ResponseOptions standard() {
     return new ResponseOptions(Optional.empty(), ServerCookies.random());
+  }
+
+  Supplier<Places> places() {
+    return places;
   }
 
   ServerCookies cookies() {
@@ -44,13 +60,19 @@ public final class ResponseOptions {
   /// Returns the options for the response to a query with `edns`.
   ///
   /// @param checked the result of [#cookies]
+  /// @param subnet the echo of the client subnet
   List<EdnsOption> of(
-      Edns edns, Answer answer, Optional<ServerCookies.Checked> checked, Transport transport) {
+      Edns edns,
+      Answer answer,
+      Optional<ServerCookies.Checked> checked,
+      Optional<EdnsOption> subnet,
+      Transport transport) {
     if (!(edns instanceof Edns.Offered offered)) {
       return List.of();
     }
     List<EdnsOption> options = new ArrayList<>(2);
     checked.ifPresent(result -> options.add(new EdnsOption(EdnsOption.COOKIE, result.cookies())));
+    subnet.ifPresent(options::add);
     if (offered.option(EdnsOption.SERVER_ID).isPresent()) {
       serverId.ifPresent(options::add);
     }

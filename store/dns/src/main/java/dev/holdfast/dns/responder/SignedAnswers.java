@@ -9,6 +9,7 @@ import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.signer.SigningProblem;
 import dev.holdfast.dns.signer.ZoneSigner;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Answers queries with the DO bit. A zone may be unsigned, signed elsewhere and imported with its
 /// signatures, or signed by the nodes. Safe for use by several threads.
@@ -40,7 +42,13 @@ public final class SignedAnswers {
   /// A query with the DO bit.
   ///
   /// @param compactOk whether the client accepts NXDOMAIN beside a compact proof
-  record Query(Zones zones, DomainName name, RecordType type, boolean compactOk) {}
+  /// @param choice see [Lookup#answer(Zones,DomainName,RecordType,UnaryOperator)]
+  record Query(
+      Zones zones,
+      DomainName name,
+      RecordType type,
+      boolean compactOk,
+      UnaryOperator<RecordSet> choice) {}
 
   /// Whether compiled answers with this node's signatures may be sent, because the signer's last
   /// check is recent and found no problem.
@@ -64,7 +72,9 @@ public final class SignedAnswers {
         Lookup.authority(zones, query.name(), query.type()).filter(it -> it.signing().isPresent());
     if (zone.isEmpty()) {
       return Optional.of(
-          draw.from(Lookup.signedAnswer(zones, query.name(), query.type(), signedElsewhere)));
+          draw.from(
+              Lookup.signedAnswer(
+                  zones, query.name(), query.type(), signedElsewhere, query.choice())));
     }
     Optional<SigningProblem> problem = signer.problem(zone.get());
     if (problem.isPresent()) {
@@ -72,7 +82,8 @@ public final class SignedAnswers {
     }
     ZoneSigner zoneSigner = new ZoneSigner(signer, zone.get(), mayCompute);
     boolean keepsNxdomain = query.compactOk() || zoneSigner.signing().policy().nxdomain();
-    return Lookup.signedAnswer(zones, query.name(), query.type(), zoneSigner, draw::one)
+    return Lookup.signedAnswer(
+            zones, query.name(), query.type(), zoneSigner, draw::one, query.choice())
         .map(draw::from)
         .map(answer -> keepsNxdomain ? answer : Lookup.withoutNxdomain(answer))
         .map(answer ->

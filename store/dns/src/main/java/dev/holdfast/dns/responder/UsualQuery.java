@@ -3,6 +3,7 @@ package dev.holdfast.dns.responder;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.message.Edns;
 import dev.holdfast.dns.message.EdnsOption;
+import dev.holdfast.dns.subnet.ClientSubnet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import java.lang.invoke.MethodHandles;
@@ -48,6 +49,8 @@ final class UsualQuery {
   private int limit;
   private int cookieAt;
   private int cookieOctets;
+  private int subnetAt;
+  private int subnetOctets;
 
   /// Reads the first `length` octets of `request`. Returns false if the query has another form; the
   /// other methods then return nothing meaningful.
@@ -71,6 +74,7 @@ final class UsualQuery {
     readQuestion(request, end);
     edns = request[11] == 1;
     cookieOctets = 0;
+    subnetOctets = 0;
     return edns ? readOpt(request, end + 4, length) : readNoOpt(end + 4, length);
   }
 
@@ -126,14 +130,21 @@ final class UsualQuery {
     return readOptions(request, at + OptRecord.OCTETS, length);
   }
 
-  /// Finds the COOKIE option. Returns false if an option is malformed, or asks for the server's id.
+  /// Finds the cookies and the client subnet. Returns false if an option is malformed, or asks for
+  /// the server's id.
   private boolean readOptions(byte[] request, int start, int length) {
     int at = start;
     while (at + 4 <= length) {
       int code = u16(request, at);
       int octets = u16(request, at + 2);
-      if (code == EdnsOption.SERVER_ID || !EdnsOption.isWellFormed(code, octets)) {
+      if (code == EdnsOption.SERVER_ID
+          || at + 4 + octets > length
+          || !EdnsOption.isWellFormed(code, request, at + 4, octets)) {
         return false;
+      }
+      if (code == EdnsOption.CLIENT_SUBNET && subnetOctets == 0) {
+        subnetAt = at;
+        subnetOctets = 4 + octets;
       }
       if (code == EdnsOption.COOKIE && cookieOctets == 0) {
         cookieAt = at + 4;
@@ -239,9 +250,30 @@ final class UsualQuery {
     return Arrays.copyOfRange(request, cookieAt, cookieAt + cookieOctets);
   }
 
+  /// Whether `request`, which [#read] has parsed, has a client subnet option with an address.
+  boolean hasSubnet(byte[] request) {
+    return subnetOctets > 0 && ClientSubnet.hasAddress(request, subnetAt + 4);
+  }
+
+  ClientSubnet subnet(byte[] request) {
+    return ClientSubnet.ofOption(request, subnetAt + 4);
+  }
+
+  /// Copies the client subnet option of `request`, if it has one, to `at` in `response`. Returns
+  /// the offset behind it.
+  int echoSubnet(byte[] request, int scopeBits, byte[] response, int at) {
+    if (subnetOctets > 0) {
+      System.arraycopy(request, subnetAt, response, at, subnetOctets);
+      response[at + 4 + ClientSubnet.SCOPE_AT] = (byte) scopeBits;
+    }
+    return at + subnetOctets;
+  }
+
   /// Octets of the OPT record in the response.
   int optOctets() {
-    return edns ? OptRecord.OCTETS + (hasCookies() ? OptRecord.COOKIE_OCTETS : 0) : 0;
+    return edns
+        ? OptRecord.OCTETS + (hasCookies() ? OptRecord.COOKIE_OCTETS : 0) + subnetOctets
+        : 0;
   }
 
   /// The most octets that the response may have.

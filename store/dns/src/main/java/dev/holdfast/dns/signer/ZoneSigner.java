@@ -35,9 +35,7 @@ public record ZoneSigner(Signer signer, Zone zone, boolean mayCompute) {
   /// resolver caches the set beyond the end of its signatures.
   public RecordSet capped(RecordSet set) {
     int longest = signing().policy().longestTtlSeconds();
-    return set.ttlSeconds() <= longest
-        ? set
-        : new RecordSet(set.type(), longest, set.rdata(), set.weights());
+    return set.ttlSeconds() <= longest ? set : set.withTtl(longest);
   }
 
   /// Returns the RRSIG records of `set`, or empty if a signature is not cached and may not be

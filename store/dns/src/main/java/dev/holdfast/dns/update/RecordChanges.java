@@ -118,8 +118,9 @@ final class RecordChanges {
     }
     RecordSet set = before.get();
     if (set.rdata().contains(value)) {
-      return new RecordSet(type, ttl, set.rdata(), set.weights());
+      return set.withTtl(ttl);
     }
+    refuseVariants(set, change);
     if (set.isWeighted()) {
       throw new UpdateRejectedException(
           Rcode.REFUSED,
@@ -129,6 +130,16 @@ final class RecordChanges {
     List<Rdata> values = new ArrayList<>(set.rdata());
     values.add(value);
     return new RecordSet(type, ttl, values);
+  }
+
+  /// An UPDATE cannot say which variant it means.
+  private static void refuseVariants(RecordSet set, Record change) {
+    if (set.hasVariants()) {
+      throw new UpdateRejectedException(
+          Rcode.REFUSED,
+          "%s %s has variants, which an UPDATE cannot change; use a plan file"
+              .formatted(change.getName(), set.type()));
+    }
   }
 
   private static void deleteSets(UpdatedZone zone, DomainName owner, Record change) {
@@ -154,6 +165,7 @@ final class RecordChanges {
     RecordType type = RecordType.of(change.getType());
     RecordSets before = zone.contents(owner);
     Optional<RecordSet> set = before.find(type);
+    set.ifPresent(found -> refuseVariants(found, change));
     int at =
         set.map(RecordSet::rdata).orElse(List.of()).indexOf(DnsjavaRecords.rdata(type, change));
     if (at < 0) {

@@ -11,6 +11,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /// Writes zone files in canonical order, with one complete record on each line: name, TTL, class,
@@ -92,6 +93,9 @@ public final class ZoneFileWriter {
       if (set.isWeighted()) {
         weights(set);
       }
+      if (set.hasVariants()) {
+        out.append("; variants are not kept in zone files; this is the catch-all\n");
+      }
       for (Rdata rdata : set.flattened().rdata()) {
         out.append(name).append(' ').append(String.valueOf(signatures.of(rdata))).append(type);
         out.append(RdataText.print(set.type(), rdata)).append('\n');
@@ -100,13 +104,14 @@ public final class ZoneFileWriter {
   }
 
   private void weights(RecordSet set) throws IOException {
+    List<Rdata> written = set.flattened().rdata();
     out.append("; weights are not kept in zone files:");
     for (int i = 0; i < set.rdata().size(); i++) {
       out.append(i == 0 ? " " : ", ")
           .append(RdataText.print(set.type(), set.rdata().get(i)))
           .append(" ")
           .append(String.valueOf(set.weights().get(i)))
-          .append(set.isAnswerable(i) ? "" : " (left out)");
+          .append(written.contains(set.rdata().get(i)) ? "" : " (left out)");
     }
     out.append('\n');
   }

@@ -71,7 +71,8 @@ class AnswerCacheTest {
             Optional.empty(),
             List.of(),
             AnswerCache.ZoneVersion.ANY,
-            false);
+            false,
+            Optional.empty());
     AnswerCache.Version earlier = cache.current();
     publish(1);
     AnswerCache.Version current = cache.current();
@@ -110,7 +111,8 @@ class AnswerCacheTest {
               Optional.empty(),
               List.of(),
               AnswerCache.ZoneVersion.ANY,
-              false);
+              false,
+              Optional.empty());
       cache.add(cache.current(), answer);
     }
     assertThat(cache.octets()).isGreaterThan(3000L * answer.octets());

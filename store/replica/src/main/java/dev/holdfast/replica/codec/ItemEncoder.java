@@ -99,8 +99,14 @@ final class ItemEncoder {
     for (RecordSet set : value) {
       count(set.type().code()).count(set.ttlSeconds()).count(set.rdata().size());
       set.rdata().forEach(this::rdata);
-      count(set.weights().size());
+      // The sign marks a set with variants, so that other sets keep the checksum of earlier
+      // formats.
+      count(set.hasVariants() ? ~set.weights().size() : set.weights().size());
       set.weights().forEach(this::count);
+      if (set.hasVariants()) {
+        count(set.variants().size());
+        set.variants().forEach(this::stored);
+      }
     }
     return this;
   }

@@ -134,12 +134,15 @@ public final class PreviousFormat {
 
   /// Removes the contents to which only a newer field has referred, and numbers the others anew.
   private static StateRecord withUsedContents(StateRecord.Owner owner) {
-    List<Integer> used = new ArrayList<>();
+    List<RecordSets> contents = owner.contents().stream().map(PreviousFormat::plain).toList();
+    List<RecordSets> used = new ArrayList<>();
     List<StateRecord.InZone> endpoints = new ArrayList<>();
     for (StateRecord.InZone in : owner.endpoints()) {
       List<StateRecord.LiveAt> lives = new ArrayList<>();
       for (StateRecord.LiveAt at : in.lives()) {
-        lives.add(new StateRecord.LiveAt(at.generation(), place(at.contents(), used), at.change()));
+        lives.add(
+            new StateRecord.LiveAt(
+                at.generation(), place(contents.get(at.contents()), used), at.change()));
       }
       endpoints.add(
           new StateRecord.InZone(
@@ -153,13 +156,21 @@ public final class PreviousFormat {
     List<StateRecord.Wanted> wanted = new ArrayList<>();
     for (StateRecord.Wanted in : owner.wanted()) {
       wanted.add(
-          new StateRecord.Wanted(in.generation(), place(in.contents(), used), Optional.empty()));
+          new StateRecord.Wanted(
+              in.generation(), place(contents.get(in.contents()), used), Optional.empty()));
     }
-    List<RecordSets> contents = used.stream().map(owner.contents()::get).toList();
-    return new StateRecord.Owner(owner.name(), contents, endpoints, wanted);
+    return new StateRecord.Owner(owner.name(), used, endpoints, wanted);
   }
 
-  private static int place(int before, List<Integer> used) {
+  /// `contents` with only the catch-all of each set, and with one target for a CNAME.
+  private static RecordSets plain(RecordSets contents) {
+    return RecordSets.of(
+        contents.asList().stream()
+            .map(set -> set.type().isAddress() ? set.variant(0) : set.flattened())
+            .toList());
+  }
+
+  private static int place(RecordSets before, List<RecordSets> used) {
     if (!used.contains(before)) {
       used.add(before);
     }

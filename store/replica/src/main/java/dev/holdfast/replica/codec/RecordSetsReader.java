@@ -6,6 +6,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Variant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,17 +37,23 @@ final class RecordSetsReader {
     int ttlSeconds = 0;
     List<Rdata> rdata = new ArrayList<>(1);
     List<Integer> weights = new ArrayList<>(0);
+    List<Variant> variants = new ArrayList<>(0);
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case 1 -> type = in.readUInt32();
         case 2 -> ttlSeconds = in.readUInt32();
         case 3 -> rdata.add(Rdata.of(in.readByteArray()));
         case 4 -> weights(in, weights);
+        case 5 -> variants.add(variant(in));
         default -> OwnerReader.requireEnd(tag);
       }
     }
     in.popLimit(behind);
-    return new RecordSet(RecordType.of(type), ttlSeconds, rdata, weights);
+    return new RecordSet(RecordType.of(type), ttlSeconds, rdata, weights, variants);
+  }
+
+  private static Variant variant(CodedInputStream in) throws IOException {
+    return Codec.decode("a variant", Variant.class, in.readBytes());
   }
 
   private static void weights(CodedInputStream in, List<Integer> weights) throws IOException {

@@ -3,10 +3,13 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.Variant;
+import java.util.List;
 
 /// Octets of heap that values take in a JVM with compact object headers, as the launcher starts it.
 final class HeapSizes {
@@ -29,7 +32,9 @@ final class HeapSizes {
   private static final int SMALL_OBJECT = 16;
   private static final int STRING = 24;
   private static final int CHECK_RESULT = 96;
-  private static final int RECORD_SET = 24;
+  private static final int RECORD_SET = 32;
+  private static final int POOL = 24;
+  private static final int VARIANT = 24;
   private static final int ARRAY_HEADER = 12;
   private static final int REFERENCE = 4;
 
@@ -45,21 +50,40 @@ final class HeapSizes {
     }
     long octets = SMALL_OBJECT + list(contents.size());
     for (RecordSet set : contents) {
-      octets += RECORD_SET + list(set.rdata().size());
-      for (Rdata value : set.rdata()) {
-        octets += SMALL_OBJECT + array(value.length());
-      }
-      if (set.isWeighted()) {
-        octets += list(set.rdata().size()) + (long) SMALL_OBJECT * set.rdata().size();
+      octets += RECORD_SET + of(set.rdata(), set.weights());
+      if (set.hasVariants()) {
+        octets +=
+            list(set.variants().size()) + set.variants().stream().mapToLong(HeapSizes::of).sum();
       }
     }
     return octets;
   }
 
+  private static long of(List<Rdata> values, List<Integer> weights) {
+    long octets = list(values.size());
+    for (Rdata value : values) {
+      octets += SMALL_OBJECT + array(value.length());
+    }
+    return weights.isEmpty()
+        ? octets
+        : octets + list(values.size()) + (long) SMALL_OBJECT * values.size();
+  }
+
+  private static long of(Variant variant) {
+    Clients clients = variant.clients();
+    long octets = VARIANT + of(variant.rdata(), variant.weights());
+    octets += SMALL_OBJECT + list(clients.subnets().size()) + list(clients.places().size());
+    octets +=
+        clients.subnets().stream()
+            .mapToLong(it -> 2 * SMALL_OBJECT + array(it.base().length()))
+            .sum();
+    return octets + clients.places().stream().mapToLong(it -> SMALL_OBJECT + of(it.code())).sum();
+  }
+
   static long of(Pools pools) {
     long octets = SMALL_OBJECT + list(pools.inOrder().size());
     for (Pools.Pool pool : pools.inOrder()) {
-      octets += RECORD_SET + list(pool.values().size());
+      octets += POOL + list(pool.values().size());
       for (Rdata value : pool.values()) {
         octets += SMALL_OBJECT + array(value.length());
       }

@@ -87,7 +87,8 @@ final class ConfigReader {
         values.find(Keys.DNS_TLS),
         DnsLimits.of(values),
         TransferConfig.of(values),
-        values.get(Keys.DNS_LOCAL_UPDATES));
+        values.get(Keys.DNS_LOCAL_UPDATES),
+        values.find(Keys.DNS_PLACES));
   }
 
   private NodeConfig.Limits limits() {

@@ -194,6 +194,11 @@ final class Keys {
           ValueTypes.ADDRESS,
           "The address for DNS over TLS, whose standard port is 853. It uses the"
               + " certificate in `tls.certificate`.");
+  static final Key<Path> DNS_PLACES =
+      optional(
+          "dns.places",
+          ValueTypes.PATH,
+          "A MaxMind DB file of countries or cities, for [answers by place](variants.md#places). The node reads it again when it changes.");
   static final Key<Integer> DNS_CONNECTIONS =
       key(
           "dns.connections",

@@ -77,6 +77,7 @@ public record NodeConfig(
   /// @param threads that answer
   /// @param tls where DNS over TLS is answered
   /// @param localUpdates whether this machine may send updates without a key
+  /// @param places a MaxMind DB file
   public record Dns(
       Optional<Duration> maxAge,
       Duration startWait,
@@ -84,11 +85,20 @@ public record NodeConfig(
       Optional<HostPort> tls,
       DnsLimits limits,
       TransferConfig transfers,
-      boolean localUpdates) {
+      boolean localUpdates,
+      Optional<Path> places) {
 
     /// With the standard limits, and without secondaries.
     public Dns(Optional<Duration> maxAge, Duration startWait, int threads, Optional<HostPort> tls) {
-      this(maxAge, startWait, threads, tls, DnsLimits.STANDARD, TransferConfig.NONE, false);
+      this(
+          maxAge,
+          startWait,
+          threads,
+          tls,
+          DnsLimits.STANDARD,
+          TransferConfig.NONE,
+          false,
+          Optional.empty());
     }
   }
 

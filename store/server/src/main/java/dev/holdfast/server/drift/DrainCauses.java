@@ -115,7 +115,7 @@ final class DrainCauses {
     boolean canChange = false;
     for (RecordSet set : name.contents()) {
       if (set.type().isAddress()) {
-        List<Rdata> answered = set.flattened().rdata();
+        List<Rdata> answered = set.answered();
         List<Rdata> after = answered;
         if (drained.hasAny(answered)) {
           Optional<Finding> cause = keptBy(name, set.type(), drained.among(answered), isFree);
@@ -139,7 +139,7 @@ final class DrainCauses {
     Optional<Provenance.ByHand> edit = handEdit(name).filter(it -> it.types().contains(type));
     if (!pooled.isEmpty() && edit.isPresent()) {
       // A planner replaces a change by hand only if its own choice of addresses changes.
-      if (edit.get().planned().find(type).filter(it -> drained.hasAny(it.rdata())).isEmpty()) {
+      if (edit.get().planned().find(type).filter(it -> drained.hasAny(it.answered())).isEmpty()) {
         Change by = name.endpoint().orElseThrow().live().change();
         return Optional.of(Finding.of(DrainCause.DRAIN_CAUSE_CHANGED_BY_HAND, () -> by(by)));
       }

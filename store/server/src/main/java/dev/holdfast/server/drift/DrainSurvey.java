@@ -135,9 +135,7 @@ public final class DrainSurvey {
     List<RecordSet> sets = endpoint.live().contents().asList();
     for (int i = 0; i < sets.size(); i++) {
       RecordSet set = sets.get(i);
-      if (set.type().isAddress()
-          && drained.hasAny(set.rdata())
-          && drained.hasAny(set.flattened().rdata())) {
+      if (set.type().isAddress() && drained.hasAny(set.answered())) {
         ttl = Math.max(ttl, set.ttlSeconds());
       }
     }

@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
@@ -9,6 +10,7 @@ import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.translation.ClientViews;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.FreezeMessages;
@@ -38,6 +40,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Reads, lists, puts, deletes and watches live record sets.
@@ -55,13 +58,20 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
   private final ResponseHeaders headers;
   private final HistoryReads histories;
   private final WatchStarter watches;
+  private final Supplier<Places> places;
 
-  RecordSetService(Changes changes, Reads reads, ResponseHeaders headers, WatchStarter watches) {
+  RecordSetService(
+      Changes changes,
+      Reads reads,
+      ResponseHeaders headers,
+      WatchStarter watches,
+      Supplier<Places> places) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
     this.histories = new HistoryReads(reads, headers);
     this.watches = watches;
+    this.places = places;
   }
 
   @Override
@@ -72,6 +82,10 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
     ReadState moment = reads.at(request.getRead());
     GetRecordSetsResponse.Builder response =
         GetRecordSetsResponse.newBuilder().setHeader(headers.of(moment));
+    Optional<ClientViews> view =
+        Optional.of(request.getClient())
+            .filter(client -> !client.isEmpty())
+            .map(client -> new ClientViews(client, places.get()));
     boolean onlyDs = request.getTypesCount() == 1 && types.test(RecordType.DS);
     for (DomainName asked : names) {
       DomainName name = onlyDs ? moment.state().zones().endpointOf(asked, RecordType.DS) : asked;
@@ -80,10 +94,15 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
       if (endpoint.isPresent()) {
         response.addEndpoints(
             EndpointMessages.live(zone.get().name(), name, endpoint.get().live(), types));
+        view.ifPresent(answers ->
+            endpoint.get().live().contents().asList().stream()
+                .filter(set -> types.test(set.type()))
+                .forEach(set -> answers.add(name, set)));
       } else {
         response.addMissing(name.toString());
       }
     }
+    view.ifPresent(answers -> response.setClientView(answers.message()));
     observer.onNext(receivable(response.build()));
     observer.onCompleted();
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.dns.transfer.Secondary;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
@@ -71,7 +72,8 @@ public final class Services {
       Consumer<String> refusedRules,
       BiConsumer<String, Duration> targetDelays,
       Supplier<Map<String, Long>> dnsReplies,
-      Supplier<ClusterSecret> secret) {
+      Supplier<ClusterSecret> secret,
+      Supplier<Places> places) {
 
     /// Asks all members for their status.
     public MemberReports askMembers() {
@@ -93,7 +95,7 @@ public final class Services {
             new ZoneService(changes, reads, headers, node.secondaries()),
             new SigningService(
                 changes, reads, headers, encryption, new OutsideParents(node.resolver())),
-            new RecordSetService(changes, reads, headers, watches),
+            new RecordSetService(changes, reads, headers, watches, node.places()),
             new PlanService(changes, reads, headers, watches),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),

@@ -9,6 +9,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Variant;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import java.util.List;
@@ -86,6 +87,13 @@ public final class EndpointMessages {
             .addAllWeights(set.weights());
     for (Rdata value : set.rdata()) {
       message.addValues(RdataText.print(set.type(), value));
+    }
+    for (Variant variant : set.variants()) {
+      dev.holdfast.v1.Variant.Builder one =
+          message.addVariantsBuilder().addAllWeights(variant.weights());
+      variant.clients().subnets().forEach(subnet -> one.addSubnets(subnet.toString()));
+      variant.clients().places().forEach(place -> one.addPlaces(place.code()));
+      variant.rdata().forEach(value -> one.addValues(RdataText.print(set.type(), value)));
     }
     return message.build();
   }

@@ -46,18 +46,18 @@ public final class PlanRequests {
     List<Pools.Pool> pools = new ArrayList<>(messages.size());
     for (int i = 0; i < messages.size(); i++) {
       PlannedPool message = messages.get(i);
-      RecordSet set =
-          RecordSetReader.recordSet(
-              field.at(i),
-              dev.holdfast.v1.RecordSet.newBuilder()
-                  .setType(message.getType())
-                  .setTtlSeconds(message.getTtlSeconds())
-                  .addAllValues(message.getValuesList())
-                  .build());
-      if (!set.type().isAddress() && !set.type().equals(RecordType.CNAME)) {
-        throw field.at(i).child("type").invalid("only A, AAAA and CNAME can have pools");
+      Field pool = field.at(i);
+      RecordType type = RecordSetReader.type(pool.child("type"), message.getType());
+      if (!RecordSet.canVary(type)) {
+        throw pool.child("type").invalid("only A, AAAA and CNAME can have pools");
       }
-      pools.add(new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata()));
+      pools.add(
+          new Pools.Pool(
+              type,
+              pool.child("ttl_seconds")
+                  .number(message.getTtlSeconds(), 0, RecordSet.MAX_TTL_SECONDS),
+              RecordSetReader.values(pool.child("values"), type, message.getValuesList()),
+              pool.child("variant").number(message.getVariant(), 0, RecordSet.MAX_VARIANTS)));
     }
     return new Pools(pools);
   }

@@ -127,7 +127,8 @@ public final class PlannerMessages {
       PlannedPool.Builder message =
           PlannedPool.newBuilder()
               .setType(TypeText.print(pool.type()))
-              .setTtlSeconds(pool.ttlSeconds());
+              .setTtlSeconds(pool.ttlSeconds())
+              .setVariant(pool.variant());
       pool.values().forEach(value -> message.addValues(RdataText.print(pool.type(), value)));
       messages.add(message.build());
     }

@@ -1,19 +1,26 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.text.ConditionText;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.guard.Network;
 import dev.holdfast.protocol.Command;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Variant;
 import dev.holdfast.v1.PlannedEndpoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Record sets and endpoints in requests.
 public final class RecordSetReader {
@@ -36,33 +43,60 @@ public final class RecordSetReader {
     int ttl =
         field.child("ttl_seconds").number(message.getTtlSeconds(), 0, RecordSet.MAX_TTL_SECONDS);
     List<Rdata> values = values(field.child("values"), type, message.getValuesList());
-    List<Integer> weights = weights(field.child("weights"), type, message);
-    return field.read(() -> new RecordSet(type, ttl, values, weights));
+    List<Integer> weights =
+        weights(field.child("weights"), type, message.getWeightsList(), values.size());
+    Field list = field.child("variants");
+    list.count(message.getVariantsCount(), 0, RecordSet.MAX_VARIANTS, "variants");
+    List<Variant> variants = new ArrayList<>(message.getVariantsCount());
+    for (int i = 0; i < message.getVariantsCount(); i++) {
+      variants.add(variant(list.at(i), type, message.getVariants(i)));
+    }
+    return field.read(() -> new RecordSet(type, ttl, values, weights, variants));
+  }
+
+  private static Variant variant(Field field, RecordType type, dev.holdfast.v1.Variant message) {
+    List<Network> subnets =
+        conditions(field.child("subnets"), message.getSubnetsList(), ConditionText::subnet);
+    List<Place> places =
+        conditions(field.child("places"), message.getPlacesList(), ConditionText::place);
+    List<Rdata> values = values(field.child("values"), type, message.getValuesList());
+    return new Variant(
+        field.read(() -> new Clients(subnets, places)),
+        values,
+        weights(field.child("weights"), type, message.getWeightsList(), values.size()));
+  }
+
+  private static <T> List<T> conditions(
+      Field field, List<String> texts, Function<String, T> parse) {
+    field.count(texts.size(), 0, RecordSet.MAX_CONDITIONS, "entries");
+    return IntStream.range(0, texts.size())
+        .mapToObj(i -> field.at(i).read(() -> parse.apply(texts.get(i))))
+        .toList();
   }
 
   private static List<Integer> weights(
-      Field field, RecordType type, dev.holdfast.v1.RecordSet message) {
-    int count = message.getWeightsCount();
+      Field field, RecordType type, List<Integer> weights, int values) {
+    int count = weights.size();
     if (count == 0) {
       return List.of();
     }
-    if (!type.isAddress()) {
+    if (!RecordSet.canVary(type)) {
       throw field.invalid(
-          "only A and AAAA sets may have weights, not %s; leave them out"
+          "only A, AAAA and CNAME sets may have weights, not %s; leave them out"
               .formatted(TypeText.print(type)));
     }
-    if (count != message.getValuesCount()) {
+    if (count != values) {
       throw field.invalid(
           "holds %d weights for %d values; give one for each value, or none"
-              .formatted(count, message.getValuesCount()));
+              .formatted(count, values));
     }
     for (int i = 0; i < count; i++) {
-      field.at(i).number(message.getWeights(i), 0, RecordSet.MAX_WEIGHT);
+      field.at(i).number(weights.get(i), 0, RecordSet.MAX_WEIGHT);
     }
-    return message.getWeightsList();
+    return weights;
   }
 
-  private static List<Rdata> values(Field field, RecordType type, List<String> texts) {
+  static List<Rdata> values(Field field, RecordType type, List<String> texts) {
     field.count(texts.size(), 1, Limits.VALUES_PER_RECORD_SET, "values");
     Map<Rdata, Integer> seen = new HashMap<>();
     List<Rdata> values = new ArrayList<>(texts.size());

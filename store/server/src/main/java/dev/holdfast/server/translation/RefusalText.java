@@ -262,6 +262,12 @@ public final class RefusalText {
                       + " would reject all of it",
                   it.name(), it.zone())
               .then(SIGN_AGAIN);
+      case Refusal.DropsVariants it ->
+          text(
+                  "%s %s has variants for some subnets or places, and the change would replace it with records that have none",
+                  it.name(), it.type())
+              .then(
+                  "Change it with a plan file that has its rules, or grant an override to drop the variants");
       case Refusal.SerialBehind it ->
           text(
                   "the signed zone %s has serial %s, and secondaries have %s already",

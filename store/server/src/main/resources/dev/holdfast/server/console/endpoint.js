@@ -39,6 +39,7 @@ function startSearch(set) {
 
 function startOne(name, set) {
   set({ name });
+  let client = '';
   const load = async () => {
     try {
       const status = await call('ClusterService/Status');
@@ -46,14 +47,18 @@ function startOne(name, set) {
         historyOf(name),
         call('GuardService/GetGuards', { name, read: LOCAL }),
         call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
-        Promise.all((status.members || []).map(member => answer(name, member.nodeId, status.nodeId))),
+        Promise.all((status.members || []).map(member => answer(name, client, member.nodeId, status.nodeId))),
       ]);
       set({ contents, guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
     } catch (error) {
       set({ error });
     }
   };
-  set({ set, load });
+  const showClient = address => {
+    client = address;
+    load();
+  };
+  set({ set, load, showClient });
   // The first message of a watch is a bookmark, so this also loads the page.
   const timer = setInterval(load, 5000);
   const stop = stream('RecordSetService/WatchRecordSets', () => ({ selection: { names: [name] }, read: LOCAL }),
@@ -71,12 +76,12 @@ async function historyOf(name) {
   return Promise.all(entries.map(async content => ({ ...content, plan: await findPlan(content.generation) })));
 }
 
-async function answer(name, node, own) {
+async function answer(name, client, node, own) {
   try {
-    const { endpoints = [], header } = await call('RecordSetService/GetRecordSets', { names: [name], read: LOCAL }, node === own ? '' : node);
-    return { node, endpoint: endpoints[0], header };
+    const { endpoints = [], header, clientView } = await call('RecordSetService/GetRecordSets', { names: [name], client, read: LOCAL }, node === own ? '' : node);
+    return { node, endpoint: endpoints[0], header, client, clientView };
   } catch (error) {
-    return { node, error };
+    return { node, error, client };
   }
 }
 
@@ -93,9 +98,24 @@ const viewSearch = ({ searchSoon, found, error }) => div({},
     cut(more, `The first ${SHOWN} are shown. Type more of the name to see others, or list all with 'holdfast records list'.`),
   ]));
 
-const answered = ({ node, endpoint, header, error }) => [
+// What one client gets from a node, and by which rule.
+const forClient = (client, { place, hasPlaces, answers = [] }) => div({},
+  div({ class: 'quiet' }, `${client}: ${place || (hasPlaces ? 'unknown place' : 'the node has no table of places')}`),
+  answers.map(({ recordSet, variant, matched, scopeBits }) => div({},
+    records([recordSet]),
+    scopeBits && div({ class: 'quiet' }, `${variant ? `rule ${variant} (${matched})` : 'catch-all'}, scope /${scopeBits}`))));
+
+const clientForm = showClient => form({
+  onSubmit: event => {
+    event.preventDefault();
+    showClient(event.target.elements.client.value.trim());
+  },
+}, label({}, 'Address or subnet of a client ', input({ name: 'client' })), button({}, 'Show its answer'));
+
+const answered = ({ node, endpoint, header, error, client, clientView }) => [
   node,
-  error ? div({}, badge('bad', 'no answer'), ' ', error.message) : records((endpoint || {}).recordSets),
+  error ? div({}, badge('bad', 'no answer'), ' ', error.message)
+    : clientView ? forClient(client, clientView) : records((endpoint || {}).recordSets),
   endpoint ? generationLink(endpoint.generation) : '',
   header ? header.revision : '',
 ];
@@ -117,7 +137,8 @@ function origin({ plan, author, reason, enactedAt }) {
 const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zone', SOURCE_ENDPOINT: 'set here' };
 
 function viewOne(data, user) {
-  const { name, contents, guards = [], freezes = [], answers = [], error, notice, set, load } = data;
+  const { name, contents, guards = [], freezes = [], answers = [], error, notice, set, load, showClient } = data;
+  const hasVariants = answers.some(({ endpoint }) => ((endpoint || {}).recordSets || []).some(one => one.variants));
   const own = freezes.find(held => held.endpoint);
   const begin = async action => {
     try {
@@ -140,7 +161,8 @@ function viewOne(data, user) {
     div({ class: 'actions' },
       own ? offer('Unfreeze …', () => unfreeze(name, own)) : offer('Freeze …', () => freeze(name, contents[0])),
       inForce.length > 0 && offer('Grant an override …', () => override(name, inForce))),
-    part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading')),
+    part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading'),
+      (hasVariants || answers.some(one => one.client)) && clientForm(showClient)),
     part('History', grid('History', ['generation', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
       content.plan ? planLink(content.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
       difference((contents[i + 1] || {}).recordSets, content.recordSets),

@@ -101,9 +101,16 @@ export function plot(name, values) {
 // The values of a record set, each with its weight if it has one.
 const values = set => (set.values || []).map((value, i) => value + (set.weights ? ` (weight ${set.weights[i]})` : ''));
 
+// The values of the variants, each with its rule, and then those of the catch-all.
+const allValues = set => [
+  ...(set.variants || []).flatMap((variant, i) =>
+    values(variant).map(value => `${value} (rule ${i + 1}: ${[...variant.subnets || [], ...variant.places || []].join(' ')})`)),
+  ...values(set),
+];
+
 // One line for each record: `A 60 192.0.2.1`.
 export const lines = recordSets =>
-  (recordSets || []).flatMap(set => values(set).map(value => `${set.type} ${set.ttlSeconds || 0} ${value}`));
+  (recordSets || []).flatMap(set => allValues(set).map(value => `${set.type} ${set.ttlSeconds || 0} ${value}`));
 
 export const records = recordSets => div({ class: 'records' }, lines(recordSets).map(line => div({}, line)));
 

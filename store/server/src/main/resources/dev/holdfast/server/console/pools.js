@@ -79,15 +79,18 @@ function address({ check }) {
 
 // What the planner changes next by its default policy: it publishes the healthy addresses if they are at least half of the
 // pool, and otherwise the whole pool. Addresses without a check stay. Planners do not report the weights in their files.
-function nextChange(live, backends) {
+// Of a record set with variants, the first one that uses the pool is shown.
+function nextChange(set, backends) {
   const pool = backends.map(address);
   const up = backends.filter(({ down }) => !down).map(address);
-  if (!live.values.some(value => pool.includes(value))) {
+  const variant = [...set.variants || [], set].find(({ values }) => values.some(value => pool.includes(value)));
+  if (!variant) {
     return 'The pool is not in use';
   }
   if (up.length === 0) {
     return 'The fallback pool, or the values of the record itself';
   }
+  const live = { ...set, variants: null, values: variant.values };
   const unchecked = live.values.filter(value => !pool.includes(value));
   const chosen = 2 * up.length >= pool.length ? up : pool;
   return difference([{ ...live, weights: null }], [{ ...live, weights: null, values: [...unchecked, ...chosen] }]);

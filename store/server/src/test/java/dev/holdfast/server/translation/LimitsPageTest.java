@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.Limit;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.server.GeneratedPage;
 import java.io.IOException;
 import java.util.Arrays;
@@ -69,6 +70,8 @@ class LimitsPageTest {
         row(Limits.CARRIED_CALLS, "calls in one message of an `Exchange` stream"),
         row(Limits.RECORD_SETS_PER_ENDPOINT, "record sets of an endpoint"),
         row(Limits.VALUES_PER_RECORD_SET, "values of a record set"),
+        row(RecordSet.MAX_VARIANTS, "variants of a record set"),
+        row(RecordSet.MAX_CONDITIONS, "subnets and places in all variants of a record set"),
         row(
             Limits.PAGE_SIZE_MAX,
             "entries in one page of a list (%d by default)".formatted(Limits.PAGE_SIZE_DEFAULT)),

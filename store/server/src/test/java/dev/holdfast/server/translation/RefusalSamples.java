@@ -208,6 +208,7 @@ final class RefusalSamples {
           new Refusal.TooManyNamesForEnactors(100_000, 100_001),
           new Refusal.NoSuchPlanner("planner-1"),
           new Refusal.TooManyPlannerReports(256, 257),
+          new Refusal.DropsVariants(WWW, RecordType.A),
           new Refusal.TooManyPlannerEntries(1_000_000, 1_000_001));
 
   private RefusalSamples() {}

@@ -187,6 +187,19 @@ public final class ZoneFileServer implements AutoCloseable {
   public static ZoneFileServer start(
       Kind kind, Path folder, SortedMap<String, String> zones, List<String> launcher)
       throws IOException {
+    return start(kind, folder, zones, "", launcher);
+  }
+
+  /// Starts gdnsd with `plugins` at the end of its configuration.
+  public static ZoneFileServer gdnsd(
+      Path folder, String apex, String zoneText, String plugins, List<String> launcher)
+      throws IOException {
+    return start(Kind.GDNSD, folder, new TreeMap<>(Map.of(apex, zoneText)), plugins, launcher);
+  }
+
+  private static ZoneFileServer start(
+      Kind kind, Path folder, SortedMap<String, String> zones, String more, List<String> launcher)
+      throws IOException {
     int port = FreePorts.next();
     Files.createDirectories(folder.resolve("zones"));
     StringBuilder configuration = new StringBuilder();
@@ -197,7 +210,7 @@ public final class ZoneFileServer implements AutoCloseable {
           (configuration.isEmpty() ? kind.configuration() : anotherZone(kind))
               .formatted(folder, port, zone));
     }
-    Files.writeString(folder.resolve("config"), configuration);
+    Files.writeString(folder.resolve("config"), configuration.append(more));
     if (kind == Kind.POWERDNS) {
       Files.move(folder.resolve("config"), folder.resolve("pdns.conf"));
       new PowerDnsDatabase(folder).load(zones);

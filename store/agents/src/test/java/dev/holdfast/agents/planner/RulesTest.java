@@ -1,0 +1,124 @@
+package dev.holdfast.agents.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.agents.live.LiveCluster;
+import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.SetGuardsRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Each rule of a plan file fails over by itself. The test decides which backends are down, and
+/// nothing connects to them.
+class RulesTest {
+  private static final String FILE =
+      """
+      www:
+        type: A
+        value: 192.0.2.9
+        %s
+        dynamic:
+          pools:
+            eu: {fallback: us, values: [{value: 192.0.2.1}, {value: 192.0.2.2}]}
+            office: {values: [{value: 192.0.2.3}]}
+            us: {values: [{value: 192.0.2.5}, {value: 192.0.2.6}]}
+          rules:
+            - {pool: office, subnets: [10.0.0.0/8]}
+            - {pool: eu, geos: [EU]}
+            - {pool: us}
+      """;
+
+  private final HoldfastClient client = LiveCluster.shared().client("operator");
+  private final LiveZone zone = LiveZone.create(client);
+  @TempDir Path folder;
+  private SteppedPlanner planner;
+
+  @BeforeEach
+  void start() throws IOException {
+    planner = new SteppedPlanner("one", zone, folder);
+  }
+
+  @AfterEach
+  void stop() {
+    planner.close();
+    client.close();
+  }
+
+  /// The last octets for the office, for Europe and for all others.
+  private String answers() {
+    RecordSet set = zone.live("www").orElseThrow().getRecordSets(0);
+    return Stream.concat(
+            set.getVariantsList().stream().map(it -> String.join(" ", it.getValuesList())),
+            Stream.of(String.join(" ", set.getValuesList())))
+        .collect(Collectors.joining(" | "))
+        .replace("192.0.2.", "");
+  }
+
+  private String withDown(int... last) throws InterruptedException {
+    planner.down(IntStream.of(last).mapToObj(it -> "192.0.2." + it).toArray(String[]::new));
+    List<SteppedPlanner.Sealed> plans = planner.publish();
+    assertThat(plans).allMatch(plan -> plan.origin().source() == PlanOrigin.Source.HEALTH);
+    return answers();
+  }
+
+  private void guards(GuardSettings.Builder settings) {
+    client
+        .guards()
+        .set(SetGuardsRequest.newBuilder().setZone(zone.name()).setSettings(settings).build());
+  }
+
+  @Test
+  void aFailedRegionGetsItsFallbackAndNoOtherAnswerChanges() throws Exception {
+    planner.publish(FILE.formatted(""));
+    guards(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(1));
+
+    assertThat(answers()).isEqualTo("3 | 1 2 | 5 6");
+    assertThat(withDown(1)).isEqualTo("3 | 2 | 5 6");
+    assertThat(withDown(1, 2)).isEqualTo("3 | 5 6 | 5 6");
+    assertThat(withDown()).isEqualTo("3 | 1 2 | 5 6");
+    assertThat(planner.run()).isEmpty();
+  }
+
+  @Test
+  void aRuleThatKeepsItsAddressesDoesNotHoldUpTheOthers() throws Exception {
+    planner.publish(FILE.formatted("holdfast: {policy: keep-last}"));
+
+    assertThat(withDown(3, 1)).isEqualTo("3 | 2 | 5 6");
+  }
+
+  @Test
+  void aRuleThatFailsClosedGetsTheRecordsOwnValues() throws Exception {
+    planner.publish(FILE.formatted("holdfast: {policy: fail-closed}"));
+
+    assertThat(withDown(3)).isEqualTo("9 | 1 2 | 5 6");
+  }
+
+  @Test
+  void keepsAsManyAddressesInEachVariantAsTheGuardsNeed() throws Exception {
+    planner.publish(FILE.formatted(""));
+    guards(GuardSettings.newBuilder().setMinAddresses(2));
+
+    assertThat(withDown(1, 2, 5)).isEqualTo("3 | 1 6 | 5 6");
+    assertThat(withDown(1, 2)).isEqualTo("3 | 5 6 | 5 6");
+  }
+
+  @Test
+  void removingTheRulesFromTheFileRemovesTheVariants() throws Exception {
+    planner.publish(FILE.formatted(""));
+    planner.publish("www: {type: A, value: 192.0.2.9}");
+
+    assertThat(answers()).isEqualTo("9");
+  }
+}

@@ -1,0 +1,126 @@
+package dev.holdfast.dns.subnet;
+
+import dev.holdfast.guard.Network;
+import dev.holdfast.record.Place;
+import dev.holdfast.record.RecordSet;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The conditions of one record set, packed for a quick search. A client gets the first variant
+/// that has its subnet, or else the first that has its place, or else the catch-all.
+public final class VariantSelector {
+  /// An entry of [#v4] or [#v6] has the two halves of the address, the prefix length and the
+  /// variant. An entry of [#places] has the code, its mask and the variant.
+  private static final int SUBNET_WORDS = 4;
+
+  private static final int PLACE_WORDS = 3;
+
+  /// The heap for this object and the headers of its arrays.
+  private static final int OVERHEAD_OCTETS = 80;
+
+  private final RecordSet set;
+  private final long[] v4;
+  private final long[] v6;
+  private final long[] places;
+
+  /// The finest kind of place that a variant names. Coarser kinds give shorter scopes.
+  private final Places.Detail detail;
+
+  /// @param variant its number; 0 for the catch-all
+  /// @param scopeBits the prefix length of the network around the client in which all addresses get
+  ///   this variant. It may be longer than the client's own prefix
+  public record Choice(int variant, int scopeBits) {}
+
+  public VariantSelector(RecordSet set) {
+    this.set = set;
+    List<long[]> four = new ArrayList<>();
+    List<long[]> six = new ArrayList<>();
+    List<long[]> named = new ArrayList<>();
+    Places.Detail finest = Places.Detail.CONTINENT;
+    for (int i = 0; i < set.variants().size(); i++) {
+      for (Network network : set.variants().get(i).clients().subnets()) {
+        ClientSubnet subnet = ClientSubnet.of(network);
+        (subnet.isV6() ? six : four)
+            .add(new long[] {subnet.high(), subnet.low(), subnet.bits(), i + 1});
+      }
+      for (Place place : set.variants().get(i).clients().places()) {
+        Places.Detail own = Places.Detail.of(place);
+        finest = own.compareTo(finest) > 0 ? own : finest;
+        named.add(new long[] {Places.code(place), own.compared(), i + 1});
+      }
+    }
+    this.v4 = packed(four, SUBNET_WORDS);
+    this.v6 = packed(six, SUBNET_WORDS);
+    this.places = packed(named, PLACE_WORDS);
+    this.detail = finest;
+  }
+
+  private static long[] packed(List<long[]> entries, int words) {
+    long[] all = new long[entries.size() * words];
+    for (int i = 0; i < entries.size(); i++) {
+      System.arraycopy(entries.get(i), 0, all, i * words, words);
+    }
+    return all;
+  }
+
+  public RecordSet set() {
+    return set;
+  }
+
+  /// How many bytes of heap this takes beside the record set.
+  public int octets() {
+    return OVERHEAD_OCTETS + Long.BYTES * (v4.length + v6.length + places.length);
+  }
+
+  /// The scope excludes each subnet that is passed over: it reaches to the first bit in which the
+  /// client differs from that subnet. It is at least 1, because resolvers may use an answer with
+  /// scope 0 for the other address family too.
+  public Choice choose(ClientSubnet client, Places table) {
+    long[] subnets = client.isV6() ? v6 : v4;
+    int scope = 1;
+    for (int at = 0; at < subnets.length; at += SUBNET_WORDS) {
+      int common = Long.numberOfLeadingZeros(client.high() ^ subnets[at]);
+      if (common == Long.SIZE) {
+        common += Long.numberOfLeadingZeros(client.low() ^ subnets[at + 1]);
+      }
+      int bits = (int) subnets[at + 2];
+      if (common >= bits) {
+        return new Choice((int) subnets[at + 3], Math.max(scope, bits));
+      }
+      scope = Math.max(scope, common + 1);
+    }
+    if (places.length == 0) {
+      return new Choice(0, scope);
+    }
+    Places.Found found = table.find(client, detail);
+    return new Choice(variantAt(found.code()), Math.max(scope, found.scopeBits()));
+  }
+
+  private int variantAt(long code) {
+    for (int at = 0; at < places.length; at += PLACE_WORDS) {
+      if (((code ^ places[at]) & places[at + 1]) == 0) {
+        return (int) places[at + 2];
+      }
+    }
+    return 0;
+  }
+
+  /// The subnet or place by which `client` gets the variant of `choice`; empty for the catch-all.
+  public String matched(Choice choice, Network client, Places table) {
+    if (choice.variant() == 0) {
+      return "";
+    }
+    var clients = set.variants().get(choice.variant() - 1).clients();
+    for (Network subnet : clients.subnets()) {
+      if (subnet.holds(client.base())) {
+        return subnet.toString();
+      }
+    }
+    long code = table.find(ClientSubnet.of(client), detail).code();
+    return clients.places().stream()
+        .filter(it -> ((code ^ Places.code(it)) & Places.Detail.of(it).compared()) == 0)
+        .findFirst()
+        .orElseThrow()
+        .code();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.dns.text;
+
+import dev.holdfast.guard.Network;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Place;
+import java.util.Locale;
+import java.util.Set;
+
+/// Parses the subnets and places that users write for variants.
+public final class ConditionText {
+  private static final Set<String> COUNTRIES =
+      Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2);
+
+  /// ISO 3166 has no code for Kosovo, and databases of places use this one.
+  private static final String KOSOVO = "XK";
+
+  private ConditionText() {}
+
+  /// @throws InvalidRecordException if `text` is not a network
+  public static Network subnet(String text) {
+    try {
+      return Network.of(text);
+    } catch (IllegalArgumentException problem) {
+      throw new InvalidRecordException(problem.getMessage());
+    }
+  }
+
+  /// Also refuses an unknown country, which would match no client. The state machine cannot check
+  /// that, because the list of countries depends on the version of Java.
+  ///
+  /// @throws InvalidRecordException if `text` is not a place
+  public static Place place(String text) {
+    Place place = new Place(text);
+    String country = place.country();
+    if (!country.isEmpty() && !COUNTRIES.contains(country) && !country.equals(KOSOVO)) {
+      throw new InvalidRecordException(
+          "'%s' has the unknown country %s; use a code of ISO 3166, such as GB or US"
+              .formatted(text, country));
+    }
+    return place;
+  }
+}

@@ -1,0 +1,28 @@
+package dev.holdfast.server.metrics;
+
+import dev.holdfast.dns.subnet.PlaceFile;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+
+/// Measures the node's table of places.
+public final class PlaceMeter {
+  private PlaceMeter() {}
+
+  public static void bind(PlaceFile file, MeterRegistry registry) {
+    Gauge.builder(
+            "holdfast.dns.places.built.timestamp.seconds",
+            file,
+            it -> it.get().builtAt().map(Instant::getEpochSecond).orElse(0L))
+        .description(
+            "Time at which the node's database of places was built, in Unix time; 0 if the node has none")
+        .register(registry);
+    Gauge.builder("holdfast.dns.places.unusable", file, it -> it.problem().isPresent() ? 1 : 0)
+        .description("1 if the file in dns.places is missing or damaged, and otherwise 0")
+        .register(registry);
+    FunctionCounter.builder("holdfast.dns.places.missed", file, PlaceFile::misses)
+        .description("Answers that needed the client's place while the node had no table of places")
+        .register(registry);
+  }
+}
