@@ -249,6 +249,36 @@ tests:
               summary: 'Plan files have had an error for 10m 0s'
               runbook: runbook.md#HoldfastPlanFileError
 
+  - name: roll-outs need an operator
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_rollout_aborted{instance="n1", zone="eu.example."}', values: '1x10'}
+      - {series: 'holdfast_rollout_gate_overdue_seconds{instance="n1", zone="eu.example."}', values: '0+60x10'}
+      - {series: 'holdfast_rollout_approval_overdue_seconds{instance="n1", zone="eu.example."}', values: '3500+60x10'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HoldfastGateSilent, exp_alerts: []}
+      - eval_time: 5m
+        alertname: HoldfastRollOutAborted
+        exp_alerts:
+          - exp_labels: {severity: page, zone: eu.example.}
+            exp_annotations:
+              summary: 'A roll-out of eu.example. was aborted, and the zone holds its plans'
+              runbook: runbook.md#HoldfastRollOutAborted
+      - eval_time: 5m
+        alertname: HoldfastGateSilent
+        exp_alerts:
+          - exp_labels: {severity: page, zone: eu.example.}
+            exp_annotations:
+              summary: 'The gate of eu.example. gives no verdict, so its roll-out stands still'
+              runbook: runbook.md#HoldfastGateSilent
+      - eval_time: 5m
+        alertname: HoldfastStageAwaitsApproval
+        exp_alerts:
+          - exp_labels: {severity: ticket, zone: eu.example.}
+            exp_annotations:
+              summary: 'A stage of eu.example. has waited for its approval for over an hour'
+              runbook: runbook.md#HoldfastStageAwaitsApproval
+
   - name: a change by hand has stayed for a day
     interval: 1m
     input_series:

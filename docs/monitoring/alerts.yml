@@ -105,7 +105,7 @@ groups:
       # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
       - alert: HoldfastDrift
         expr: >-
-          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error"}) > 900
+          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error|waiting-for-stage|rollout-aborted"}) > 900
         labels: {severity: page}
         annotations:
           summary: 'Names have differed from what their planner wants for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
@@ -117,6 +117,27 @@ groups:
         annotations:
           summary: 'Names have differed from their plan files for over a day: {{ $labels.cause }}'
           runbook: runbook.md#HoldfastDriftByOperator
+
+      - alert: HoldfastRollOutAborted
+        expr: min by (job, zone) (holdfast_rollout_aborted) > 0
+        labels: {severity: page}
+        annotations:
+          summary: 'A roll-out of {{ $labels.zone }} was aborted, and the zone holds its plans'
+          runbook: runbook.md#HoldfastRollOutAborted
+
+      - alert: HoldfastGateSilent
+        expr: min by (job, zone) (holdfast_rollout_gate_overdue_seconds) > 120
+        labels: {severity: page}
+        annotations:
+          summary: 'The gate of {{ $labels.zone }} gives no verdict, so its roll-out stands still'
+          runbook: runbook.md#HoldfastGateSilent
+
+      - alert: HoldfastStageAwaitsApproval
+        expr: min by (job, zone) (holdfast_rollout_approval_overdue_seconds) > 3600
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A stage of {{ $labels.zone }} has waited for its approval for over an hour'
+          runbook: runbook.md#HoldfastStageAwaitsApproval
 
       - alert: HoldfastPlanFileError
         expr: min by (job) (holdfast_drift_age_seconds{cause="file-error"}) > 300

@@ -37,6 +37,12 @@ ASSUME Without \subseteq
     { "drain needs role", "undrain needs role", "drain scope heeded",
       "drain leaves one", "drain is no failure", "drains read again" }
     \cup
+    { "stage limits", "others start again", "count is kept",
+      "pass names step", "pass after wait", "failure names stage",
+      "abort holds", "fail-overs stay in pools", "fail-overs skip stages",
+      "first copy stays", "hand edits drop copies", "abort draws",
+      "abort leaves others", "fenced names replanned", "mixed stage repeats" }
+    \cup
     { "sealed plans remember", "open plans remember", "targets remember" }
     \cup
     { "late plans count", "open plans count", "sealed plans count" }
@@ -360,6 +366,54 @@ DrainIsNoFailure == "drain is no failure" \notin Without
 
 \* A planner reads the drains again after it has allocated a generation.
 DrainsReadAgain == "drains read again" \notin Without
+
+-----------------------------------------------------------------------------
+(* Roll-outs *)
+
+\* The store refuses a change for which the stage has no room.
+StageLimits == "stage limits" \notin Without
+
+\* A change from other files starts at the first stage.
+OthersStartAgain == "others start again" \notin Without
+
+\* It keeps the count of the changes since the last gate.
+CountIsKept == "count is kept" \notin Without
+
+\* A pass counts only for the step that the enactor read before it asked the gate.
+PassNamesStep == "pass names step" \notin Without
+
+\* A pass counts only if the gate was asked after the waiting time.
+PassAfterWait == "pass after wait" \notin Without
+
+\* A failure counts only in the stage in which the gate was asked.
+FailureNamesStage == "failure names stage" \notin Without
+
+\* After an abort, the zone refuses plans until an operator resumes.
+AbortHolds == "abort holds" \notin Without
+
+\* Only a change within the stored pools is a fail-over.
+FailOversStayInPools == "fail-overs stay in pools" \notin Without
+
+\* A fail-over takes no room in a stage, and no abort holds it.
+FailOversSkipStages == "fail-overs skip stages" \notin Without
+
+\* A second change of a name keeps the copy from before the roll-out.
+FirstCopyStays == "first copy stays" \notin Without
+
+\* A change by hand deletes the copy of its name.
+HandEditsDropCopies == "hand edits drop copies" \notin Without
+
+\* An abort restores the copies under a new generation.
+AbortDraws == "abort draws" \notin Without
+
+\* An abort writes only the names that have a copy.
+AbortLeavesOthers == "abort leaves others" \notin Without
+
+\* A planner repeats a change that a fail-over or an abort has fenced out.
+FencedNamesReplanned == "fenced names replanned" \notin Without
+
+\* A stage that several versions have shared is followed by the first stage.
+MixedStageRepeats == "mixed stage repeats" \notin Without
 
 -----------------------------------------------------------------------------
 (* Backends *)

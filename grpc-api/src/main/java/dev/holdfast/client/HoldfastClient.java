@@ -93,6 +93,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new DrainClient(calls);
   }
 
+  public RollOutClient rollOuts() {
+    return new RollOutClient(calls);
+  }
+
   public PlannerClient planners() {
     return new PlannerClient(calls);
   }

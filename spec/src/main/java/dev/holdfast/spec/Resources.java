@@ -17,6 +17,7 @@ public final class Resources {
           "guards",
           "planner",
           "variants",
+          "rollout",
           "targets",
           "signing",
           "consensus",

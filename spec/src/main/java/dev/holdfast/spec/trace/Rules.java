@@ -6,6 +6,7 @@ import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.protocol.Rule;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ final class Rules {
   private static final Set<String> BESIDE =
       Stream.concat(
               Guards.OF_ENDPOINTS.stream().map(Guard::rule),
-              Stream.of(MaxEndpointsChanged.RULE, Guards.CNAME_ALONE))
+              Stream.of(MaxEndpointsChanged.RULE, RollOutPolicy.RULE, Guards.CNAME_ALONE))
           .filter(rule -> !SPECIFIED.contains(rule))
           .collect(Collectors.toUnmodifiableSet());
 

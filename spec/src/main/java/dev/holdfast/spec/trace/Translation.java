@@ -118,6 +118,21 @@ final class Translation {
     }
   }
 
+  /// An abort restores records under a new generation, and an approval may use an override.
+  private void rollOut(Event event) {
+    if (event.lastGeneration() > rows.known.lastGeneration) {
+      rows.addAsLogged(event, "the abort of a roll-out, followed as it was recorded");
+    } else if (!event.usesLeft().isEmpty()) {
+      rows.made.add(
+          new Row(event.number(), "UsedAsLogged")
+              .with("last", event.lastGeneration())
+              .with("left", Rows.left(event))
+              .beyond("an approval that used an override"));
+    } else {
+      rows.addNothing(event, "roll-outs, which RollOut.tla is about");
+    }
+  }
+
   private void addFirst(Event event) {
     if (plans.add(event) || live.add(event) || operations.add(event) || zones.add(event)) {
       return;
@@ -127,6 +142,8 @@ final class Translation {
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
       case "Drain", "Undrain" -> rows.addNothing(event, "drains, which Drains.tla is about");
+      case "SetRollOutPolicy", "ReportGate", "ApproveStage", "AbortRollOut", "ResumeRollOut" ->
+          rollOut(event);
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->
           rows.addNothing(event, "the reports of planners, which change no answer");

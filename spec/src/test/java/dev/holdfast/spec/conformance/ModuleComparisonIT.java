@@ -21,6 +21,9 @@ class ModuleComparisonIT {
     "ZoneGuard_overrides, Enact Put",
     "FailBack,            FailOver Put",
     "FailBack_alias,      FailOver Put",
+    "RollOut_commands,    EnactPlan FailOver ReportGate ApproveStage AbortRollOut ResumeRollOut",
+    "RollOut_mixed,       EnactPlan ReportGate",
+    "RollOut_calm,        EnactPlan ReportGate",
     "Drains_commands,     Drain Undrain"
   })
   void specAndMachineTakeTheSameSteps(String configuration, String acceptedAndRefused) {

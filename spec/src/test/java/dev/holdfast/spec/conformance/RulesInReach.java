@@ -41,6 +41,10 @@ final class RulesInReach {
           // Drains are in Drains.tla, which ModuleComparisonIT compares.
           Rule.NO_SUCH_DRAIN,
           Rule.TOO_MANY_DRAINS,
+          // So are roll-outs, in RollOut.tla.
+          Rule.NO_SUCH_ROLLOUT,
+          Rule.STALE_VERDICT,
+          Rule.NOT_RESUMED,
           // Roles and tokens are in Access.tla, which AccessEqualityTest compares.
           Rule.NOT_PERMITTED,
           Rule.ENABLER_NOT_ADMIN,

@@ -39,7 +39,7 @@ class SpecToCodeTest {
   void everyActionIsOneCommandOrTimePassing() throws IOException {
     List<String> actions = new ArrayList<>(SpecToCode.commands());
     assertThat(map.modules())
-        .containsOnlyKeys("Access", "Backends", "Drains", "Planners", "SigningSteps");
+        .containsOnlyKeys("Access", "Backends", "Drains", "Planners", "RollOut", "SigningSteps");
     for (String module : map.modules().keySet()) {
       String spec = Resources.module(module).orElseThrow();
       assertThat(map.modules().get(module))

@@ -29,6 +29,7 @@ import dev.holdfast.cli.outside.TargetCommands;
 import dev.holdfast.cli.override.OverrideCommands;
 import dev.holdfast.cli.plan.PlanCommands;
 import dev.holdfast.cli.records.RecordCommands;
+import dev.holdfast.cli.rollout.RollOutCommands;
 import dev.holdfast.cli.zone.ZoneCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,7 @@ final class Holdfast {
           StartDrain.class,
           EndDrain.class,
           ListDrains.class,
+          RollOutCommands.class,
           TargetCommands.class,
           ShowHealth.class,
           ShowDrift.class,

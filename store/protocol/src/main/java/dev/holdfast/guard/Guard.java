@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -173,6 +174,66 @@ public interface Guard {
       public String figure() {
         return "%d of %d, %d of them before this change"
             .formatted(spent + endpoints, answering, spent);
+      }
+    }
+
+    /// The stage of the zone's roll-out has no room for the change until its gate passes.
+    ///
+    /// @param stage counted from 1
+    /// @param changed the changes since the gate last passed
+    @Stored(20)
+    record StageFull(int stage, int stages, int room, int changed) implements Violation {
+      @Override
+      public String rule() {
+        return RollOutPolicy.RULE;
+      }
+
+      @Override
+      public String limit() {
+        return "at most %d endpoints changed in stage %d of %d".formatted(room, stage, stages);
+      }
+
+      @Override
+      public String figure() {
+        return changed + " before this change";
+      }
+    }
+
+    /// An atomic change has more endpoints than fit into the stage.
+    @Stored(21)
+    record LargerThanStage(int stage, int room, int endpoints) implements Violation {
+      @Override
+      public String rule() {
+        return RollOutPolicy.RULE;
+      }
+
+      @Override
+      public String limit() {
+        return "at most %d endpoints changed in stage %d".formatted(room, stage);
+      }
+
+      @Override
+      public String figure() {
+        return endpoints + " in one step";
+      }
+    }
+
+    /// The zone holds all plans, because its last roll-out was aborted.
+    @Stored(22)
+    record RollOutAborted(long rollout) implements Violation {
+      @Override
+      public String rule() {
+        return RollOutPolicy.RULE;
+      }
+
+      @Override
+      public String limit() {
+        return "no aborted roll-out";
+      }
+
+      @Override
+      public String figure() {
+        return "roll-out " + rollout;
       }
     }
 

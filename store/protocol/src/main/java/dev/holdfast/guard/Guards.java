@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.rollout.RollOutPolicy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,11 +36,19 @@ public final class Guards {
   /// A record set does not lose its variants to a writer that may not know of them.
   public static final String KEEP_VARIANTS = "keep-variants";
 
+  /// The rules that judge a zone as a whole. Their refusals name the apex.
+  public static final Set<String> OF_ZONES = Set.of(MaxEndpointsChanged.RULE, RollOutPolicy.RULE);
+
   /// The names an override may lift, sorted.
   public static final List<String> LIFTABLE =
       Stream.concat(
               OF_ENDPOINTS.stream().map(Guard::rule),
-              Stream.of(KEEP_VARIANTS, MaxEndpointsChanged.RULE, SIGNED_ZONE, ZONE_NOT_EMPTY))
+              Stream.of(
+                  KEEP_VARIANTS,
+                  MaxEndpointsChanged.RULE,
+                  RollOutPolicy.RULE,
+                  SIGNED_ZONE,
+                  ZONE_NOT_EMPTY))
           .sorted()
           .toList();
 

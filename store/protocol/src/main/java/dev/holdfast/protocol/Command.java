@@ -18,6 +18,8 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.ZoneSettings;
@@ -296,6 +298,36 @@ public sealed interface Command {
   /// Ends a drain.
   @Stored(value = 34, since = 6)
   record Undrain(long drain) implements Command, Urgent {}
+
+  /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
+  ///
+  /// @param policy absent to switch the stages off, which also ends a running roll-out
+  @Stored(value = 35, since = 6)
+  record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy)
+      implements Command, AddsNothing {}
+
+  /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
+  /// the next stage, and a failure aborts the roll-out.
+  ///
+  /// @param step that the enactor read before it asked the gate
+  @Stored(value = 36, since = 6)
+  record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command, Urgent {}
+
+  /// Passes the stage of a roll-out whose gate is an operator's approval. With an override, it
+  /// passes any stage at once.
+  ///
+  /// @param step that the operator has seen
+  @Stored(value = 37, since = 6)
+  record ApproveStage(DomainName zone, long step, List<Long> overrides)
+      implements Command, Urgent {}
+
+  /// Restores what a roll-out has changed, and holds the zone's plans.
+  @Stored(value = 38, since = 6)
+  record AbortRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
+
+  /// Lets plans change the zone again after an abort, beginning with the first stage.
+  @Stored(value = 39, since = 6)
+  record ResumeRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
 
   /// Replaces the guards set at a zone or at one of its endpoints.
   ///

@@ -13,6 +13,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +50,11 @@ final class CommandTable {
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
       case Command.Undrain undrain -> DrainTransitions.undrain(state, undrain);
+      case Command.SetRollOutPolicy set -> RollOutTransitions.setPolicy(state, set, change);
+      case Command.ReportGate report -> RollOutTransitions.reportGate(state, report, change);
+      case Command.ApproveStage approve -> RollOutTransitions.approveStage(state, approve, change);
+      case Command.AbortRollOut abort -> RollOutTransitions.abortRollOut(state, abort, change);
+      case Command.ResumeRollOut resume -> RollOutTransitions.resumeRollOut(state, resume);
       case Command.SetGuards set -> GuardTransitions.setGuards(state, set);
       case Command.SetHistoryLimit(var zone, int contents) ->
           GuardTransitions.setHistoryLimit(state, zone, contents);
@@ -94,6 +100,8 @@ final class CommandTable {
       case Command.CleanUp cleanUp when cleanUp.deletedOlderThan().isPresent() ->
           Formats.RECONCILING;
       case Command.GrantOverride grant when grant.forEnactors() -> Formats.RECONCILING;
+      case Command.GrantOverride grant when grant.rules().contains(RollOutPolicy.RULE) ->
+          Formats.RECONCILING;
       case Command.GrantOverride grant when grant.validFor().equals(Limits.WITHOUT_END) ->
           Formats.ZONE_RULES;
       case Command.GrantOverride grant when grant.rules().contains(Guards.SIGNED_ZONE) ->
@@ -156,6 +164,11 @@ final class CommandTable {
       case Command.Drain drain ->
           List.of(new Need(OPERATOR, drain.scopes().stream().map(Area.All::new)));
       case Command.Undrain undrain -> List.of(new Need(OPERATOR, drained(state, undrain)));
+      case Command.SetRollOutPolicy set -> List.of(Need.of(ADMIN, governed(set)));
+      case Command.ReportGate report -> List.of(Need.of(ENACTOR, Area.zone(report.zone())));
+      case Command.ApproveStage approve -> List.of(Need.of(OPERATOR, Area.zone(approve.zone())));
+      case Command.AbortRollOut abort -> List.of(Need.of(OPERATOR, Area.zone(abort.zone())));
+      case Command.ResumeRollOut resume -> List.of(Need.of(OPERATOR, Area.zone(resume.zone())));
       case Command.SetGuards set ->
           List.of(
               Need.of(
@@ -178,6 +191,13 @@ final class CommandTable {
       case Command.AddToken _ -> List.of(Need.of(ADMIN, Area.store()));
       case Command.RevokeToken _ -> List.of(Need.of(ADMIN, Area.store()));
     };
+  }
+
+  /// All zones share the enactors, so only an administrator of the whole store may give them an
+  /// address to contact.
+  private static Area governed(Command.SetRollOutPolicy set) {
+    boolean hasUrl = set.policy().filter(it -> !it.gate().url().isEmpty()).isPresent();
+    return hasUrl ? Area.store() : Area.zone(set.zone());
   }
 
   /// A precondition reveals live contents, so it needs the right to read them.
@@ -279,6 +299,11 @@ final class CommandTable {
       case Command.Drain drain ->
           few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
       case Command.Undrain undrain -> few("drain " + undrain.drain());
+      case Command.SetRollOutPolicy set -> few("zone " + set.zone());
+      case Command.ReportGate report -> few("zone " + report.zone(), "step " + report.step());
+      case Command.ApproveStage approve -> few("zone " + approve.zone(), "step " + approve.step());
+      case Command.AbortRollOut abort -> few("zone " + abort.zone());
+      case Command.ResumeRollOut resume -> few("zone " + resume.zone());
       case Command.SetGuards set ->
           few(set.endpoint().map(DomainName::toString).orElse("zone " + set.zone()));
       case Command.SetHistoryLimit set -> few("zone " + set.zone());

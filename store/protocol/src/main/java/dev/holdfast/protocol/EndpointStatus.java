@@ -11,6 +11,8 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
@@ -32,6 +34,8 @@ import java.util.function.Function;
 /// @param pools within which a fail-over may move the endpoint
 /// @param leastAddresses the setting of `min-addresses`, or 0
 /// @param zone the apex of the zone that the name is in
+/// @param isStaged whether plans change its zone in stages
+/// @param restorablePools those that an abort of the zone's roll-out would bring back
 public record EndpointStatus(
     DomainName owner,
     long generation,
@@ -44,14 +48,17 @@ public record EndpointStatus(
     boolean isApex,
     Pools pools,
     int leastAddresses,
-    Optional<DomainName> zone) {
+    Optional<DomainName> zone,
+    boolean isStaged,
+    Pools restorablePools) {
 
   /// A sealed plan that is not live at the endpoint yet.
   ///
   /// @param openedAt the revision at which it was opened
   /// @param pools those that the endpoint has once the plan is live
   /// @param isHeld whether a guard would refuse it here at this moment. Only a plan that may keep a
-  ///   name from failing over, or that its zone's guard judges as a whole, is examined
+  ///   name from failing over, or that its zone's guard judges as a whole, is examined, and a
+  ///   fail-over in a staged zone. Waiting for a stage does not count
   public record Waiting(
       long generation,
       long openedAt,
@@ -87,7 +94,13 @@ public record EndpointStatus(
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
           pools,
           name.endpoint().isPresent() ? name.settings().minAddresses().orElse(0) : 0,
-          name.zone().map(Zone::name));
+          name.zone().map(Zone::name),
+          name.zone().filter(Zone::isStaged).isPresent(),
+          name.zone()
+              .flatMap(Zone::rollOut)
+              .map(rollOut -> rollOut.copies().get(owner.plain()))
+              .map(RollOut.Copy::pools)
+              .orElse(Pools.NONE));
     };
   }
 
@@ -96,7 +109,8 @@ public record EndpointStatus(
         name.zone()
             .filter(zone -> zone.settings().guards().maxEndpointsChangedPercent().isPresent())
             .isPresent();
-    if (plan.origin().source() == PlanOrigin.Source.HEALTH
+    boolean isStaged = name.zone().filter(Zone::isStaged).isPresent();
+    if (plan.origin().source() == PlanOrigin.Source.HEALTH && !isStaged
         || name.pools().isEmpty() && !isJudgedWhole) {
       return false;
     }
@@ -117,7 +131,8 @@ public record EndpointStatus(
             .outcome()
             .refusals();
     // A frozen name takes no fail-over either, so its plan is not worth replacing.
-    return !refusals.isEmpty() && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
+    return refusals.stream().anyMatch(it -> !it.rule().equals(RollOutPolicy.RULE))
+        && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
   }
 
   private static int removable(Endpoint endpoint, GuardSettings guards, Instant now) {

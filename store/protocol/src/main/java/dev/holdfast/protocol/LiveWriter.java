@@ -11,6 +11,7 @@ import dev.holdfast.plan.PlanContents;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
@@ -62,6 +63,7 @@ final class LiveWriter {
   private Provenances.Writer writer = new Provenances.Writer.Hand();
   private Optional<Plan.Sealed> plan = Optional.empty();
   private ChangeLimit limit;
+  private StageLimit stages;
   private final CountedRemovals removals;
   private Zones draft;
   private int alreadyLive;
@@ -84,6 +86,7 @@ final class LiveWriter {
     this.names = new NameLookup(state.zones());
     this.provenances = new Provenances(state);
     this.limit = new ChangeLimit(state, plan);
+    this.stages = new StageLimit(state, Optional.empty());
     this.removals = new CountedRemovals(state);
   }
 
@@ -98,6 +101,9 @@ final class LiveWriter {
   LiveWriter enacting(Plan.Sealed enacted) {
     plan = Optional.of(enacted);
     limit = new ChangeLimit(state, plan);
+    stages =
+        new StageLimit(
+            state, Optional.of(new RollOut.Source(generation, enacted.origin().files().digest())));
     return by(Provenances.Writer.of(enacted.origin()));
   }
 
@@ -105,6 +111,7 @@ final class LiveWriter {
   LiveWriter importing(DomainName apex, boolean isSigned) {
     importsSignatures = isSigned;
     imported = Optional.of(apex);
+    stages = new StageLimit(state, Optional.of(new RollOut.Source(generation, 0)));
     return this;
   }
 
@@ -123,7 +130,8 @@ final class LiveWriter {
     propose(found, proposed, proposed.isEmpty() ? Pools.NONE : found.pools());
   }
 
-  private void propose(NameState found, RecordSets proposed, Pools pools) {
+  /// The same with the pools that the endpoint is to have.
+  void propose(NameState found, RecordSets proposed, Pools pools) {
     DomainName owner = found.owner();
     if (found.zone().isEmpty()) {
       refuse(new Refusal.InNoZone(owner));
@@ -231,6 +239,7 @@ final class LiveWriter {
       List<Refusal.GuardBroken> found =
           into == written ? check.refusals(ChangesByOwner.of(update)) : new ArrayList<>();
       limit.refusal(update.zone(), kind, needed).ifPresent(found::add);
+      stages.refusal(update.zone(), kind, needed).ifPresent(found::add);
       if (!found.isEmpty()) {
         found.forEach(refusal -> refuse(refusal.reportedAt(update.owner())));
         return;
@@ -245,16 +254,29 @@ final class LiveWriter {
       draft = after;
     }
     limit.add(update.zone(), kind);
+    stages.add(update, kind, overrides);
+    if (into == written && isByHand()) {
+      stages.exempt(update);
+    }
     into.put(update);
   }
 
-  /// Roll-backs only restore what the guards have let through, and the nodes' own writes keep
-  /// signed zones valid, so `max-endpoints-changed` takes neither for a change.
+  private boolean isByHand() {
+    return plan.isEmpty()
+        && imported.isEmpty()
+        && (writer instanceof Provenances.Writer.Hand
+            || writer instanceof Provenances.Writer.RollBack);
+  }
+
+  /// Roll-backs and aborts only restore what the guards have let through, and the nodes' own writes
+  /// keep signed zones valid, so `max-endpoints-changed` takes none of them for a change.
   private ChangeKind kind(EndpointUpdate update) {
     boolean isExempt =
-        writer instanceof Provenances.Writer.RollBack || writer instanceof Provenances.Writer.Nodes;
+        writer instanceof Provenances.Writer.RollBack
+            || writer instanceof Provenances.Writer.Abort
+            || writer instanceof Provenances.Writer.Nodes;
     boolean isOfHealth = plan.isPresent() && plan.get().isOfHealth();
-    if (!state.isReconciling() || isExempt || !(isOfHealth || update.zone().limitsChanges())) {
+    if (!state.isReconciling() || isExempt || !(isOfHealth || update.zone().countsPlans())) {
       return ChangeKind.RESTATED;
     }
     return ChangeKind.of(
@@ -282,6 +304,7 @@ final class LiveWriter {
         state.isReconciling()
             ? limit.refusals(overrides)
             : GuardCheck.ofWholeZones(state.zones(), written.all(), overrides);
+    whole.addAll(stages.refusals());
     boolean refused = !whole.isEmpty() || (mode == Command.Mode.ATOMIC && !refusals.isEmpty());
     if (refused) {
       whole.addAll(refusals);
@@ -304,7 +327,7 @@ final class LiveWriter {
     }
     Zones zones =
         state.isReconciling()
-            ? limit.spent(removals.writtenTo(draft.with(unchanged.all())))
+            ? stages.recorded(limit.spent(removals.writtenTo(draft.with(unchanged.all()))), change)
             : counted().with(unchanged.all());
     Set<DomainName> apexes = new TreeSet<>();
     written.all().forEach(one -> apexes.add(one.zone().name()));

@@ -1,9 +1,13 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.guard.DurationText;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +82,8 @@ public sealed interface Outcome {
       case Drained drained ->
           "drain " + drained.drain() + drained.until().map(end -> ", until " + end).orElse("");
       case Undrained _ -> "ended";
+      case RollOutPolicySet set -> set.policy().map(RollOutPolicySet::text).orElse("stages off");
+      case RollOutMoved moved -> moved.text();
       case GuardsSet _ -> "guards set";
       case HistoryLimitSet set -> "%d contents kept".formatted(set.contents());
       case OverrideGranted granted -> "override %d granted".formatted(granted.override());
@@ -194,6 +200,50 @@ public sealed interface Outcome {
 
   @Stored(35)
   record Undrained(long drain) implements Outcome {}
+
+  @Stored(36)
+  record RollOutPolicySet(DomainName zone, Optional<RollOutPolicy> policy) implements Outcome {
+    private static String text(RollOutPolicy policy) {
+      Gate gate = policy.gate();
+      return "stages %s, wait %s, gate %s"
+          .formatted(
+              policy.percents(),
+              DurationText.text(policy.waitingTime()),
+              gate.kind() == Gate.Kind.APPROVAL ? "approval" : gate.url());
+    }
+  }
+
+  /// A roll-out after a verdict, an abort or a resume.
+  ///
+  /// @param stage counted from 1
+  /// @param hasPassed whether this command passed a stage
+  /// @param endpoints how many the roll-out has changed or, after an abort, restored
+  /// @param generation of the restored endpoints
+  /// @param notRestored the endpoints that a freeze or `never-empty` keeps as they are
+  @Stored(37)
+  record RollOutMoved(
+      long rollOut,
+      RollOut.Phase phase,
+      int stage,
+      boolean hasPassed,
+      int endpoints,
+      long generation,
+      int notRestored)
+      implements Outcome {
+    private String text() {
+      return "roll-out %d ".formatted(rollOut)
+          + switch (phase) {
+            case RUNNING ->
+                "%s stage %d, %d endpoints changed"
+                    .formatted(hasPassed ? "goes on with" : "stays in", stage, endpoints);
+            case DONE -> "done, %d endpoints changed".formatted(endpoints);
+            case ABORTED ->
+                "aborted in stage %d, %d endpoints restored as generation %d, %d not restored"
+                    .formatted(stage, endpoints, generation, notRestored);
+            case RESUMED -> "resumed";
+          };
+    }
+  }
 
   /// @param endpoint where they were set; absent for the zone as a whole
   @Stored(20)

@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
@@ -10,17 +11,19 @@ import org.pcollections.TreePMap;
 /// GrantOverride, RevokeOverride.
 final class OverrideTransitions {
 
+  private static final List<String> OF_FORMAT_6 = List.of(Guards.KEEP_VARIANTS, RollOutPolicy.RULE);
+
   private OverrideTransitions() {}
 
   static Transition grantOverride(State state, Command.GrantOverride command, Change change) {
+    // A refusal lists these rules, and members of earlier releases must store the same refusal.
+    List<String> liftable =
+        Guards.LIFTABLE.stream()
+            .filter(rule -> state.isReconciling() || !OF_FORMAT_6.contains(rule))
+            .toList();
     Optional<String> unknown =
-        command.rules().stream().filter(rule -> !Guards.LIFTABLE.contains(rule)).findFirst();
+        command.rules().stream().filter(rule -> !liftable.contains(rule)).findFirst();
     if (unknown.isPresent()) {
-      // Formats before 6 store the text of this refusal, and have no keep-variants.
-      List<String> liftable =
-          Guards.LIFTABLE.stream()
-              .filter(rule -> state.isReconciling() || !rule.equals(Guards.KEEP_VARIANTS))
-              .toList();
       return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), liftable));
     }
     TreePMap<Long, GuardOverride> granted = state.overrides();

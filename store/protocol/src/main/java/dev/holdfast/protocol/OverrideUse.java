@@ -1,8 +1,10 @@
 package dev.holdfast.protocol;
 
+import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
@@ -66,6 +69,17 @@ final class OverrideUse {
     return state.hasZoneRules()
         ? new OverrideUse(use.brought, use.offered, true, Guards.OF_REMOVALS)
         : use;
+  }
+
+  /// For the abort of a roll-out, which nobody is there to grant an override for. Of the guards on
+  /// endpoints, only `never-empty` can refuse it.
+  static OverrideUse ofAbort() {
+    Set<String> free =
+        Guards.OF_ENDPOINTS.stream()
+            .map(Guard::rule)
+            .filter(rule -> !rule.equals(NeverEmpty.RULE))
+            .collect(Collectors.toSet());
+    return new OverrideUse(List.of(), Optional.empty(), true, free);
   }
 
   /// Returns the same overrides with a separate record of uses, for a check that may fail. If the

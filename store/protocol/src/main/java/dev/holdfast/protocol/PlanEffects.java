@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Keeps the [PlanEffect] of each sealed plan on each zone that has the guard
-/// `max-endpoints-changed`.
+/// `max-endpoints-changed` or a roll-out policy.
 ///
 /// A plan is counted once, when it is sealed or when the guard is set. Every later write corrects
 /// the counts at the names that it touches. So the guard can judge the whole plan in each slice,
@@ -56,7 +56,7 @@ final class PlanEffects {
       state
           .zones()
           .enclosing(owner)
-          .filter(Zone::limitsChanges)
+          .filter(Zone::countsPlans)
           .ifPresent(zone -> guarded.putIfAbsent(zone.name(), zone));
     }
     PlanEffects effects = new PlanEffects(state.zones(), state);
@@ -66,7 +66,10 @@ final class PlanEffects {
 
   /// `state` with the effects that follow from the changes of its zones since `earlier`.
   static State updated(State earlier, State state, Command command) {
-    boolean mayMatter = !state.plans().effects().isEmpty() || command instanceof Command.SetGuards;
+    boolean mayMatter =
+        !state.plans().effects().isEmpty()
+            || command instanceof Command.SetGuards
+            || command instanceof Command.SetRollOutPolicy;
     if (!state.isReconciling() || !mayMatter || earlier.zones() == state.zones()) {
       return state;
     }
@@ -79,11 +82,11 @@ final class PlanEffects {
   }
 
   private void zoneChanged(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
-    if (is.filter(Zone::limitsChanges).isEmpty()) {
-      if (was.filter(Zone::limitsChanges).isPresent()) {
+    if (is.filter(Zone::countsPlans).isEmpty()) {
+      if (was.filter(Zone::countsPlans).isPresent()) {
         plans = plans.withoutEffectsOn(apex);
       }
-    } else if (was.filter(Zone::limitsChanges).isEmpty()
+    } else if (was.filter(Zone::countsPlans).isEmpty()
         || was.get().signing().isPresent() != is.get().signing().isPresent()) {
       recountAll(is.get());
     } else {
@@ -94,7 +97,7 @@ final class PlanEffects {
   /// A zone that is created or deleted takes names from the zone around it, or returns them.
   private void cutChanged(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
     if (was.isPresent() != is.isPresent()) {
-      after.zoneAbove(apex).filter(Zone::limitsChanges).ifPresent(this::recountAll);
+      after.zoneAbove(apex).filter(Zone::countsPlans).ifPresent(this::recountAll);
     }
   }
 

@@ -33,6 +33,10 @@ final class Provenances {
     /// The nodes, when they sign zones.
     record Nodes() implements Writer {}
 
+    /// The abort of a roll-out. It is no change by hand: planners go on asking for their files, and
+    /// the zone holds their plans until an operator resumes.
+    record Abort() implements Writer {}
+
     static Writer of(PlanOrigin origin) {
       return origin.isPlanner()
           ? new Planner(new Provenance.Planned(origin.files()), origin.keepsHandEdits())
@@ -113,7 +117,7 @@ final class Provenances {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
     RecordSets live = before.contents();
     return switch (writer) {
-      case Writer.Nodes() -> stored;
+      case Writer.Nodes _, Writer.Abort _ -> stored;
       case Writer.Planner(var planned, boolean keepsHandEdits) ->
           keepsHandEdits && of(before) instanceof Provenance.ByHand edit ? edit : planned;
       case Writer.Hand() ->

@@ -8,11 +8,11 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Serial;
 import java.time.Instant;
@@ -377,9 +377,68 @@ public sealed interface Refusal {
       if (changed.isEmpty()) {
         return "";
       }
-      return rule().equals(MaxEndpointsChanged.RULE)
+      return Guards.OF_ZONES.contains(rule())
           ? " in zone " + name
           : " at " + name + ", which changes with it";
+    }
+  }
+
+  @Stored(130)
+  record NoRunningRollOut(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.NO_SUCH_ROLLOUT, "zone " + zone, "a running roll-out", "none");
+    }
+  }
+
+  @Stored(131)
+  record NoAbortedRollOut(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.NO_SUCH_ROLLOUT, "zone " + zone, "an aborted roll-out", "none");
+    }
+  }
+
+  @Stored(132)
+  record StaleVerdict(DomainName zone, long step, long presentStep) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.STALE_VERDICT, "zone " + zone, "a verdict on step " + presentStep, "step " + step);
+    }
+  }
+
+  @Stored(133)
+  record NeedsApproval(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.STALE_VERDICT, "zone " + zone, "an approval", "the answer of a gate");
+    }
+  }
+
+  @Stored(134)
+  record GateDecides(DomainName zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(RollOutPolicy.RULE, "zone " + zone, "the answer of a gate", "an approval");
+    }
+  }
+
+  @Stored(135)
+  record StageNotDue(DomainName zone, Instant dueAt) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          RollOutPolicy.RULE, "zone " + zone, "no approval before " + dueAt, "an earlier one");
+    }
+  }
+
+  @Stored(136)
+  record NotResumed(DomainName zone, long rollout) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.NOT_RESUMED, "zone " + zone, "no aborted roll-out", "roll-out " + rollout);
     }
   }
 

@@ -116,7 +116,8 @@ public final class Restoration {
             FloorsBelow.NONE,
             zone.settings(),
             SortedTable.copyOf(endpoints))
-        .with(zone.spent());
+        .with(zone.spent())
+        .with(zone.rollOut());
   }
 
   private Plans plans() {

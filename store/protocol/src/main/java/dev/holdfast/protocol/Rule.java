@@ -40,6 +40,15 @@ public final class Rule {
   public static final String NO_SUCH_DRAIN = "no-such-drain";
   public static final String TOO_MANY_DRAINS = "too-many-drains";
 
+  /// The zone has no roll-out in the phase that the command is for.
+  public static final String NO_SUCH_ROLLOUT = "no-such-rollout";
+
+  /// A verdict must be about the present state of the roll-out, and come from its gate.
+  public static final String STALE_VERDICT = "stale-verdict";
+
+  /// The policy of a zone stays while an abort holds its plans.
+  public static final String NOT_RESUMED = "not-resumed";
+
   /// A report must be newer than what the target was reported to hold.
   public static final String STALE_REPORT = "stale-report";
 

@@ -60,36 +60,6 @@ public record State(
           Planners.NONE,
           Drains.NONE);
 
-  /// A state without drains.
-  public State(
-      Rules rules,
-      Counters counters,
-      Zones zones,
-      Plans plans,
-      Targets targets,
-      BackendReports backends,
-      Freezes freezes,
-      TreePMap<Long, GuardOverride> overrides,
-      Access access,
-      RequestTable requests,
-      AuditLog audit,
-      Planners planners) {
-    this(
-        rules,
-        counters,
-        zones,
-        plans,
-        targets,
-        backends,
-        freezes,
-        overrides,
-        access,
-        requests,
-        audit,
-        planners,
-        Drains.NONE);
-  }
-
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
     return EMPTY.with(Rules.of(format));

@@ -7,6 +7,7 @@ import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.Spending;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.signing.Signing;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 /// @param endpoints by owner name in canonical order, retired ones included
 /// @param answering how many of them hold something now
 /// @param spent what recent changes have taken from the budget of `max-endpoints-changed`
+/// @param rollOut the latest one; absent unless the zone has a roll-out policy
 public record Zone(
     DomainName name,
     Soa soa,
@@ -34,7 +36,34 @@ public record Zone(
     SortedTable<DomainName, Endpoint> endpoints,
     int answering,
     Spending spent,
-    Sweep sweep) {
+    Sweep sweep,
+    Optional<RollOut> rollOut) {
+
+  /// A zone without a roll-out.
+  public Zone(
+      DomainName name,
+      Soa soa,
+      Serial serial,
+      long floor,
+      FloorsBelow floorsBelow,
+      ZoneSettings settings,
+      SortedTable<DomainName, Endpoint> endpoints,
+      int answering,
+      Spending spent,
+      Sweep sweep) {
+    this(
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        spent,
+        sweep,
+        Optional.empty());
+  }
 
   public static Zone create(DomainName name, Soa soa, long floor) {
     return create(name, soa, floor, FloorsBelow.NONE);
@@ -76,6 +105,16 @@ public record Zone(
   /// Whether the zone has the guard `max-endpoints-changed`.
   public boolean limitsChanges() {
     return settings.guards().maxEndpointsChangedPercent().isPresent();
+  }
+
+  /// Whether plans change the zone in stages.
+  public boolean isStaged() {
+    return settings.rollOutPolicy().isPresent();
+  }
+
+  /// Whether the store counts how much each sealed plan would change here.
+  public boolean countsPlans() {
+    return limitsChanges() || isStaged();
   }
 
   /// How many deleted names the zone remembers.
@@ -193,7 +232,8 @@ public record Zone(
         written(changes),
         answering + more,
         spent,
-        sweep);
+        sweep,
+        rollOut);
   }
 
   private SortedTable<DomainName, Endpoint> written(List<EndpointUpdate> changes) {
@@ -207,17 +247,62 @@ public record Zone(
 
   public Zone with(ZoneSettings changed) {
     return new Zone(
-        name, soa, serial, floor, floorsBelow, changed, endpoints, answering, spent, sweep);
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        changed,
+        endpoints,
+        answering,
+        spent,
+        sweep,
+        rollOut);
   }
 
   public Zone with(Spending changed) {
     return new Zone(
-        name, soa, serial, floor, floorsBelow, settings, endpoints, answering, changed, sweep);
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        changed,
+        sweep,
+        rollOut);
   }
 
   public Zone with(Sweep changed) {
     return new Zone(
-        name, soa, serial, floor, floorsBelow, settings, endpoints, answering, spent, changed);
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        spent,
+        changed,
+        rollOut);
+  }
+
+  public Zone with(Optional<RollOut> changed) {
+    return new Zone(
+        name,
+        soa,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        spent,
+        sweep,
+        changed);
   }
 
   /// This zone without some of its deleted names. Their fence falls back to the floor.
@@ -229,17 +314,38 @@ public record Zone(
       }
       left = left.minus(owner);
     }
-    return new Zone(name, soa, serial, floor, floorsBelow, settings, left, answering, spent, sweep);
+    return new Zone(
+        name, soa, serial, floor, floorsBelow, settings, left, answering, spent, sweep, rollOut);
   }
 
   public Zone with(Serial changed) {
     return new Zone(
-        name, soa, changed, floor, floorsBelow, settings, endpoints, answering, spent, sweep);
+        name,
+        soa,
+        changed,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        spent,
+        sweep,
+        rollOut);
   }
 
   public Zone withSoa(Soa changed) {
     return new Zone(
-        name, changed, serial, floor, floorsBelow, settings, endpoints, answering, spent, sweep);
+        name,
+        changed,
+        serial,
+        floor,
+        floorsBelow,
+        settings,
+        endpoints,
+        answering,
+        spent,
+        sweep,
+        rollOut);
   }
 
   /// This zone once another within it is deleted, whose names are its own again.
@@ -256,7 +362,8 @@ public record Zone(
         endpoints,
         answering,
         spent,
-        sweep);
+        sweep,
+        rollOut);
   }
 
   /// This zone with its serial moved forward: done once per accepted change, however many endpoints

@@ -2,6 +2,7 @@ package dev.holdfast.zone;
 
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
 import java.util.Optional;
 import org.pcollections.TreePMap;
@@ -12,16 +13,19 @@ import org.pcollections.TreePMap;
 /// @param guardsAt for single endpoints, which count before the zone's; none empty
 /// @param historyLimit how many earlier contents each endpoint keeps, 0 to [#MAX_HISTORY]
 /// @param signing present if the nodes sign the zone
+/// @param rollOutPolicy present if plans change the zone in stages
 public record ZoneSettings(
     GuardSettings guards,
     TreePMap<DomainName, GuardSettings> guardsAt,
     int historyLimit,
-    Optional<Signing> signing) {
+    Optional<Signing> signing,
+    Optional<RollOutPolicy> rollOutPolicy) {
 
   public static final int MAX_HISTORY = 100;
 
   public static final ZoneSettings DEFAULT =
-      new ZoneSettings(GuardSettings.NONE, TreePMap.empty(), 10, Optional.empty());
+      new ZoneSettings(
+          GuardSettings.NONE, TreePMap.empty(), 10, Optional.empty(), Optional.empty());
 
   public ZoneSettings {
     checkHistory(historyLimit);
@@ -43,7 +47,7 @@ public record ZoneSettings(
   }
 
   public ZoneSettings withGuards(GuardSettings changed) {
-    return new ZoneSettings(changed, guardsAt, historyLimit, signing);
+    return new ZoneSettings(changed, guardsAt, historyLimit, signing, rollOutPolicy);
   }
 
   public ZoneSettings withGuardsAt(DomainName owner, GuardSettings changed) {
@@ -51,14 +55,19 @@ public record ZoneSettings(
         guards,
         changed.equals(GuardSettings.NONE) ? guardsAt.minus(owner) : guardsAt.plus(owner, changed),
         historyLimit,
-        signing);
+        signing,
+        rollOutPolicy);
   }
 
   public ZoneSettings withHistoryLimit(int changed) {
-    return new ZoneSettings(guards, guardsAt, changed, signing);
+    return new ZoneSettings(guards, guardsAt, changed, signing, rollOutPolicy);
   }
 
   public ZoneSettings withSigning(Optional<Signing> changed) {
-    return new ZoneSettings(guards, guardsAt, historyLimit, changed);
+    return new ZoneSettings(guards, guardsAt, historyLimit, changed, rollOutPolicy);
+  }
+
+  public ZoneSettings withRollOutPolicy(Optional<RollOutPolicy> changed) {
+    return new ZoneSettings(guards, guardsAt, historyLimit, signing, changed);
   }
 }

@@ -90,7 +90,11 @@ final class StepText {
       case Outcome.PlannerForgotten _ -> "planner forgotten";
       case Outcome.Frozen o -> "%d frozen".formatted(o.subjects());
       case Outcome.Unfrozen o -> "%d unfrozen".formatted(o.subjects());
-      case Outcome.Drained _, Outcome.Undrained _ -> outcome.summary();
+      case Outcome.Drained _,
+          Outcome.Undrained _,
+          Outcome.RollOutPolicySet _,
+          Outcome.RollOutMoved _ ->
+          outcome.summary();
       case Outcome.GuardsSet o -> "guards of %s set".formatted(o.endpoint().orElse(o.zone()));
       case Outcome.HistoryLimitSet o ->
           "zone %s keeps %d contents".formatted(o.zone(), o.contents());

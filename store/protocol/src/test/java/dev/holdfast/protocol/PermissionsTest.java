@@ -20,8 +20,10 @@ import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,7 +57,10 @@ class PermissionsTest {
               Command.ReportPlanner.class),
           ENACTOR,
           List.of(
-              Command.EnactPlan.class, Command.ClaimEnactment.class, Command.ReportEnactment.class),
+              Command.EnactPlan.class,
+              Command.ClaimEnactment.class,
+              Command.ReportEnactment.class,
+              Command.ReportGate.class),
           OPERATOR,
           List.of(
               Command.RollBack.class,
@@ -66,6 +71,9 @@ class PermissionsTest {
               Command.Unfreeze.class,
               Command.Drain.class,
               Command.Undrain.class,
+              Command.ApproveStage.class,
+              Command.AbortRollOut.class,
+              Command.ResumeRollOut.class,
               Command.SetGuards.class,
               Command.SetHistoryLimit.class,
               Command.GrantOverride.class,
@@ -75,7 +83,8 @@ class PermissionsTest {
               Command.DeleteZone.class,
               Command.ChangeKeys.class),
           ADMIN,
-          List.of(Command.GrantRole.class, Command.RevokeRole.class));
+          List.of(
+              Command.SetRollOutPolicy.class, Command.GrantRole.class, Command.RevokeRole.class));
 
   private static final Map<Class<? extends Command>, Role> OF_THE_STORE =
       Map.ofEntries(
@@ -154,6 +163,12 @@ class PermissionsTest {
         new Command.Unfreeze(new Command.Held.WholeZone(ZONE)),
         drainOfZone(),
         new Command.Undrain(drain),
+        new Command.SetRollOutPolicy(ZONE, Optional.empty()),
+        new Command.ReportGate(
+            ZONE, 1, new GateAnswer(GateAnswer.Verdict.PASSED, "", Instant.EPOCH)),
+        new Command.ApproveStage(ZONE, 1, List.of()),
+        new Command.AbortRollOut(ZONE, 1),
+        new Command.ResumeRollOut(ZONE, 1),
         new Command.SetGuards(ZONE, Optional.of(INSIDE), GuardSettings.NONE),
         new Command.SetHistoryLimit(ZONE, 3),
         new Command.GrantOverride(

@@ -22,6 +22,9 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
@@ -59,6 +62,7 @@ final class FormatSixStory {
     budgetAndPools();
     variants();
     keysByHand();
+    rollOuts();
     submit.apply(
         new Command.Freeze(
             new Command.Held.WholeZone(DomainName.of("followed.example.")),
@@ -128,6 +132,40 @@ final class FormatSixStory {
     submit.apply(
         new Command.EnactPlan(
             pooled(www, 93), new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  /// Leaves a zone whose second roll-out is running, with a copy that has pools.
+  private void rollOuts() {
+    DomainName zone = DomainName.of("staged.example.");
+    DomainName www = DomainName.of("www.staged.example.");
+    RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(KEPT.toWire()));
+    submit.apply(
+        new Command.CreateZone(
+            zone, new Soa(60, KEPT, KEPT, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
+    enactPooled(www, 101);
+    Gate gate = new Gate(Gate.Kind.PROMETHEUS, "http://127.0.0.1:1", "up");
+    submit.apply(
+        new Command.SetRollOutPolicy(
+            zone, Optional.of(new RollOutPolicy(List.of(1, 100), Duration.ofDays(7), gate))));
+    long first = enactPooled(www, 103);
+    submit.apply(new Command.ApproveStage(zone, first, List.of()));
+    submit.apply(new Command.AbortRollOut(zone, first));
+    submit.apply(new Command.ResumeRollOut(zone, first));
+    long second = enactPooled(www, 105);
+    GateAnswer answer =
+        new GateAnswer(GateAnswer.Verdict.UNCLEAR, "no answer", FormatFiveStory.TIME);
+    submit.apply(new Command.ReportGate(zone, second, answer));
+    enactPooled(www, 107);
+  }
+
+  /// @return the revision afterwards
+  private long enactPooled(DomainName owner, int address) {
+    long plan = pooled(owner, address);
+    return submit
+        .apply(
+            new Command.EnactPlan(
+                plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()))
+        .revision();
   }
 
   /// Leaves a zone with a shortened validity and a confirmed DS. The roll-over and its cancellation

@@ -118,7 +118,16 @@ class FormatTest {
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
               .filter(name ->
                   format >= 6
-                      || !Set.of("ReportPlanner", "ForgetPlanner", "Drain", "Undrain")
+                      || !Set.of(
+                              "ReportPlanner",
+                              "ForgetPlanner",
+                              "Drain",
+                              "Undrain",
+                              "SetRollOutPolicy",
+                              "ReportGate",
+                              "ApproveStage",
+                              "AbortRollOut",
+                              "ResumeRollOut")
                           .contains(name))
               .collect(Collectors.toSet());
     };

@@ -39,6 +39,7 @@ import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.PlaceMeter;
 import dev.holdfast.server.metrics.ReplicaMeter;
+import dev.holdfast.server.metrics.RollOutMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
 import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
@@ -178,6 +179,7 @@ public final class Node implements AutoCloseable {
     Supplier<Zones> zones = Secondaries.zones(config, replica);
     NodeKeys keys = new NodeKeys(config.keys(), replica);
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
+    RollOutMeter.bind(replica, metrics);
     SecondaryNotifier secondaries =
         closing.add(Secondaries.notifier(config, replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());

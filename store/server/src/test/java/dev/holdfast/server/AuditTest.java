@@ -228,7 +228,8 @@ class AuditTest {
                 empty.access(),
                 empty.requests(),
                 empty.audit().with(broken),
-                empty.planners()));
+                empty.planners(),
+                empty.drains()));
     apply(1);
 
     List<AuditEntry> entries = entries(after(0));

@@ -9,11 +9,14 @@ import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
+import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.ReportEnactmentRequest;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RollOutServiceGrpc;
+import dev.holdfast.v1.SetRollOutPolicyRequest;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import java.io.IOException;
@@ -57,6 +60,14 @@ class MetricsTest {
     planner.enactAll(plan);
     Failures.refusal(() -> planner.enactAll(zone));
     one.node().dig().ask("api.example.", "A");
+    var stages = SetRollOutPolicyRequest.newBuilder().setZone("example.");
+    stages
+        .getPolicyBuilder()
+        .addStagePercents(100)
+        .setGate(GateKind.GATE_KIND_APPROVAL)
+        .getWaitBuilder()
+        .setSeconds(1);
+    RollOutServiceGrpc.newBlockingStub(one.node().channel()).setRollOutPolicy(stages.build());
     PlannerServiceGrpc.newBlockingStub(one.node().channel())
         .reportPlanner(ReportPlannerRequest.newBuilder().setPlanner("planner-1").build());
     one.node()

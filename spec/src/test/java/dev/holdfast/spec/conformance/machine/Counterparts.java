@@ -12,6 +12,7 @@ public final class Counterparts {
       case "ZoneGuard" -> new ZoneGuardMachine(constants);
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);
+      case "RollOut" -> new RollOutMachine(constants);
       default -> throw new IllegalArgumentException("no counterpart has the module " + module);
     };
   }

@@ -67,7 +67,11 @@ record Sender(State state, Instant now) {
   }
 
   Sender withSealedPlan(PlanOrigin.Source source, List<Command.Desired> endpoints) {
-    PlanOrigin origin = new PlanOrigin(source, "planner", FilesVersion.UNKNOWN, false);
+    return withSealedPlan(
+        new PlanOrigin(source, "planner", FilesVersion.UNKNOWN, false), endpoints);
+  }
+
+  Sender withSealedPlan(PlanOrigin origin, List<Command.Desired> endpoints) {
     Sender opened = with(new Command.OpenPlan(Optional.of(origin)));
     long generation = opened.state.lastGeneration();
     PlanContents contents = PlanContents.NONE;

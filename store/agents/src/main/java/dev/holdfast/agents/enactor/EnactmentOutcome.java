@@ -1,9 +1,11 @@
 package dev.holdfast.agents.enactor;
 
 import dev.holdfast.protocol.Rule;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The result of one call that enacts a plan, at all its endpoints or at a slice of them.
 public sealed interface EnactmentOutcome {
@@ -25,6 +27,18 @@ public sealed interface EnactmentOutcome {
           .allMatch(one ->
               one.getCause().equals("over-budget") || one.getCause().equals("removed-too-fast"));
     }
+  }
+
+  /// Whether some endpoints wait for a roll-out.
+  default boolean waitsForStage() {
+    Stream<Refusal> refusals =
+        switch (this) {
+          case Live live ->
+              live.response().getVerdictsList().stream()
+                  .flatMap(it -> it.getRefusalsList().stream());
+          case Refused refused -> refused.refusals().stream();
+        };
+    return refusals.anyMatch(one -> one.getRule().equals(RollOutPolicy.RULE));
   }
 
   /// Whether it was refused because something newer is live at one of its endpoints.

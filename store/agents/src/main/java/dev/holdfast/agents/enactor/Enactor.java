@@ -17,12 +17,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a pass whenever a plan is sealed, an endpoint is unfrozen, a guard changes, or an override
-/// for enactors is granted. It also runs one at intervals, because an endpoint may become writable
-/// without such an event, for example when its zone is created or an alarm ends.
+/// Runs a pass whenever a plan is sealed, an endpoint is unfrozen, a guard changes, a stage of a
+/// roll-out opens, or an override for enactors is granted. It also runs one at intervals, because
+/// an endpoint may become writable without such an event, for example when its zone is created or
+/// an alarm ends.
 ///
 /// An event only triggers a pass, which reads the state itself. A lost event therefore causes delay
-/// and nothing else.
+/// and nothing else. Beside the passes, a [GatePoller] asks the gates of roll-outs.
 public final class Enactor {
 
   private static final Logger log = LoggerFactory.getLogger(Enactor.class);
@@ -54,10 +55,13 @@ public final class Enactor {
 
   /// Works until its thread is interrupted.
   public void run() throws InterruptedException {
-    new RepeatedWork("The enactor", this::follow).runUntilInterrupted();
+    try (GatePoller gates = new GatePoller(client, options.recheck())) {
+      gates.start();
+      new RepeatedWork("The enactor", () -> follow(gates)).runUntilInterrupted();
+    }
   }
 
-  private void follow() throws InterruptedException {
+  private void follow(GatePoller gates) throws InterruptedException {
     try (Watch<WatchPlansResponse> watch =
         client
             .plans()
@@ -66,7 +70,9 @@ public final class Enactor {
                     .setCurrentFirst(true)
                     .setWithRuleChanges(true)
                     .build())) {
-      work(new PlanEvents(watch));
+      // A policy may have been set while there was no watch.
+      gates.wake();
+      work(new PlanEvents(watch, gates::wake));
     } catch (HistoryGoneException _) {
       // The next watch begins with all sealed plans, so no missed event matters.
     } catch (HoldfastException failure) {
@@ -125,11 +131,13 @@ public final class Enactor {
     private static final Duration MOMENT = Duration.ofMillis(1);
 
     private final Watch<WatchPlansResponse> watch;
+    private final Runnable onRulesChanged;
     private boolean planSealed;
     private boolean rulesChanged;
     private long revision;
 
-    PlanEvents(Watch<WatchPlansResponse> watch) {
+    PlanEvents(Watch<WatchPlansResponse> watch, Runnable onRulesChanged) {
+      this.onRulesChanged = onRulesChanged;
       this.watch = watch;
     }
 
@@ -178,7 +186,10 @@ public final class Enactor {
 
     private boolean take(Optional<WatchPlansResponse> event) {
       event.ifPresent(response -> revision = response.getRevision());
-      rulesChanged |= event.filter(WatchPlansResponse::getRulesChanged).isPresent();
+      if (event.filter(WatchPlansResponse::getRulesChanged).isPresent()) {
+        rulesChanged = true;
+        onRulesChanged.run();
+      }
       planSealed |=
           event.stream()
               .flatMap(response -> response.getEventsList().stream())

@@ -3,7 +3,7 @@ package dev.holdfast.agents.enactor;
 import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.ThrottledException;
-import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
@@ -278,7 +278,12 @@ public final class EnactorPass {
       }
     }
     hook.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
-    conclude(generation, plan.slice(), names, plans.enact(generation, names), planLog);
+    EnactmentOutcome outcome = plans.enact(generation, names);
+    conclude(generation, plan.slice(), names, outcome, planLog);
+    if (outcome.waitsForStage()) {
+      // Most other slices would be refused too, and each refusal would take space in the store.
+      plan.previewRest();
+    }
     plan.finish();
   }
 
@@ -390,7 +395,11 @@ public final class EnactorPass {
       refusalsByRule.merge(refusal.getRule(), 1, Integer::sum);
       if (logged.isNew(generation, refusal)) {
         hasNewRefusals = true;
-        log.warn("Plan {} was refused: {}.", generation, refusal.getMessage());
+        if (refusal.getCause().equals("stage-full")) {
+          log.info("Plan {} waits: {}.", generation, refusal.getMessage());
+        } else {
+          log.warn("Plan {} was refused: {}.", generation, refusal.getMessage());
+        }
       }
     }
 
@@ -398,7 +407,7 @@ public final class EnactorPass {
       refusalsByRule.forEach((rule, count) -> {
         if (count > LoggedRefusals.LINES_PER_RULE
             && !rulesBefore.contains(rule)
-            && !rule.equals(MaxEndpointsChanged.RULE)) {
+            && !Guards.OF_ZONES.contains(rule)) {
           log.warn(
               "Plan {}: {} more refusals by {}.",
               generation,
@@ -444,7 +453,7 @@ public final class EnactorPass {
 
     /// The limit of a zone refuses all its names for one reason, which needs only one line.
     private static String place(Refusal refusal) {
-      return refusal.getRule().equals(MaxEndpointsChanged.RULE)
+      return Guards.OF_ZONES.contains(refusal.getRule())
           ? refusal.getFieldsOrDefault("name", refusal.getSubject())
           : refusal.getSubject();
     }
@@ -486,7 +495,7 @@ public final class EnactorPass {
   private static final class SlicedPlan {
 
     private final Deque<List<String>> remaining = new ArrayDeque<>();
-    private final boolean isRetry;
+    private boolean isRetry;
     private int slice = 1;
     private boolean skipped;
 
@@ -513,6 +522,10 @@ public final class EnactorPass {
 
     boolean isRetry() {
       return isRetry;
+    }
+
+    void previewRest() {
+      isRetry = true;
     }
 
     boolean isDone() {

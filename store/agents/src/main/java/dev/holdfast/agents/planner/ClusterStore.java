@@ -180,7 +180,9 @@ public final class ClusterStore implements PlannerStore {
         status.getLeastAddresses(),
         status.hasZoneLabelCount()
             ? Optional.of(owner.plain().ancestor(status.getZoneLabelCount()))
-            : Optional.empty());
+            : Optional.empty(),
+        status.getStaged(),
+        PoolMessages.pools(status.getRestorablePoolsList()));
   }
 
   private static EndpointStatus.Waiting waiting(WaitingPlan plan) {

@@ -4,12 +4,14 @@ import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +21,10 @@ import java.util.stream.Stream;
 final class FormerPools {
 
   private final Map<DomainName, List<PooledRecordSet>> former = new HashMap<>();
+
+  /// Those that the store has replaced, and that the abort of a roll-out would bring back.
+  private final Map<DomainName, List<PooledRecordSet>> restorable = new HashMap<>();
+
   private SortedTable<DomainName, List<PooledRecordSet>> ofFiles = SortedTable.empty();
   private SortedTable<DomainName, List<PooledRecordSet>> checked = ofFiles;
 
@@ -48,15 +54,25 @@ final class FormerPools {
   ///
   /// @param judgedBy the pools of the files with which the name was compared. If the files have
   ///   changed since, the name is compared again
+  /// @param mayReturn the pools that an abort would restore, whose checks go on
   synchronized void forget(
-      DomainName owner, SortedTable<DomainName, List<PooledRecordSet>> judgedBy) {
-    if (judgedBy.get(owner) == ofFiles.get(owner) && former.remove(owner) != null) {
+      DomainName owner, SortedTable<DomainName, List<PooledRecordSet>> judgedBy, Pools mayReturn) {
+    if (judgedBy.get(owner) != ofFiles.get(owner)) {
+      return;
+    }
+    Optional<List<PooledRecordSet>> earlier = Optional.ofNullable(former.remove(owner));
+    Optional<List<PooledRecordSet>> kept = Optional.ofNullable(restorable.remove(owner));
+    Stream.concat(earlier.stream(), kept.stream())
+        .filter(sets -> PooledRecordSet.stored(sets).equals(mayReturn))
+        .findFirst()
+        .ifPresent(sets -> restorable.put(owner, sets));
+    if (earlier.isPresent() || !restorable.containsKey(owner)) {
       update(List.of(owner));
     }
   }
 
   private void update(List<DomainName> owners) {
-    if (former.isEmpty()) {
+    if (former.isEmpty() && restorable.isEmpty()) {
       checked = ofFiles;
       return;
     }
@@ -69,7 +85,10 @@ final class FormerPools {
   }
 
   synchronized List<PooledRecordSet> at(DomainName owner) {
-    return former.getOrDefault(owner, List.of());
+    List<PooledRecordSet> earlier = former.getOrDefault(owner, List.of());
+    return restorable.containsKey(owner)
+        ? Stream.concat(earlier.stream(), restorable.get(owner).stream()).toList()
+        : earlier;
   }
 
   /// The pools of the files together with the former ones; the same object while they are the same.

@@ -87,7 +87,7 @@ final class Proposer {
       if (status != null) {
         known.held().see(status);
         if (!known.former().at(owner).isEmpty() && reconciler.isPastFormerPools(status)) {
-          known.former().forget(owner, files.contents().pools());
+          known.former().forget(owner, files.contents().pools(), status.restorablePools());
         }
       }
       verdicts.put(owner, status == null ? forbidden(owner, files) : reconciler.decide(status));

@@ -73,7 +73,9 @@ record Reconciler(
             drains.at(name.owner(), name.zone()),
             present(name));
     try {
-      Verdict verdict = besideHeldPlan(name, wish, inFiles(name, wish)).with(wish.warnings());
+      Verdict verdict =
+          besideHeldPlan(name, wish, besideRollOut(name, wish, inFiles(name, wish)))
+              .with(wish.warnings());
       return wish.lookupProblem()
           .filter(_ -> verdict.drift().isEmpty())
           .map(problem -> verdict.because(Cause.LOOKUP_FAILED, problem))
@@ -126,6 +128,27 @@ record Reconciler(
     return held.isPresent() && verdict.proposes(Kind.FILES)
         ? Verdict.of(new Action.Replace(held.get()))
         : verdict;
+  }
+
+  /// In a staged zone, any change of the files may have to wait. So a name first fails over within
+  /// the pools that the store has, and gets the change of its files when that is live. The order
+  /// matters, because enactors leave a name to its newest plan.
+  private Verdict besideRollOut(EndpointStatus name, Wish wish, Verdict verdict) {
+    boolean mayWait =
+        verdict.proposes(Kind.FILES)
+            || name.waiting().filter(plan -> !isFailOver(plan)).isPresent();
+    if (!name.isStaged() || !mayWait || verdict.proposes(Kind.HEALTH)) {
+      return verdict;
+    }
+    Optional<Waiting> sealed = name.waiting().filter(Reconciler::isFailOver);
+    Optional<RecordSets> failOver = withinStoredPools(name, wish);
+    if (failOver.isEmpty()) {
+      return verdict;
+    }
+    if (!failOver.equals(sealed.map(Waiting::contents))) {
+      return propose(name, wish, Kind.HEALTH, failOver.get());
+    }
+    return sealed.get().isHeld() ? verdict : await(sealed.get());
   }
 
   private Optional<RecordSets> withinStoredPools(EndpointStatus name, Wish wish) {

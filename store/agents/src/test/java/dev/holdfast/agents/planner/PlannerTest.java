@@ -10,12 +10,16 @@ import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planner.SteppedPlanner.Sealed;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drift.Drift.Cause;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ForgetTargetRequest;
+import dev.holdfast.v1.GateKind;
+import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
@@ -27,7 +31,9 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RollBackRequest;
+import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.SetGuardsRequest;
+import dev.holdfast.v1.SetRollOutPolicyRequest;
 import dev.holdfast.v1.UndrainRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -873,6 +879,65 @@ class PlannerTest {
       return IntStream.range(0, 10)
           .mapToObj(i -> zone.live("n" + i).orElseThrow().getRecordSets(0).getTtlSeconds())
           .toList();
+    }
+  }
+
+  /// Ten names share two backends, and the first stage of a roll-out has room for one of them.
+  @Nested
+  @Tag("thorough")
+  class InAStagedZone {
+
+    private final String before = WithAGuardOfTheZone.names(60, 10);
+
+    @BeforeEach
+    void beginToReplaceABackend() throws Exception {
+      planner.publish(before);
+      RollOutPolicy.Builder policy =
+          RollOutPolicy.newBuilder()
+              .addAllStagePercents(List.of(10, 100))
+              .setGate(GateKind.GATE_KIND_APPROVAL);
+      policy.getWaitBuilder().setSeconds(3_600);
+      client
+          .rollOuts()
+          .setPolicy(
+              SetRollOutPolicyRequest.newBuilder().setZone(zone.name()).setPolicy(policy).build());
+      planner.publish(before.replace(TWO, FOUR));
+      assertThat(zone.addresses("n0")).containsExactly(ONE, FOUR);
+    }
+
+    private long rollOut() {
+      var request = GetRollOutRequest.newBuilder().setZone(zone.name()).build();
+      return client.rollOuts().get(request).getZone().getRollout().getId();
+    }
+
+    @Test
+    void failsOverWithinTheOldPoolsOfWaitingNamesAndThenRepeatsTheirChange() throws Exception {
+      planner.down(ONE);
+      List<Sealed> failOvers = planner.run();
+      assertThat(failOvers).allMatch(plan -> plan.origin().source() == PlanOrigin.Source.HEALTH);
+      failOvers.forEach(plan -> zone.enact(plan.generation()));
+      assertThat(zone.addresses("n0")).containsExactly(FOUR);
+      assertThat(zone.addresses("n9")).containsExactly(TWO);
+
+      client
+          .rollOuts()
+          .setPolicy(SetRollOutPolicyRequest.newBuilder().setZone(zone.name()).build());
+      settle();
+      assertThat(zone.addresses("n9")).containsExactly(FOUR);
+    }
+
+    @Test
+    void failsOverAtARestoredName() throws Exception {
+      planner.runAfter(A_WHILE);
+      client
+          .rollOuts()
+          .abort(AbortRollOutRequest.newBuilder().setZone(zone.name()).setId(rollOut()).build());
+      assertThat(zone.addresses("n0")).containsExactly(ONE, TWO);
+
+      planner.down(TWO);
+      settle();
+
+      assertThat(zone.addresses("n0")).containsExactly(ONE);
     }
   }
 

@@ -113,6 +113,8 @@ public final class DriftText {
       case DRIFT_CAUSE_LOOKUP_FAILED -> "lookup of an ALIAS fails";
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
       case DRIFT_CAUSE_FROZEN -> "frozen";
+      case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
+      case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
       case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
       case DRIFT_CAUSE_NO_SUCH_ZONE -> "no such zone";
       case DRIFT_CAUSE_NOT_EXAMINED -> "waiting, cause not examined";

@@ -45,7 +45,8 @@ final class ItemCodec {
     PLANNER_STATUS,
     DRAIN,
     EFFECT,
-    POOLS
+    POOLS,
+    ROLL_OUT
   }
 
   private ItemCodec() {}
@@ -89,6 +90,7 @@ final class ItemCodec {
     if (!zone.sweep().equals(Sweep.NEVER)) {
       form.stored(zone.sweep());
     }
+    zone.settings().rollOutPolicy().ifPresent(form::stored);
   }
 
   static void deletedZone(ItemEncoder form, DomainName apex, long floor) {

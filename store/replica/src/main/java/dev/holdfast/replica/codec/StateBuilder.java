@@ -31,6 +31,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.replica.heap.LoadingHeap;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.zone.DeletedZones;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
@@ -77,6 +78,8 @@ final class StateBuilder {
       ByOwner<PlannerStatus.ZoneFiles> zones,
       ByOwner<PlannerStatus.Drifting> names) {}
 
+  private record RollOutInProgress(RollOut.Progress progress, ByOwner<RollOut.Copy> copies) {}
+
   private final LoadingHeap heap = new LoadingHeap();
   private Optional<StateRecord.Totals> totals = Optional.empty();
   private final SortedMap<DomainName, ZoneInProgress> zones = new TreeMap<>();
@@ -88,6 +91,7 @@ final class StateBuilder {
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private Freezes freezes = Freezes.NONE;
   private Drains drains = Drains.NONE;
+  private final SortedMap<DomainName, RollOutInProgress> rollOuts = new TreeMap<>();
   private final List<StateRecord.Effect> effects = new ArrayList<>();
   private TreePMap<Long, GuardOverride> overrides = TreePMap.empty();
   private Access access = Access.NONE;
@@ -116,6 +120,8 @@ final class StateBuilder {
       case StateRecord.Freeze it -> freezes = with(it);
       case StateRecord.Drained(var drain) -> drains = drains.with(drain);
       case StateRecord.Effect it -> effects.add(it);
+      case StateRecord.RollOutHead it -> rollOut(it);
+      case StateRecord.RollOutCopy it -> copy(it);
       case StateRecord.Target it -> targets = targets.with(it.target());
       case StateRecord.Report it -> targets = targets.with(with(it));
       case StateRecord.Backends it -> {
@@ -137,6 +143,30 @@ final class StateBuilder {
       case StateRecord.Owner _, StateRecord.End _ ->
           throw new CodecException("a state holds a record where none of its kind can be");
     }
+  }
+
+  private void rollOut(StateRecord.RollOutHead head) {
+    ZoneInProgress in = zones.get(head.zone());
+    if (in == null || !in.zone().isStaged()) {
+      throw new CodecException(
+          "a roll-out is of zone %s, which has no policy for it".formatted(head.zone()));
+    }
+    rollOuts.put(head.zone(), new RollOutInProgress(head.progress(), new ByOwner<>()));
+  }
+
+  private void copy(StateRecord.RollOutCopy copy) {
+    RollOutInProgress in = rollOuts.get(copy.zone());
+    if (in == null || !copy.owner().isWithin(copy.zone())) {
+      throw new CodecException(
+          "the copy of %s is of no roll-out of zone %s".formatted(copy.owner(), copy.zone()));
+    }
+    in.copies()
+        .add(copy.owner(), new RollOut.Copy(copy.contents(), copy.pools().orElse(Pools.NONE)));
+  }
+
+  private Optional<RollOut> rollOutOf(DomainName zone) {
+    return Optional.ofNullable(rollOuts.get(zone))
+        .map(in -> new RollOut(in.progress(), in.copies().table()));
   }
 
   private void result(String planner, StateRecord.Result result) {
@@ -277,7 +307,8 @@ final class StateBuilder {
                   zone.settings(),
                   in.endpoints().table())
               .with(zone.spent())
-              .with(zone.sweep()));
+              .with(zone.sweep())
+              .with(rollOutOf(name)));
     });
     return Zones.of(SortedTable.copyOf(built))
         .with(new DeletedZones(SortedTable.copyOf(deletedZones), SortedTable.copyOf(lastSerials)));

@@ -9,6 +9,8 @@ import dev.holdfast.outside.Report;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.codec.ItemCodec.Item;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.zone.Zone;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -94,6 +96,25 @@ final class StateParts {
         (generation, was, is) ->
             parts.table(
                 Item.EFFECT, was, is, (zone, it) -> new StateRecord.Effect(generation, zone, it)));
+    before
+        .zones()
+        .byName()
+        .differences(
+            after.zones().byName(),
+            (apex, was, is) ->
+                parts.rollOut(apex, was.flatMap(Zone::rollOut), is.flatMap(Zone::rollOut)));
+  }
+
+  private void rollOut(DomainName zone, Optional<RollOut> was, Optional<RollOut> is) {
+    if (!was.map(RollOut::progress).equals(is.map(RollOut::progress))) {
+      Function<RollOut, StateRecord> head = it -> new StateRecord.RollOutHead(zone, it.progress());
+      sink.entry(Item.ROLL_OUT, was.map(head), is.map(head));
+    }
+    table(
+        Item.ROLL_OUT,
+        was.map(RollOut::copies),
+        is.map(RollOut::copies),
+        (owner, it) -> StateRecord.RollOutCopy.of(zone, owner, it));
   }
 
   /// A whole report is one entry, as format versions before 6 have it.

@@ -31,6 +31,8 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Serial;
@@ -94,7 +96,8 @@ sealed interface StateRecord {
       List<Floor> floorsBelow,
       Optional<Signing> signing,
       List<Spending.Step> spent,
-      Optional<Sweep> sweep)
+      Optional<Sweep> sweep,
+      Optional<RollOutPolicy> rollOutPolicy)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -110,13 +113,18 @@ sealed interface StateRecord {
               .toList(),
           zone.signing(),
           zone.spent().oldestFirst(),
-          Optional.of(zone.sweep()).filter(it -> !it.equals(Sweep.NEVER)));
+          Optional.of(zone.sweep()).filter(it -> !it.equals(Sweep.NEVER)),
+          zone.settings().rollOutPolicy());
     }
 
     Zone zone() {
       SortedMap<DomainName, Long> floors = new TreeMap<>();
       floorsBelow.forEach(it -> floors.put(it.apex(), it.floor()));
-      ZoneSettings settings = ZoneSettings.DEFAULT.withGuards(guards).withSigning(signing);
+      ZoneSettings settings =
+          ZoneSettings.DEFAULT
+              .withGuards(guards)
+              .withSigning(signing)
+              .withRollOutPolicy(rollOutPolicy);
       return Zone.of(
               name,
               soa,
@@ -340,6 +348,20 @@ sealed interface StateRecord {
   /// The [PlanEffect] of a sealed plan on a zone.
   @Stored(value = 23, since = 6)
   record Effect(long generation, DomainName zone, PlanEffect effect) implements StateRecord {}
+
+  /// The latest roll-out of a zone without its copies, which follow it.
+  @Stored(value = 24, since = 6)
+  record RollOutHead(DomainName zone, RollOut.Progress progress) implements StateRecord {}
+
+  @Stored(value = 25, since = 6)
+  record RollOutCopy(DomainName zone, DomainName owner, RecordSets contents, Optional<Pools> pools)
+      implements StateRecord {
+
+    static RollOutCopy of(DomainName zone, DomainName owner, RollOut.Copy copy) {
+      return new RollOutCopy(
+          zone, owner, copy.contents(), Optional.of(copy.pools()).filter(it -> !it.isEmpty()));
+    }
+  }
 
   /// @param problem empty while the backend is up
   record Result(String check, String problem, List<String> pools, Instant since, int weight) {

@@ -208,6 +208,7 @@ public final class StateHeap {
     }
     for (Zone zone : state.zones().all()) {
       items += 1 + zone.settings().guardsAt().size();
+      items += zone.rollOut().map(it -> 1 + it.copies().size()).orElse(0);
     }
     return items * HeapSizes.ITEM;
   }

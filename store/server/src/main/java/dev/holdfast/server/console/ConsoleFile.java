@@ -26,6 +26,7 @@ record ConsoleFile(String contentType, byte[] octets) {
           "audit.js",
           "drains.js",
           "drift.js",
+          "rollouts.js",
           "timeline.js");
 
   /// All files by name; the page itself has none.

@@ -8,6 +8,9 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Excerpt;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
@@ -135,7 +138,7 @@ public final class DriftSurvey {
     if (newest.differs()) {
       Instant since = differsSince(plans);
       waitingSince = earlier(waitingSince, since);
-      if (!isFrozen(newest.name())) {
+      if (!isFrozen(newest.name()) && rollOutCause(newest).isEmpty()) {
         unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
       }
     }
@@ -217,7 +220,7 @@ public final class DriftSurvey {
     return waitingSince;
   }
 
-  /// As [#waitingSince], for names that are not frozen.
+  /// As [#waitingSince], for names that are neither frozen nor held by a roll-out.
   public Instant unfrozenWaitingSince() {
     return unfrozenWaitingSince;
   }
@@ -263,7 +266,7 @@ public final class DriftSurvey {
         .setGeneration(plan.generation())
         .setPlanner(plan.origin().planner())
         .setRule(refusal.map(Refusal::rule).orElse(""))
-        .setDetail((replaced + why).strip());
+        .setDetail((replaced + why + gate(newest)).strip());
   }
 
   /// The caller may have no role for another zone, so its name and size are left out.
@@ -282,12 +285,37 @@ public final class DriftSurvey {
     return switch (entry) {
       case Reported reported -> DriftMessages.cause(reported.drift().cause());
       case Planned planned ->
-          obviousCause(planned.newest().name())
-              .orElseGet(() ->
-                  planned.slice().refusal(planned.newest().name()).isPresent()
-                      ? DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD
-                      : DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+          obviousCause(planned.newest().name()).orElseGet(() -> triedCause(planned));
     };
+  }
+
+  private static DriftCause triedCause(Planned planned) {
+    Optional<Refusal> refusal = planned.slice().refusal(planned.newest().name());
+    if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
+    }
+    // A roll-out that has not begun refuses most of a slice, but it waits for an enactor.
+    return rollOutCause(planned.newest()).orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
+  }
+
+  /// Whether the zone's roll-out decides when this plan goes live at the name.
+  private static Optional<DriftCause> rollOutCause(Waiting waiting) {
+    Optional<RollOut> rollOut =
+        waiting.name().zone().flatMap(Zone::rollOut).filter(_ -> !waiting.plan().isOfHealth());
+    if (rollOut.filter(RollOut::isAborted).isPresent()) {
+      return Optional.of(DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED);
+    }
+    return rollOut
+        .filter(it -> it.isRunning() && !waiting.name().contents().isEmpty())
+        .map(_ -> DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE);
+  }
+
+  private static String gate(Waiting waiting) {
+    return rollOutCause(waiting)
+        .flatMap(_ -> waiting.name().zone().flatMap(Zone::rollOut))
+        .flatMap(rollOut -> rollOut.progress().answer())
+        .map(answer -> " [gate: %s]".formatted(Excerpt.of(answer.text())))
+        .orElse("");
   }
 
   /// The causes that need no dry run.
@@ -332,7 +360,9 @@ public final class DriftSurvey {
     return entry instanceof Planned planned
             && trials.triedNames() >= EXAMINED_NAMES
             && !planned.slice().isTried()
-        ? obviousCause(planned.newest().name()).orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED)
+        ? obviousCause(planned.newest().name())
+            .or(() -> rollOutCause(planned.newest()))
+            .orElse(DriftCause.DRIFT_CAUSE_NOT_EXAMINED)
         : cause(entry);
   }
 

@@ -83,8 +83,8 @@ public final class DriftMeter {
         it -> it.secondsSince(it.waitingSince()));
     gauge(
         "holdfast.plan.unfrozen.waiting.seconds",
-        "Age of the oldest sealed plan that would still change a name that is not"
-            + " frozen, or 0 if there is no such plan",
+        "Age of the oldest sealed plan that would still change a name that is neither"
+            + " frozen nor held by a roll-out, or 0 if there is no such plan",
         Tags.empty(),
         it -> it.secondsSince(it.unfrozenWaitingSince()));
   }

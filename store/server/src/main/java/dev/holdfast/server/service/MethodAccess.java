@@ -25,6 +25,7 @@ import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.GuardServiceGrpc;
@@ -39,6 +40,7 @@ import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
+import dev.holdfast.v1.RollOutServiceGrpc;
 import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.SessionServiceGrpc;
 import dev.holdfast.v1.SigningServiceGrpc;
@@ -188,6 +190,10 @@ final class MethodAccess {
     put(DrainServiceGrpc.getListDrainsMethod(), ANYTHING);
     put(DrainServiceGrpc.getWatchDrainsMethod(), ANYTHING);
     put(DrainServiceGrpc.getSurveyDrainMethod(), ANYTHING);
+    reads(
+        RollOutServiceGrpc.getGetRollOutMethod(),
+        (GetRollOutRequest request) -> zone("zone", request.getZone()));
+    put(RollOutServiceGrpc.getListRollOutsMethod(), ANYTHING);
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Refusal;
@@ -60,7 +59,7 @@ record PlanDiff(
     List<Refusal> single = new ArrayList<>();
     for (Refusal refusal : refusals) {
       boolean isOfZone =
-          refusal.rule().equals(MaxEndpointsChanged.RULE)
+          Guards.OF_ZONES.contains(refusal.rule())
               && (command.mode() == Command.Mode.ATOMIC || !moment.state().isReconciling());
       boolean ofOne = !isOfZone && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
       (ofOne ? single : whole).add(refusal);

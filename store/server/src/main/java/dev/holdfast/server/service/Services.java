@@ -101,6 +101,7 @@ public final class Services {
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
             new DrainService(changes, reads, headers, node),
+            new RollOutService(changes, reads, headers),
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, node.targetDelays()),
             new BackendService(changes, reads, headers, node.backends()),
@@ -152,6 +153,7 @@ public final class Services {
             CleanUpService.CHANGING,
             FreezeService.CHANGING,
             DrainService.CHANGING,
+            RollOutService.CHANGING,
             GuardService.CHANGING,
             OverrideService.CHANGING,
             TargetService.CHANGING,
@@ -166,6 +168,7 @@ public final class Services {
         Stream.of(
             FreezeService.CHANGING,
             DrainService.CHANGING,
+            RollOutService.CHANGING,
             OverrideService.CHANGING,
             AccessService.CHANGING,
             MembershipService.CHANGING,

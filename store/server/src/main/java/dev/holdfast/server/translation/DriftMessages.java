@@ -55,6 +55,10 @@ public final class DriftMessages {
       case DRIFT_CAUSE_REFUSED_BY_GUARD ->
           "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"
               + " diff PLAN' shows how to allow it.";
+      case DRIFT_CAUSE_WAITING_FOR_STAGE ->
+          "Enactors go on when the gate has passed. 'holdfast rollout show ZONE' shows the stage and the gate.";
+      case DRIFT_CAUSE_ROLLOUT_ABORTED ->
+          "'holdfast rollout show ZONE' shows why. Correct the plan file, and then run 'holdfast rollout resume ZONE'.";
       case DRIFT_CAUSE_NO_SUCH_ZONE ->
           "Create the zone with 'holdfast zone create', or remove its plan files.";
       case DRIFT_CAUSE_NOT_EXAMINED, DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->

@@ -95,6 +95,8 @@ public final class PlannerMessages {
             .addAllTypesOwnedByNodes(types(status.ownedByNodes()))
             .addAllPools(pools(status.pools()))
             .setLeastAddresses(status.leastAddresses())
+            .setStaged(status.isStaged())
+            .addAllRestorablePools(pools(status.restorablePools()))
             .setApex(status.isApex());
     status.zone().ifPresent(zone -> message.setZoneLabelCount(zone.labelCount()));
     if (!(status.provenance() instanceof Provenance.Unknown)) {
@@ -198,6 +200,8 @@ public final class PlannerMessages {
           DRIFT_CAUSE_REFUSED_BY_GUARD,
           DRIFT_CAUSE_NO_SUCH_ZONE,
           DRIFT_CAUSE_NOT_EXAMINED,
+          DRIFT_CAUSE_WAITING_FOR_STAGE,
+          DRIFT_CAUSE_ROLLOUT_ABORTED,
           DRIFT_CAUSE_UNSPECIFIED,
           UNRECOGNIZED ->
           throw field.invalid("is no cause that a planner reports");

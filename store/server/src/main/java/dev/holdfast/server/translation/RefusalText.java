@@ -6,7 +6,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Guard.Violation;
-import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.Limit;
 import dev.holdfast.protocol.Refusal;
 import dev.holdfast.record.DomainName;
@@ -211,6 +211,30 @@ public final class RefusalText {
       case Refusal.OverrideExpired it ->
           text("override %d expired at %s", it.override(), time(it.expiredAt()))
               .then("Grant a new one");
+
+      // Roll-outs.
+      case Refusal.NoRunningRollOut it ->
+          text("no such roll-out is running in zone %s", it.zone()).then(showRollOut(it.zone()));
+      case Refusal.NoAbortedRollOut it ->
+          text("no such aborted roll-out holds zone %s", it.zone()).then(showRollOut(it.zone()));
+      case Refusal.StaleVerdict it ->
+          text(
+                  "the verdict is about step %d, and the roll-out of zone %s is at step %d",
+                  it.step(), it.zone(), it.presentStep())
+              .then(showRollOut(it.zone()));
+      case Refusal.NeedsApproval it ->
+          text("the stages of zone %s need an operator's approval", it.zone())
+              .then("Run 'holdfast rollout approve %s'".formatted(it.zone()));
+      case Refusal.GateDecides it ->
+          text("a gate decides about the stages of zone %s, and not an operator", it.zone())
+              .then("Wait for the gate, or grant %s an override".formatted(it.zone()));
+      case Refusal.StageNotDue it ->
+          text("the stage of zone %s has to wait", it.zone())
+              .until(time(it.dueAt().plusSeconds(60).minusNanos(1)))
+              .then("Approve it then, or grant %s an override".formatted(it.zone()));
+      case Refusal.NotResumed it ->
+          text("zone %s holds its plans, because roll-out %d was aborted", it.zone(), it.rollout())
+              .then("Run 'holdfast rollout resume %s' first".formatted(it.zone()));
 
       // Freezes.
       case Refusal.Frozen it when isOfExactly(it.freeze(), it.name()) ->
@@ -536,6 +560,25 @@ public final class RefusalText {
                       it.answering())
                   .until(time(it.fitsAt().plusSeconds(60).minusNanos(1)))
                   .then("Wait until then, or grant %s an override".formatted(name));
+          case Violation.StageFull it ->
+              text(
+                      "zone %s is in stage %d of %d of a roll-out, which allows %d changes and has had %d",
+                      name, it.stage(), it.stages(), it.room(), it.changed())
+                  .then(
+                      "Enactors go on when the gate has passed; 'holdfast rollout show %s' shows it"
+                          .formatted(name));
+          case Violation.LargerThanStage it ->
+              text(
+                      "%d endpoints of zone %s would change in one step; stage %d of its roll-outs allows %d",
+                      it.endpoints(), name, it.stage(), it.room())
+                  .then(
+                      "Enact the plan endpoint by endpoint, or grant %s an override"
+                          .formatted(name));
+          case Violation.RollOutAborted it ->
+              text("zone %s holds its plans, because roll-out %d was aborted", name, it.rollout())
+                  .then(
+                      "Correct or abandon the plan, and then run 'holdfast rollout resume %s'"
+                          .formatted(name));
           case Violation.TtlOutOfRange it ->
               text(
                       "the TTL of %s at %s would be %d seconds; %s allows %d to %d seconds",
@@ -559,11 +602,15 @@ public final class RefusalText {
         };
     return broken
         .changed()
-        .filter(_ -> !broken.rule().equals(MaxEndpointsChanged.RULE))
+        .filter(_ -> !Guards.OF_ZONES.contains(broken.rule()))
         .map(changed ->
             text("%s changes with %s: %s", name, changed, sentence.problem())
                 .then(sentence.nextStep()))
         .orElse(sentence);
+  }
+
+  private static String showRollOut(DomainName zone) {
+    return "Run 'holdfast rollout show %s' to see where it stands".formatted(zone);
   }
 
   private static Sentence neverExisted(DomainName name) {

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.Event;
 import dev.holdfast.protocol.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.rollout.RollOut;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.zone.Zone;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
 /// @param endpoints the endpoints that got new contents
 /// @param gone the endpoints that were removed with their zone
 /// @param plans the events of plans
-/// @param rules whether freezes or guards have changed, or an override for enactors was granted
+/// @param rules whether freezes or guards have changed, a roll-out has made room, or an override
+///   for enactors was granted
 public record Change(
     long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
 
@@ -84,11 +86,22 @@ public record Change(
             (apex, oldZone, newZone) -> {
               if (oldZone.isPresent()
                   && newZone.isPresent()
-                  && oldZone.get().settings() != newZone.get().settings()) {
+                  && (oldZone.get().settings() != newZone.get().settings()
+                      || opensStage(oldZone.get(), newZone.get()))) {
                 guarded.add(apex);
               }
             });
     return before.freezes() != after.freezes() || !guarded.isEmpty();
+  }
+
+  /// Whether a roll-out has passed a stage or was resumed, so that plans can go on.
+  private static boolean opensStage(Zone before, Zone after) {
+    if (before.rollOut().isEmpty() || after.rollOut().isEmpty()) {
+      return false;
+    }
+    RollOut was = before.rollOut().get();
+    RollOut is = after.rollOut().get();
+    return was.phase() != is.phase() || was.stage().opened() != is.stage().opened();
   }
 
   private static PlanEvent.Kind kind(Plan plan) {

@@ -17,6 +17,8 @@ const CAUSES = {
   DRIFT_CAUSE_NOT_PROPOSED: 'plan not accepted',
   DRIFT_CAUSE_WAITING_FOR_ENACTOR: 'waiting for an enactor',
   DRIFT_CAUSE_FROZEN: 'frozen',
+  DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
+  DRIFT_CAUSE_ROLLOUT_ABORTED: 'roll-out aborted',
   DRIFT_CAUSE_REFUSED_BY_GUARD: 'refused by a guard',
   DRIFT_CAUSE_NO_SUCH_ZONE: 'no such zone',
   DRIFT_CAUSE_NOT_EXAMINED: 'waiting, cause not examined',

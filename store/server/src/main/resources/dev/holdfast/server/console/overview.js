@@ -2,6 +2,7 @@
 import { LOCAL, all, call } from './api.js';
 import { follow } from './audit.js';
 import { drained, readDrains } from './drains.js';
+import { readRollOuts, rollOuts } from './rollouts.js';
 import { summary } from './drift.js';
 import { badge, cut, duration, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
 const { div, h1, li, p, ul } = tags;
@@ -70,6 +71,7 @@ export function start(_, set) {
     poll(readNodes, (found, error) => set({ nodes: found, error })),
     poll(() => waiting(settled), (waitingPlans, plansError) => set({ waitingPlans, plansError })),
     poll(() => all('FreezeService/ListFreezes', { read: LOCAL }, 'freezes', FREEZES_SHOWN), (freezes, freezesError) => set({ freezes, freezesError })),
+    poll(readRollOuts, (staged, stagedError) => set({ staged, stagedError })),
     poll(readDrains, (drains, drainsError) => set({ drains, drainsError })),
     poll(() => all('TargetService/ListTargets', { read: LOCAL }, 'targets'), (targets, targetsError) => set({ targets, targetsError })),
     follow({ since: new Date(Date.now() - HOUR).toISOString() },
@@ -170,6 +172,7 @@ export function view(data) {
       cut(more, `The first ${entries.length} freezes are shown. 'holdfast freezes' lists all.`),
     ])),
     drained(data.drains, data.drainsError),
+    rollOuts(data.staged, data.stagedError),
     part('Waiting plans', loaded(waitingPlans, plansError, ({ plans, unchecked }) => [
       grid('Waiting plans', ['plan', 'sealed', 'endpoints to go', 'author', 'reason'], plans.map(waitingPlan), 'None'),
       cut(unchecked, `The newest ${SHOWN} are shown. Older sealed plans that may wait too: ${unchecked}. 'holdfast plan list --state sealed' lists them.`),

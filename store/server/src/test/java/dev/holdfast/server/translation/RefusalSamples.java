@@ -188,6 +188,16 @@ final class RefusalSamples {
           new Refusal.Text(
               "frozen", "a.example.", "no freeze in force", "TYPE257 2026-01-01T10:00Z"),
           new Refusal.Withheld("frozen", "a.example."),
+          new Refusal.NoRunningRollOut(ZONE),
+          new Refusal.NoAbortedRollOut(ZONE),
+          new Refusal.StaleVerdict(ZONE, 41, 43),
+          new Refusal.NeedsApproval(ZONE),
+          new Refusal.GateDecides(ZONE),
+          new Refusal.StageNotDue(ZONE, Instant.parse("2025-10-19T20:42:00Z")),
+          new Refusal.NotResumed(ZONE, 41),
+          byZone(ZONE, new Violation.StageFull(1, 3, 10, 10)),
+          byZone(ZONE, new Violation.LargerThanStage(1, 10, 500)),
+          byZone(ZONE, new Violation.RollOutAborted(41)),
           new Refusal.NoSuchDrain(41),
           new Refusal.TooManyDrains(1_000, 1_001),
           byZone(

@@ -1,0 +1,43 @@
+package dev.holdfast.cli.rollout;
+
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.GetRollOutRequest;
+import dev.holdfast.v1.ZoneRollOut;
+import picocli.CommandLine.Command;
+
+/// The group of the `rollout` commands.
+
+@Command(
+    name = "rollout",
+    description = {
+      "Lets plans change a zone in stages, and shows and steers these roll-outs.",
+      "After each stage, a gate decides whether the next one may begin. If the gate fails, the"
+          + " store restores what the roll-out has changed. Fail-overs and drains never wait."
+    },
+    subcommands = {
+      SetPolicy.class,
+      ShowRollOut.class,
+      ApproveStage.class,
+      AbortRollOut.class,
+      ResumeRollOut.class
+    },
+    footer = {
+      "  holdfast rollout set eu.example. --wait 10m --gate https://probe.example.net/healthy",
+      "  holdfast rollout show eu.example. --wait"
+    })
+public final class RollOutCommands {
+
+  static ZoneRollOut read(HoldfastClient client, String zone) {
+    return client.rollOuts().get(GetRollOutRequest.newBuilder().setZone(zone).build()).getZone();
+  }
+
+  /// The zone with its latest roll-out, for a command that needs one.
+  static ZoneRollOut withRollOut(HoldfastClient client, String zone) {
+    ZoneRollOut found = read(client, zone);
+    if (!found.hasRollout()) {
+      throw CommandException.refused("Zone %s has no roll-out.".formatted(found.getZone()));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.holdfast.server.service;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.Permissions;
+import dev.holdfast.protocol.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Names;
+import dev.holdfast.server.translation.RollOutMessages;
+import dev.holdfast.v1.AbortRollOutRequest;
+import dev.holdfast.v1.AbortRollOutResponse;
+import dev.holdfast.v1.ApproveStageRequest;
+import dev.holdfast.v1.ApproveStageResponse;
+import dev.holdfast.v1.GetRollOutRequest;
+import dev.holdfast.v1.GetRollOutResponse;
+import dev.holdfast.v1.ListRollOutsRequest;
+import dev.holdfast.v1.ListRollOutsResponse;
+import dev.holdfast.v1.ReportGateRequest;
+import dev.holdfast.v1.ReportGateResponse;
+import dev.holdfast.v1.ResumeRollOutRequest;
+import dev.holdfast.v1.ResumeRollOutResponse;
+import dev.holdfast.v1.RollOutServiceGrpc;
+import dev.holdfast.v1.SetRollOutPolicyRequest;
+import dev.holdfast.v1.SetRollOutPolicyResponse;
+import dev.holdfast.zone.Zone;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+
+/// Sets the roll-out policies of zones, and shows and steers their roll-outs.
+final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
+
+  /// The methods that the leader carries out.
+  static final List<MethodDescriptor<?, ?>> CHANGING =
+      List.of(
+          RollOutServiceGrpc.getSetRollOutPolicyMethod(),
+          RollOutServiceGrpc.getReportGateMethod(),
+          RollOutServiceGrpc.getApproveStageMethod(),
+          RollOutServiceGrpc.getAbortRollOutMethod(),
+          RollOutServiceGrpc.getResumeRollOutMethod());
+
+  private final Changes changes;
+  private final Reads reads;
+  private final ResponseHeaders headers;
+
+  RollOutService(Changes changes, Reads reads, ResponseHeaders headers) {
+    this.changes = changes;
+    this.reads = reads;
+    this.headers = headers;
+  }
+
+  private static DomainName zone(String text) {
+    return Names.read(Field.of("zone"), text);
+  }
+
+  private static long revision(String field, long value) {
+    return Field.of(field).number(value, 1, Long.MAX_VALUE);
+  }
+
+  @Override
+  public void setRollOutPolicy(
+      SetRollOutPolicyRequest request, StreamObserver<SetRollOutPolicyResponse> observer) {
+    DomainName zone = zone(request.getZone());
+    Optional<RollOutPolicy> policy =
+        request.hasPolicy()
+            ? Optional.of(RollOutMessages.policy(request.getPolicy()))
+            : Optional.empty();
+    changes.acknowledge(
+        request,
+        new Command.SetRollOutPolicy(zone, policy),
+        observer,
+        SetRollOutPolicyResponse.getDefaultInstance());
+  }
+
+  @Override
+  public void getRollOut(GetRollOutRequest request, StreamObserver<GetRollOutResponse> observer) {
+    DomainName name = zone(request.getZone());
+    ReadState moment = reads.at(request.getRead());
+    Zone zone =
+        moment
+            .state()
+            .zones()
+            .find(name)
+            .orElseThrow(() -> EndpointSelection.noSuchZone(name).toException());
+    observer.onNext(
+        GetRollOutResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .setZone(RollOutMessages.zone(moment.state(), zone, moment.now()))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void listRollOuts(
+      ListRollOutsRequest request, StreamObserver<ListRollOutsResponse> observer) {
+    Pagination page = Pagination.of(request);
+    Optional<DomainName> after = page.afterAs(DomainName::of);
+    ReadState moment = reads.at(request.getRead());
+    State state = moment.state();
+    String caller = CallerInterceptor.name();
+    var zones = state.zones().byName();
+    var filled =
+        page.fill(
+            after.map(last -> zones.tailMap(last, false)).orElse(zones).values().stream()
+                .filter(Zone::isStaged)
+                .filter(zone -> Permissions.mayRead(state, caller, Area.zone(zone.name())))
+                .iterator(),
+            zone -> zone.name().toString(),
+            zone -> Optional.of(RollOutMessages.zone(state, zone, moment.now())));
+    observer.onNext(
+        ListRollOutsResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllZones(filled.messages())
+            .setNextPageToken(filled.nextToken())
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void reportGate(ReportGateRequest request, StreamObserver<ReportGateResponse> observer) {
+    Command command =
+        new Command.ReportGate(
+            zone(request.getZone()),
+            revision("step", request.getStep()),
+            RollOutMessages.answer(request.getAnswer()));
+    var moved = changes.make(request, command, Outcome.RollOutMoved.class);
+    observer.onNext(
+        ReportGateResponse.newBuilder()
+            .setHeader(moved.header())
+            .setResult(RollOutMessages.result(moved.outcome()))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void approveStage(
+      ApproveStageRequest request, StreamObserver<ApproveStageResponse> observer) {
+    Command command =
+        new Command.ApproveStage(
+            zone(request.getZone()),
+            revision("step", request.getStep()),
+            Field.overrides(request.getOverrideIdsList()));
+    var moved = changes.make(request, command, Outcome.RollOutMoved.class);
+    observer.onNext(
+        ApproveStageResponse.newBuilder()
+            .setHeader(moved.header())
+            .setResult(RollOutMessages.result(moved.outcome()))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void abortRollOut(
+      AbortRollOutRequest request, StreamObserver<AbortRollOutResponse> observer) {
+    Command command =
+        new Command.AbortRollOut(zone(request.getZone()), revision("id", request.getId()));
+    var moved = changes.make(request, command, Outcome.RollOutMoved.class);
+    observer.onNext(
+        AbortRollOutResponse.newBuilder()
+            .setHeader(moved.header())
+            .setResult(RollOutMessages.result(moved.outcome()))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void resumeRollOut(
+      ResumeRollOutRequest request, StreamObserver<ResumeRollOutResponse> observer) {
+    changes.acknowledge(
+        request,
+        new Command.ResumeRollOut(zone(request.getZone()), revision("id", request.getId())),
+        observer,
+        ResumeRollOutResponse.getDefaultInstance());
+  }
+}
