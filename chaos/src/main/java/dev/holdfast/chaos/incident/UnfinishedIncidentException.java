@@ -9,7 +9,7 @@ public final class UnfinishedIncidentException extends RuntimeException {
     super("The replay could not be finished: " + cause.getMessage(), cause);
   }
 
-  static UnfinishedIncidentException because(Throwable cause) {
+  public static UnfinishedIncidentException because(Throwable cause) {
     return cause instanceof UnfinishedIncidentException already
         ? already
         : new UnfinishedIncidentException(cause);

@@ -14,6 +14,7 @@ import dev.holdfast.chaos.judge.log.LogArchive;
 import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.chaos.report.FaultBar;
+import dev.holdfast.chaos.rollout.StagedRun;
 import dev.holdfast.chaos.run.client.DnsAnswers;
 import dev.holdfast.chaos.run.client.DnsChecker;
 import dev.holdfast.chaos.run.client.RecordedClients;
@@ -23,6 +24,7 @@ import dev.holdfast.chaos.run.client.Zone;
 import dev.holdfast.chaos.signed.SignedRun;
 import dev.holdfast.client.HoldfastClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ final class ClusterRun {
   private final Optional<Network> network;
   private final boolean withRegion;
   private final boolean isSigned;
+  private final boolean isStaged;
   private final Path folder;
   private final Consumer<String> output;
   private final History history = new History();
@@ -61,12 +64,14 @@ final class ClusterRun {
       Optional<Network> network,
       boolean withRegion,
       boolean isSigned,
+      boolean isStaged,
       Path folder,
       Consumer<String> output) {
     this.schedule = schedule;
     this.network = network;
     this.withRegion = withRegion;
     this.isSigned = isSigned;
+    this.isStaged = isStaged;
     this.folder = folder;
     this.output = output;
     this.stretch = Duration.ofSeconds(Math.max(1, schedule.time().toSeconds() / MOST_STRETCHES));
@@ -139,6 +144,7 @@ final class ClusterRun {
       outside.ifPresent(stage::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
+      Optional<StagedRun> staged = startStaged(callers);
       List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
       findEnded(cluster);
       Convergence convergence = new Convergence(dns, stopwatch);
@@ -157,6 +163,9 @@ final class ClusterRun {
       }
       if (signed.isPresent()) {
         additions.add(signed.get().stop());
+      }
+      if (staged.isPresent()) {
+        additions.add(staged.get().stop());
       }
       broken.addAll(crowd.stop());
       Duration time = stopwatch.elapsed();
@@ -194,6 +203,20 @@ final class ClusterRun {
     }
     output.accept("starting the planners of a region");
     return Optional.of(RegionRun.start(cluster, callers, folder));
+  }
+
+  private Optional<StagedRun> startStaged(RecordedClients callers)
+      throws IOException, InterruptedException {
+    if (!isStaged) {
+      return Optional.empty();
+    }
+    output.accept("starting the planner and the gate of a staged zone");
+    return Optional.of(
+        new StagedRun(
+            callers.anywhere("stager"),
+            callers.anywhere("staged-planner"),
+            Files.createDirectory(folder.resolve("staged")),
+            schedule.seed()));
   }
 
   private Optional<SignedRun> startSigning(Cluster cluster, long seed) throws IOException {

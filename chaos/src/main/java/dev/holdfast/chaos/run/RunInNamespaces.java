@@ -81,7 +81,13 @@ final class RunInNamespaces {
     try {
       RunReport report =
           new ClusterRun(
-                  schedule, network, options.region(), options.signed(), folder.path(), output)
+                  schedule,
+                  network,
+                  options.region(),
+                  options.signed(),
+                  options.staged(),
+                  folder.path(),
+                  output)
               .run((recorded, cluster) -> {
                 RunReport judged = judge(recorded, faults, folder.path());
                 if (!judged.passed() && options.keep().isPresent()) {
@@ -124,13 +130,14 @@ final class RunInNamespaces {
   }
 
   private String command(List<Fault> faults) {
-    return "holdfast chaos run --seed %d --for %ds --faults %s%s%s"
+    return "holdfast chaos run --seed %d --for %ds --faults %s%s%s%s"
         .formatted(
             options.seed(),
             options.time().toSeconds(),
             String.join(",", faults.stream().map(Fault::name).toList()),
             options.region() ? " --region" : "",
-            options.signed() ? " --signed" : "");
+            options.signed() ? " --signed" : "",
+            options.staged() ? " --staged" : "");
   }
 
   private static WorkSeries series(ClusterRun.Recorded recorded, Work work) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param report the path of the HTML report
 /// @param region whether to add the load of `holdfast bench region`
 /// @param signed whether to sign the zone, roll its keys, and validate its answers
+/// @param staged whether to add a zone with staged roll-outs
 /// @param keep the folder for the records if a check fails
 public record RunOptions(
     long seed,
@@ -25,7 +26,20 @@ public record RunOptions(
     Path report,
     boolean region,
     boolean signed,
+    boolean staged,
     Optional<Path> keep) {
+
+  /// A run without a staged zone.
+  public RunOptions(
+      long seed,
+      Duration time,
+      List<String> faults,
+      Path report,
+      boolean region,
+      boolean signed,
+      Optional<Path> keep) {
+    this(seed, time, faults, report, region, signed, false, keep);
+  }
 
   /// The history is kept in memory until the end, and the addresses of plans last for an hour and a
   /// half.
@@ -79,7 +93,8 @@ public record RunOptions(
                 String.join(",", faults),
                 report.toAbsolutePath().toString(),
                 Boolean.toString(region),
-                Boolean.toString(signed)));
+                Boolean.toString(signed),
+                Boolean.toString(staged)));
     keep.ifPresent(folder -> arguments.add(folder.toAbsolutePath().toString()));
     return arguments;
   }
@@ -92,6 +107,7 @@ public record RunOptions(
         Path.of(arguments[3]),
         Boolean.parseBoolean(arguments[4]),
         Boolean.parseBoolean(arguments[5]),
-        arguments.length > 6 ? Optional.of(Path.of(arguments[6])) : Optional.empty());
+        Boolean.parseBoolean(arguments[6]),
+        arguments.length > 7 ? Optional.of(Path.of(arguments[7])) : Optional.empty());
   }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.chaos.simulation.actor.PlanSources;
 import dev.holdfast.chaos.simulation.actor.Process;
 import dev.holdfast.chaos.simulation.actor.ProcessBehaviour;
 import dev.holdfast.chaos.simulation.actor.RecoveryCheck;
+import dev.holdfast.chaos.simulation.actor.RollOutProgram;
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
 import dev.holdfast.chaos.simulation.actor.SimulatedProcesses;
 import dev.holdfast.chaos.simulation.cluster.Cluster;
@@ -49,6 +50,8 @@ final class Run {
   private final Environment environment;
   private final List<Process> processes;
   private final Injector injector;
+  private final RollOutProgram rollOuts = new RollOutProgram();
+  private final Process stager;
 
   private Run(Schedule schedule, boolean logged) {
     this.schedule = schedule;
@@ -77,6 +80,7 @@ final class Run {
             size);
     this.environment = new Environment(timeline, cluster, witness, tally, story, habits, sources);
     this.processes = SimulatedProcesses.of(environment, chance.fork("processes"));
+    this.stager = SimulatedProcesses.stager(environment, chance, rollOuts);
     this.injector = new Injector(timeline, cluster, processes, tally, story);
   }
 
@@ -110,6 +114,7 @@ final class Run {
       breach = Optional.of(breach("no node stops", stopped.toString(), stopped));
     }
     processes.forEach(Process::end);
+    stager.end();
     return new Verdict(
         schedule,
         timeline.events(),
@@ -158,8 +163,16 @@ final class Run {
         timeline.after(when, "process started", process::start);
       }
     }
+    if (isStaged()) {
+      stager.start();
+    }
     ask(chance.fork("resolver"));
     while (timeline.nowMicros() < schedule.safetyMicros() && timeline.step()) {}
+  }
+
+  /// One seed in five has roll-outs. In the others, plans go live at once, and so meet more often.
+  private boolean isStaged() {
+    return Math.floorMod(schedule.seed(), 5) == 3;
   }
 
   /// Queries some node for some name, continuously.
@@ -204,6 +217,10 @@ final class Run {
   /// The planners must come to rest twice: with the freezes, guards and limits that the run has
   /// left, and without them.
   private void reconcile() {
+    if (isStaged()) {
+      rollOuts.finish();
+      await(rollOuts::isDone, "the roll-out policy is not removed");
+    }
     AsWantedOrListed judge = environment.sources().judge();
     awaitRest(judge);
     judge.countDrift(witness.state());

@@ -78,6 +78,13 @@ public final class SimulatedProcesses {
         environment, "rescuer", FIRST_PLACE + ROLES.size(), chance.fork("rescuer"), rescue);
   }
 
+  /// The process that plays the gate and the operator of roll-outs.
+  public static Process stager(
+      Environment environment, SeededRandom chance, RollOutProgram program) {
+    return new Process(
+        environment, "stager", FIRST_PLACE + ROLES.size() + 2, chance.fork("stager"), program);
+  }
+
   /// The process that lifts what holds the planners back at the end.
   public static Process clearer(Environment environment, SeededRandom chance, Clearance clearance) {
     return new Process(

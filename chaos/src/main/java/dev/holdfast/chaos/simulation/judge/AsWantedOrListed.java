@@ -161,6 +161,8 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   private void written(Name name, NameState was, NameState is, State before, Command command) {
+    // After the abort of a roll-out, planners rightly ask for their files again.
+    name.hasRested &= !RollOuts.mayAbort(command);
     name.isLastWriteByHand =
         before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
     if (name.isLastWriteByHand) {

@@ -65,6 +65,7 @@ public final class ReferenceReplica implements ClusterListener {
             new FreezesHold(),
             new VelocityHolds(),
             new ZoneGuardHolds(tally),
+            new StagesHold(tally),
             new LimitsHold(),
             new RollBacksUndo(),
             new ZonesApart(),

@@ -55,7 +55,10 @@ final class VelocityHolds implements Promise {
     }
     Set<Rdata> held = addresses(name.contents());
     Set<Rdata> kept = addresses(next.contents());
-    boolean isFree = command instanceof Command.RollBack || (held.size() == 1 && !kept.isEmpty());
+    boolean isFree =
+        command instanceof Command.RollBack
+            || RollOuts.mayAbort(command)
+            || (held.size() == 1 && !kept.isEmpty());
     if (FailOvers.is(before, command, name, next.contents())) {
       List<Instant> known = losses.getOrDefault(name.owner(), List.of());
       for (Rdata address : kept) {

@@ -67,7 +67,9 @@ final class ZoneGuardHolds implements Promise {
     }
     if (command instanceof Command.SetGuards set) {
       zones.remove(set.zone());
-    } else if (before.zones() != step.state().zones() && !(command instanceof Command.RollBack)) {
+    } else if (before.zones() != step.state().zones()
+        && !(command instanceof Command.RollBack)
+        && !RollOuts.mayAbort(command)) {
       for (Zone zone : before.zones().all()) {
         if (zone.limitsChanges()) {
           judgeChange(before, command, zone, step.state());

@@ -94,6 +94,12 @@ public final class RunChaos implements Callable<Integer> {
   private boolean signed;
 
   @Option(
+      names = "--staged",
+      description =
+          "Also roll out right and wrong plan files in stages, with a gate and failing backends.")
+  private boolean staged;
+
+  @Option(
       names = "--keep",
       paramLabel = "FOLDER",
       description =
@@ -156,6 +162,7 @@ public final class RunChaos implements Callable<Integer> {
           report.orElseGet(() -> Path.of("chaos-%d.html".formatted(chosen))),
           region,
           signed,
+          staged,
           keep);
     } catch (IllegalArgumentException wrong) {
       throw CommandException.usage(wrong.getMessage());

@@ -1,9 +1,12 @@
 package dev.holdfast.verification.proof;
 
+import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.incident.IncidentOptions;
 import dev.holdfast.chaos.incident.IncidentRun;
 import dev.holdfast.chaos.incident.UnfinishedIncidentException;
 import dev.holdfast.chaos.incident.report.IncidentReport;
+import dev.holdfast.chaos.rollout.WrongPlanReport;
+import dev.holdfast.chaos.rollout.WrongPlanRun;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.testing.dns.NameServer;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  holdfast incident",
       "  holdfast incident --target bind",
+      "  holdfast incident --wrong-plan --names 100000",
       "  holdfast incident --json | tail -n 1"
     })
 public final class PlayIncident implements Callable<Integer> {
@@ -48,6 +52,20 @@ public final class PlayIncident implements Callable<Integer> {
               + " ${COMPLETION-CANDIDATES}. The command starts one such server for each protocol, so"
               + " the server must be installed.")
   private Optional<Server> server = Optional.empty();
+
+  @Option(
+      names = "--wrong-plan",
+      description =
+          "Play another incident instead: a plan gives all names of a region a wrong address, first"
+              + " without and then with a staged roll-out. The command prints how many names were wrong"
+              + " for how long. The exit code is 0 only if the stages kept that to one per cent.")
+  private boolean wrongPlan;
+
+  @Option(
+      names = "--names",
+      paramLabel = "N",
+      description = "The names of the region for --wrong-plan, from 100 to 200000. Default: 10000.")
+  private Optional<Integer> names = Optional.empty();
 
   /// The constants are in lower case, because users type them as the value of `--target`.
   enum Server {
@@ -67,6 +85,12 @@ public final class PlayIncident implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try {
+      if (wrongPlan) {
+        return playWrongPlan(out).code();
+      }
+      if (names.isPresent()) {
+        throw CommandException.usage("--names needs --wrong-plan.");
+      }
       IncidentReport report = IncidentRun.play(options(), out);
       if (json) {
         out.println(report.json());
@@ -76,6 +100,25 @@ public final class PlayIncident implements Callable<Integer> {
     } catch (UnfinishedIncidentException unfinished) {
       throw CommandException.unreachable(unfinished.getMessage());
     }
+  }
+
+  private ExitCode playWrongPlan(PrintWriter out) throws InterruptedException {
+    int count = names.orElse(10_000);
+    if (server.isPresent()) {
+      throw CommandException.usage("--target cannot be combined with --wrong-plan.");
+    }
+    if (count < WrongPlanRun.FEWEST_NAMES || count > WrongPlanRun.MOST_NAMES) {
+      throw CommandException.usage(
+          "--names is %d; give %d to %d."
+              .formatted(count, WrongPlanRun.FEWEST_NAMES, WrongPlanRun.MOST_NAMES));
+    }
+    WrongPlanReport report =
+        WrongPlanRun.play(ClusterOptions.asDistributed("wrong-plan"), count, out);
+    if (json) {
+      out.println(report.json());
+      out.flush();
+    }
+    return report.passed() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   /// On a terminal, the output uses its width and may have colours.
