@@ -16,7 +16,8 @@ class SimulationIT {
   private static final long EVENTS_EACH = 10_000;
 
   /// Goals that take long to simulate, and so occur in few runs.
-  private static final Set<CoverageGoal> RARE = Set.of(CoverageGoal.MEMORY_SHORT, CoverageGoal.STAGE_PASSED, CoverageGoal.ROLL_OUT_ABORTED);
+  private static final Set<CoverageGoal> RARE =
+      Set.of(CoverageGoal.MEMORY_SHORT, CoverageGoal.STAGE_PASSED, CoverageGoal.ROLL_OUT_ABORTED);
 
   @Test
   void noPromiseIsBrokenInTheFirst20Seeds() throws InterruptedException {

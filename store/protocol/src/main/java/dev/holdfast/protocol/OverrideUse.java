@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
@@ -75,8 +76,8 @@ final class OverrideUse {
   /// endpoints, only `never-empty` can refuse it.
   static OverrideUse ofAbort() {
     Set<String> free =
-        Guards.OF_ENDPOINTS.stream()
-            .map(Guard::rule)
+        Stream.concat(
+                Guards.OF_ENDPOINTS.stream().map(Guard::rule), Stream.of(Guards.KEEP_VARIANTS))
             .filter(rule -> !rule.equals(NeverEmpty.RULE))
             .collect(Collectors.toSet());
     return new OverrideUse(List.of(), Optional.empty(), true, free);
@@ -118,7 +119,7 @@ final class OverrideUse {
   }
 
   boolean lift(String rule, DomainName endpoint) {
-    return lift(rule, endpoint, false);
+    return free.contains(rule) || lift(rule, endpoint, false);
   }
 
   /// Lets a change of the endpoint pass if an override or the change itself allows it.

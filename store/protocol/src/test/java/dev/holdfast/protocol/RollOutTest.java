@@ -16,8 +16,13 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Place;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Variant;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
@@ -272,6 +277,17 @@ class RollOutTest {
     store.apply(report(FAILED));
 
     assertThat(store.contents("alias.example.")).isEqualTo(only(cname(name(0))));
+    assertThat(store.contents(name(0))).isEqualTo(OLD);
+  }
+
+  @Test
+  void anAbortTakesBackVariantsThatTheRollOutHasAdded() {
+    Variant near =
+        new Variant(new Clients(List.of(), List.of(new Place("EU"))), a(7).rdata(), List.of());
+    RecordSets varied =
+        only(new RecordSet(RecordType.A, 60, a(1, 2).rdata(), List.of(), List.of(near)));
+    assertThat(enact(byPerson(0, 1, varied))).isEqualTo(1);
+    store.apply(report(FAILED));
     assertThat(store.contents(name(0))).isEqualTo(OLD);
   }
 
