@@ -95,8 +95,8 @@ final class FoundFaults {
             List.of("limits hold"),
             edit(
                 PROTOCOL + "protocol/LiveWriter.java",
-                "if (tooLarge.isPresent()) {",
-                "if (tooLarge.isPresent() && owner.isRoot()) {")),
+                "if (refusal.isPresent()) {",
+                "if (refusal.isPresent() && owner.isRoot()) {")),
         Mutation.of(
             "a node takes part from an old copy of its folder",
             List.of(

@@ -8,6 +8,9 @@ import java.util.TreeSet;
 /// Converts the events of a section to rows.
 final class Translation {
 
+  private static final Set<String> OF_ROLL_OUTS =
+      Set.of("SetRollOutPolicy", "ReportGate", "ApproveStage", "AbortRollOut", "ResumeRollOut");
+
   private final Rows rows;
   private final PlanRows plans;
   private final LiveRows live;
@@ -134,6 +137,11 @@ final class Translation {
   }
 
   private void addFirst(Event event) {
+    // This comes first, because OperationRows takes every command whose name begins with "Set".
+    if (OF_ROLL_OUTS.contains(event.action())) {
+      rollOut(event);
+      return;
+    }
     if (plans.add(event) || live.add(event) || operations.add(event) || zones.add(event)) {
       return;
     }
@@ -142,8 +150,7 @@ final class Translation {
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
       case "Drain", "Undrain" -> rows.addNothing(event, "drains, which Drains.tla is about");
-      case "SetRollOutPolicy", "ReportGate", "ApproveStage", "AbortRollOut", "ResumeRollOut" ->
-          rollOut(event);
+
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->
           rows.addNothing(event, "the reports of planners, which change no answer");

@@ -69,8 +69,8 @@ final class ModuleMutations {
             "RollBack",
             edit(
                 "protocol/LiveWriter.java",
-                "writer instanceof Provenances.Writer.RollBack ||",
-                "")),
+                "boolean isExempt =",
+                "boolean isExempt = !(writer instanceof Provenances.Writer.RollBack) &&")),
         Mutation.in(
             "FailBack_alias",
             "an alias that forgets earlier removals",
