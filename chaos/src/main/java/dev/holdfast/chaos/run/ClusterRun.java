@@ -144,7 +144,7 @@ final class ClusterRun {
       outside.ifPresent(stage::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
-      Optional<StagedRun> staged = startStaged(callers);
+      Optional<StagedRun> staged = startStaged(cluster);
       List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
       findEnded(cluster);
       Convergence convergence = new Convergence(dns, stopwatch);
@@ -205,7 +205,7 @@ final class ClusterRun {
     return Optional.of(RegionRun.start(cluster, callers, folder));
   }
 
-  private Optional<StagedRun> startStaged(RecordedClients callers)
+  private Optional<StagedRun> startStaged(Cluster cluster)
       throws IOException, InterruptedException {
     if (!isStaged) {
       return Optional.empty();
@@ -213,8 +213,8 @@ final class ClusterRun {
     output.accept("starting the planner and the gate of a staged zone");
     return Optional.of(
         new StagedRun(
-            callers.anywhere("stager"),
-            callers.anywhere("staged-planner"),
+            cluster.client("stager"),
+            cluster.client("staged-planner"),
             Files.createDirectory(folder.resolve("staged")),
             schedule.seed()));
   }
