@@ -13,12 +13,14 @@ import java.util.stream.Stream;
 /// No test is run only by hand: one that is in no build stops checking unnoticed.
 ///
 /// `.ci/run` runs all tests but the `long` ones, and at least those of one part in turn. So a long
-/// test needs the tag of a part, and the table of CONTRIBUTING.md lists the tests of each part.
+/// test needs the tag of a part, and the table of CONTRIBUTING.md lists the tests of each part. The
+/// further tag `upgrade` also runs a long test whenever the stored format may have changed.
 record ScheduledTest() implements Rule {
 
   private static final String NAME = "scheduled-test";
   private static final Path PAGE = Path.of("CONTRIBUTING.md");
-  private static final Pattern TAG = Pattern.compile("@Tag\\(\"(?!thorough\"|part-)([^\"]*)\"\\)");
+  private static final Pattern TAG =
+      Pattern.compile("@Tag\\(\"(?!thorough\"|upgrade\"|part-)([^\"]*)\"\\)");
   private static final Pattern LONG =
       Pattern.compile("@Tag\\(\"long\"\\)\\s+@Tag\\(\"part-([1-9]|1[0-2])\"\\)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| part (\\d+) \\|(.*)\\|$");

@@ -1,0 +1,264 @@
+package dev.holdfast.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.client.ClientOptions;
+import dev.holdfast.client.Credentials;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
+import dev.holdfast.server.certificate.CertificateAuthority;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.tls.TlsFiles;
+import dev.holdfast.v1.StatusResponse;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+
+/// Two voters with TLS, each run by the launcher of some release. With two voters, no change is
+/// accepted unless both releases have stored it.
+final class MixedCluster implements AutoCloseable {
+
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /// The name in the certificate of all callers.
+  static final String CALLER = "operator";
+
+  private static final String NAME = "mixed";
+
+  /// One member.
+  final class Member {
+    private final String id;
+    private final int firstPort = FreePorts.firstOf(4);
+    private final Api api;
+    private ChildProcess process;
+
+    private Member(String id) throws IOException {
+      this.id = id;
+      authority.node(NAME, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(folder, id);
+      this.api = new Api(grpc(), tls, MixedCluster.this::requireRunning);
+    }
+
+    Api api() {
+      return api;
+    }
+
+    private String grpc() {
+      return "127.0.0.1:" + (firstPort + 1);
+    }
+
+    private String entry() {
+      return "{id: %s, raft: '127.0.0.1:%d', grpc: '%s', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}"
+          .formatted(id, firstPort, grpc(), firstPort + 2, firstPort + 3);
+    }
+
+    /// Starts the member, after it has stopped the process that ran it before.
+    void start(Path launcher) throws IOException {
+      boolean isNew = process == null;
+      if (!isNew) {
+        process.close();
+        running.remove(process);
+      }
+      // The resolver is the node itself, so that a signed zone causes no query to another machine.
+      Files.writeString(
+          folder.resolve(id + ".yaml"),
+          """
+          cluster: %1$s
+          node: %2$s
+          data: %2$s
+          secret_file: secret
+          initialise: %3$b
+          replication: {election_timeout_min: 2s, election_timeout_max: 4s, free_space_min: 64MiB}
+          tls: {certificate: %2$s.crt, key: %2$s.key, ca: ca.crt}
+          dns: {resolver: '127.0.0.1:%4$d'}
+          members: [%5$s, %6$s]
+          """
+              .formatted(NAME, id, isNew, firstPort + 2, first.entry(), second.entry()));
+      process = MixedCluster.this.start(id, program(launcher, "node", "--config", id + ".yaml"));
+    }
+
+    StatusResponse status() {
+      return (StatusResponse) api.call("Status", "");
+    }
+
+    private StatusResponse hashed() {
+      return (StatusResponse) api.call("Status", "with_state_hash: true");
+    }
+  }
+
+  final Member first;
+  final Member second;
+
+  private final Path folder;
+  private final CertificateAuthority authority;
+  private final TlsFiles tls;
+  private final List<ChildProcess> running = new ArrayList<>();
+
+  MixedCluster(Path folder) throws IOException {
+    this.folder = folder;
+    authority = CertificateAuthority.create(NAME, Duration.ofDays(1));
+    authority.write(folder);
+    authority.caller(CALLER, Duration.ofDays(1)).write(folder, CALLER);
+    tls =
+        TlsFiles.of(
+            folder.resolve("ca.crt"),
+            folder.resolve(CALLER + ".crt"),
+            folder.resolve(CALLER + ".key"));
+    Files.writeString(folder.resolve("secret"), "5e".repeat(32) + "\n");
+    first = new Member("n1");
+    second = new Member("n2");
+  }
+
+  /// The address of the first member's DNS server.
+  String dnsAddress() {
+    return "127.0.0.1:" + (first.firstPort + 2);
+  }
+
+  HoldfastClient connect() {
+    return HoldfastClient.connect(
+        List.of(first.grpc(), second.grpc()),
+        ClientOptions.DEFAULT.withCredentials(Credentials.of(tls)).withDeadline(TIMEOUT));
+  }
+
+  /// A command of `launcher` that calls this cluster.
+  Program command(Path launcher, String... arguments) {
+    return program(launcher, arguments)
+        .withVariables(
+            Map.of(
+                "HOLDFAST_SERVERS", first.grpc() + "," + second.grpc(),
+                "HOLDFAST_CA_FILE", "ca.crt",
+                "HOLDFAST_CERT_FILE", CALLER + ".crt",
+                "HOLDFAST_KEY_FILE", CALLER + ".key"));
+  }
+
+  private Program program(Path launcher, String... arguments) {
+    return Program.of(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments)).toList())
+        .in(folder)
+        .withoutVariables(name -> name.startsWith("HOLDFAST_"))
+        .withVariables(
+            Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "HOLDFAST_JAVA_OPTIONS",
+                "-Xmx512m -XX:TieredStopAtLevel=1"));
+  }
+
+  /// Starts a program that has to run until this cluster is closed.
+  ChildProcess start(String name, Program program) throws IOException {
+    ChildProcess process = program.logTo(folder.resolve(name + ".log")).start();
+    running.add(process);
+    return process;
+  }
+
+  /// Waits until `member` leads.
+  void lead(Member member) {
+    until(
+        member.id + " leads",
+        () -> {
+          if (member.status().getLeaderId().equals(member.id)) {
+            return true;
+          }
+          try {
+            member.api.callOnce("TransferLeadership", "node_id: '%s'".formatted(member.id));
+          } catch (StatusRuntimeException _) {
+            // There is no leader yet, or the member has not caught up. The next attempt follows.
+          }
+          return false;
+        });
+  }
+
+  /// Fails if the members have found that their checksums differ. They compare them in the
+  /// background, so this shows a difference early, but does not rule one out.
+  ///
+  /// @param after what the cluster did last, for the message of a failure
+  void assertNoDifferenceFound(String after) {
+    for (Member member : List.of(first, second)) {
+      assertThat(member.status().getDifferingNodeIdsList())
+          .as("members whose checksum differs after %s", after)
+          .isEmpty();
+    }
+  }
+
+  /// Waits until the members have compared their checksums of everything so far, and compares the
+  /// hashes of their whole states.
+  void assertSameState(String after) {
+    long applied = Math.max(first.status().getAppliedIndex(), second.status().getAppliedIndex());
+    until(
+        "the members have compared their checksums after " + after,
+        () -> {
+          assertNoDifferenceFound(after);
+          return Math.max(first.status().getComparedIndex(), second.status().getComparedIndex())
+              >= applied;
+        });
+    until(
+        "both members are at the same log index after " + after,
+        () -> {
+          // Both at once, because the leader's work for signed zones keeps adding entries.
+          CompletableFuture<StatusResponse> pending = CompletableFuture.supplyAsync(first::hashed);
+          StatusResponse other = second.hashed();
+          StatusResponse one = pending.join();
+          if (one.getStateHashIndex() != other.getStateHashIndex()) {
+            return false;
+          }
+          assertThat(one.getStateHash())
+              .as("the hash of the state after %s", after)
+              .isNotEmpty()
+              .isEqualTo(other.getStateHash());
+          return true;
+        });
+  }
+
+  /// Waits for a condition, but fails as soon as a process has ended.
+  void until(String what, Callable<Boolean> condition) {
+    try {
+      await(what)
+          .pollInSameThread()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(100))
+          .atMost(TIMEOUT)
+          .until(() -> {
+            requireRunning();
+            return condition.call();
+          });
+    } catch (ConditionTimeoutException late) {
+      throw new AssertionError(late.getMessage() + logs(), late);
+    }
+  }
+
+  private void requireRunning() {
+    if (!running.stream().allMatch(ChildProcess::isAlive)) {
+      throw new AssertionError("a process has ended by itself" + logs());
+    }
+  }
+
+  private String logs() {
+    StringBuilder logs = new StringBuilder();
+    for (ChildProcess process : running) {
+      logs.append(process.isAlive() ? "\n-- running:\n" : "\n-- ended:\n");
+      try {
+        List<String> lines = process.printed().lines().toList();
+        logs.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size())));
+      } catch (IOException unreadable) {
+        logs.append(unreadable);
+      }
+    }
+    return logs.toString();
+  }
+
+  @Override
+  public void close() {
+    running.forEach(ChildProcess::kill);
+    first.api.close();
+    second.api.close();
+  }
+}

@@ -1,0 +1,351 @@
+package dev.holdfast.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Duration;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.guard.Guards;
+import dev.holdfast.process.Program;
+import dev.holdfast.protocol.Formats;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.v1.DeleteRecordSetsRequest;
+import dev.holdfast.v1.FreezeInForce;
+import dev.holdfast.v1.GrantOverrideRequest;
+import dev.holdfast.v1.GrantOverrideResponse;
+import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListFreezesRequest;
+import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.v1.ListRecordSetsRequest;
+import dev.holdfast.v1.LiveEndpoint;
+import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.Zone;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A rolling upgrade from the real last release to this build.
+@Tag("long")
+@Tag("part-2")
+@Tag("upgrade")
+class UpgradeEndToEnd {
+
+  private static final Path NEW = Path.of("target/holdfast/bin/holdfast").toAbsolutePath();
+
+  /// The zone of the planner. It lies outside [Subjects#PARENT].
+  private static final String PLANNED = "planned.test.";
+
+  @TempDir Path folder;
+
+  private Path old;
+  private MixedCluster cluster;
+
+  @Test
+  void lastReleaseAndThisBuildWorkTogetherAndKeepAllData() throws Exception {
+    old = lastRelease();
+    int port = FreePorts.next();
+    try (MixedCluster started = new MixedCluster(folder);
+        HoldfastClient client = started.connect();
+        ServerSocket healthy = backend("127.0.0.1", port)) {
+      cluster = started;
+      cluster.first.start(old);
+      cluster.second.start(NEW);
+      cluster.lead(cluster.first);
+      setUp(cluster.first.api());
+
+      sendEverything(cluster.first, "the old leader");
+      assertThat(sendEverything(cluster.second, "the new leader"))
+          .as("fields that were never sent with a valid value; add one to Samples")
+          .isEmpty();
+
+      Map<String, List<LiveEndpoint>> stored;
+      try (ServerSocket _ = backend("127.0.0.2", port)) {
+        startOldAgents(client, healthy.getLocalPort());
+        cluster.lead(cluster.first);
+        stored = endpointsByZone(client);
+
+        cluster.first.start(NEW);
+        cluster.until(
+            "the newest format is in use",
+            () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+      }
+
+      awaitAddresses(client, "web." + PLANNED, "127.0.0.1");
+      assertThat(client.backends().list(ListBackendsRequest.getDefaultInstance()))
+          .filteredOn(backend -> backend.getPoolsList().toString().contains("web." + PLANNED))
+          .hasSize(2)
+          .allMatch(backend -> backend.getResultsCount() == 1, "has one vote of the one planner");
+      writePlanFile(port, "192.0.2.2");
+      awaitAddresses(client, "plain." + PLANNED, "192.0.2.2");
+      runOldCommands();
+
+      assertThat(endpointsByZone(client)).isEqualTo(stored);
+      changeAndDelete(client, stored);
+      cluster.assertSameState("the deletion of all names");
+    }
+  }
+
+  private static Path lastRelease() throws Exception {
+    Program.Result built = Program.of("../../.ci/last-release").runWithSeparateErrors();
+    assertThat(built.exitCode()).withFailMessage("%s", built.errors()).isZero();
+    return Path.of(built.output().strip(), "bin/holdfast");
+  }
+
+  /// The kernel completes the connections of TCP health checks, so nothing has to accept them.
+  private static ServerSocket backend(String address, int port) throws IOException {
+    return new ServerSocket(port, 4096, InetAddress.getByName(address));
+  }
+
+  /// Switches access control on, and stores names whose text or place is unusual.
+  private void setUp(Api api) {
+    Subjects subjects = new Subjects(api, cluster.dnsAddress());
+    api.call(
+        "GrantRole",
+        "principal: '%s' role: ACCESS_ROLE_ADMIN scope {store: true}"
+            .formatted(MixedCluster.CALLER));
+    api.call("EnableAccess", "");
+    for (String zone : List.of(Subjects.PARENT, PLANNED)) {
+      api.call("CreateZone", subjects.fill("name: '%s' $soa apex {$ns}".formatted(zone)));
+    }
+    api.call(
+        "PutRecordSets",
+        subjects.fill(
+            """
+            record_sets {name: '$zone' type: 'DS' ttl_seconds: 1 values: '1 13 2 %s'}
+            record_sets {name: 'ns.$zone@example.' type: 'A' ttl_seconds: 1 values: '192.0.2.1'}
+            record_sets {name: '*.$zone' type: 'MX' ttl_seconds: 1 values: '1 mail.$zone'}
+            record_sets {name: 'a\\\\@b\\\\.c\\\\000.$zone' type: 'TXT' ttl_seconds: 1 values: '"a"'}
+            record_sets {name: 'cut.$zone' $ns}
+            record_sets {name: 'ns.cut.$zone' type: 'A' ttl_seconds: 1 values: '192.0.2.1'}
+            record_sets {name: 'old.$zone' type: 'DNAME' ttl_seconds: 1 values: 'new.invalid.'}
+            record_sets {name: 'raw.$zone' type: 'TYPE65280' ttl_seconds: 1 values: '\\\\# 1 00'}
+            """
+                .formatted("ab".repeat(32))));
+  }
+
+  /// Returns the fields that `leader` found invalid with every value.
+  private Map<String, String> sendEverything(MixedCluster.Member leader, String which) {
+    Map<String, String> invalid = new TreeMap<>();
+    cluster.lead(leader);
+    // With this validity, the leader renews signatures and steps keys during the other requests.
+    String signed = new Subjects(leader.api(), cluster.dnsAddress()).fill("zone: '$zone'");
+    leader.api().call("SignZone", signed + " settings {validity {seconds: 60} propagation {}}");
+    for (String method : Api.changingMethods()) {
+      cluster.lead(leader);
+      invalid.putAll(new RequestSweep(leader.api(), cluster.dnsAddress(), method).run());
+      leader.api().call("EnableAccess", "");
+      cluster.assertNoDifferenceFound("every form of %s at %s".formatted(method, which));
+    }
+    cluster.until("a key can be rolled", () -> leader.api().refusals("RollKey", signed).isEmpty());
+    leader.api().refusals("RollKey", signed + " ksk: true");
+    cluster.assertNoDifferenceFound("the roll of keys at " + which);
+    breakEveryGuard(leader.api());
+    cluster.assertSameState("refusals and overrides of every guard at " + which);
+    return invalid;
+  }
+
+  /// Breaks all guards, first without an override and then with overrides of more and more guards.
+  private void breakEveryGuard(Api api) {
+    Subjects subjects = new Subjects(api, cluster.dnsAddress());
+    api.call(
+        "SetGuards",
+        subjects.fill(
+            """
+            zone: '$zone'
+            settings {min_addresses: 3 max_removal_percent: 1 max_endpoints_changed_percent: 1
+                      velocity {percent: 1 window {seconds: 600}} families: true
+                      ttl_range {min_seconds: 1 max_seconds: 60}
+                      allowed_networks {networks: ['192.0.2.0/24', '2001:db8::/32']}}
+            """));
+    String change = subjects.fill(Subjects.HARMFUL_CHANGE);
+    Set<String> broken = new TreeSet<>(api.refusals("Transact", change));
+    broken.addAll(api.refusals("DeleteZone", subjects.fill("name: '$zone'")));
+
+    // A signature at the apex marks the zone as one that was signed elsewhere.
+    Subjects signed = new Subjects(api, cluster.dnsAddress());
+    api.call(
+        "PutRecordSets",
+        signed.fill(
+            """
+            record_sets {name: '$zone' type: 'RRSIG' ttl_seconds: 1
+                         values: 'SOA 13 2 1 20400101000000 20200101000000 1 $zone AAAA'}
+            """));
+    String note = "record_sets {name: '%s.$zone' type: 'TXT' ttl_seconds: 1 values: 'a'}";
+    broken.addAll(api.refusals("PutRecordSets", signed.fill(note.formatted("one"))));
+    long override = signed.override(List.of(Guards.SIGNED_ZONE));
+    api.call("PutRecordSets", signed.fill(note.formatted("one") + " override_ids: " + override));
+    api.refusals("PutRecordSets", signed.fill(note.formatted("two")));
+
+    List<String> known = releasedGuards(api, subjects);
+    assertThat(broken).as("the guards that this test has broken").containsAll(known);
+    for (int count = 1; count <= known.size(); count++) {
+      api.refusals(
+          "Transact", change + "override_ids: " + subjects.override(known.subList(0, count)));
+    }
+  }
+
+  /// The guards whose overrides the cluster accepts while it has a member of the last release.
+  private static List<String> releasedGuards(Api api, Subjects subjects) {
+    List<String> known = new ArrayList<>();
+    for (String rule : Guards.LIFTABLE) {
+      try {
+        subjects.override(List.of(rule));
+        known.add(rule);
+      } catch (StatusRuntimeException refused) {
+        assertThat(refused.getStatus().getCode())
+            .isIn(Status.Code.INVALID_ARGUMENT, Status.Code.FAILED_PRECONDITION);
+      }
+    }
+    return known;
+  }
+
+  private void startOldAgents(HoldfastClient client, int port) throws IOException {
+    Api api = cluster.second.api();
+    // The enactor would make the plans of the sweeps live, and signing would change their zones.
+    client
+        .plans()
+        .list(ListPlansRequest.getDefaultInstance())
+        .toList()
+        .forEach(plan -> api.refusals("AbandonPlan", "generation: " + plan.getGeneration()));
+    for (FreezeInForce freeze :
+        client.freezes().list(ListFreezesRequest.getDefaultInstance()).toList()) {
+      api.call(
+          "Unfreeze",
+          freeze.hasZone()
+              ? "zone: '%s'".formatted(freeze.getZone())
+              : "endpoints: '%s'".formatted(freeze.getEndpoint()));
+    }
+    for (Zone zone : client.zones().list(ReadOptions.getDefaultInstance()).toList()) {
+      if (zone.getSigned()) {
+        api.call("UnsignZone", "zone: '%s' at_once: true".formatted(zone.getName()));
+      }
+    }
+    Files.createDirectory(folder.resolve("plans"));
+    writePlanFile(port, "192.0.2.1");
+    cluster.start("planner", cluster.command(old, "planner", "plans"));
+    cluster.start("enactor", cluster.command(old, "enactor"));
+    awaitAddresses(client, "web." + PLANNED, "127.0.0.1", "127.0.0.2");
+  }
+
+  private void writePlanFile(int port, String plainAddress) throws IOException {
+    Path draft =
+        Files.writeString(
+            folder.resolve("draft"),
+            """
+            plain: {type: A, ttl: 5, value: %s}
+            web:
+              type: A
+              ttl: 5
+              value: 127.0.0.1
+              dynamic:
+                pools: {main: {values: [{value: 127.0.0.1}, {value: 127.0.0.2}]}}
+                rules: [{pool: main}]
+              octodns: {healthcheck: {protocol: TCP, port: %d}}
+              holdfast: {interval: 1s}
+            """
+                .formatted(plainAddress, port));
+    Files.move(draft, folder.resolve("plans/" + PLANNED + "yaml"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void awaitAddresses(HoldfastClient client, String name, String... addresses) {
+    cluster.until(
+        name + " has the addresses " + List.of(addresses),
+        () ->
+            client.recordSets().find(name).stream()
+                .flatMap(endpoint -> endpoint.getRecordSetsList().stream())
+                .anyMatch(set -> set.getValuesList().equals(List.of(addresses))));
+  }
+
+  private void runOldCommands() throws Exception {
+    String name = "by-hand." + PLANNED;
+    runOld("records", "put", name, "60", "A", "192.0.2.7");
+    assertThat(runOld("zone", "export", PLANNED)).contains("by-hand", "192.0.2.7");
+    Program.Result refused = oldCommand("records", "delete", name).run();
+    assertThat(refused.output()).contains("never-empty");
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(runOld("status")).contains("format " + Formats.NEWEST);
+    runOld("backup", "save", "by-old-command.backup");
+    for (Path launcher : List.of(old, NEW)) {
+      cluster.command(launcher, "backup", "verify", "by-old-command.backup").output();
+    }
+  }
+
+  private String runOld(String... arguments) throws Exception {
+    return oldCommand(arguments).output();
+  }
+
+  private Program oldCommand(String... arguments) {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--timeout", MixedCluster.TIMEOUT.toSeconds() + "s"));
+    return cluster.command(old, all.toArray(String[]::new));
+  }
+
+  /// All endpoints but those of the planner.
+  private static Map<String, List<LiveEndpoint>> endpointsByZone(HoldfastClient client) {
+    Map<String, List<LiveEndpoint>> all =
+        client
+            .recordSets()
+            .list(ListRecordSetsRequest.getDefaultInstance())
+            .collect(
+                Collectors.groupingBy(LiveEndpoint::getZone, TreeMap::new, Collectors.toList()));
+    all.remove(PLANNED);
+    return all;
+  }
+
+  /// Changes every record set, and deletes it by its name and type. The overrides lift the guards
+  /// that an operator has set or expects, but not `signed-zone`: no zone here answers with
+  /// signatures.
+  private void changeAndDelete(HoldfastClient client, Map<String, List<LiveEndpoint>> stored) {
+    List<LiveEndpoint> endpoints = stored.values().stream().flatMap(List::stream).toList();
+    assertThat(endpoints).hasSizeGreaterThan(500);
+    PutRecordSetsRequest.Builder put = PutRecordSetsRequest.newBuilder();
+    DeleteRecordSetsRequest.Builder delete = DeleteRecordSetsRequest.newBuilder();
+    Api api = cluster.first.api();
+    for (List<LiveEndpoint> zone : stored.values()) {
+      GrantOverrideRequest.Builder grant =
+          GrantOverrideRequest.newBuilder()
+              .addAllRules(
+                  Guards.LIFTABLE.stream()
+                      .filter(rule -> !rule.equals(Guards.SIGNED_ZONE))
+                      .toList())
+              .setUses(2)
+              .setExpiresIn(Duration.newBuilder().setSeconds(3600));
+      put.clear();
+      delete.clear();
+      for (LiveEndpoint endpoint : zone) {
+        grant.addEndpoints(endpoint.getName());
+        for (RecordSet set : endpoint.getRecordSetsList()) {
+          // Other signatures would make the zone a newly signed one.
+          if (!set.getType().equals("RRSIG")) {
+            put.addRecordSets(
+                set.toBuilder().setName(endpoint.getName()).setTtlSeconds(set.getTtlSeconds() + 1));
+          }
+          delete.addKeys(
+              RecordSetKey.newBuilder().setName(endpoint.getName()).setType(set.getType()));
+        }
+      }
+      long override =
+          ((GrantOverrideResponse) api.call("GrantOverride", grant.build())).getOverride().getId();
+      api.call("PutRecordSets", put.addOverrideIds(override).build());
+      api.call("DeleteRecordSets", delete.addOverrideIds(override).build());
+    }
+    assertThat(endpointsByZone(client)).isEmpty();
+  }
+}
