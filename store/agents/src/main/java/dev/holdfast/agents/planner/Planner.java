@@ -73,6 +73,7 @@ public final class Planner {
   private final Proposer proposer;
   private final DriftReport report;
   private final Findings findings;
+  private final DrainBacklog drainBacklog;
 
   /// The names that probably need a plan, by its kind.
   private final Map<Kind, Suspects> needy = new EnumMap<>(Kind.class);
@@ -152,6 +153,7 @@ public final class Planner {
     this.proposer = new Proposer(store, health, known, folderName, new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new Findings(clock, report);
+    this.drainBacklog = new DrainBacklog(name, HEALTH_PLAN_NAMES);
     this.lastFullComparison = clock.instant();
     Stream.of(Kind.values()).forEach(kind -> needy.put(kind, new Suspects()));
   }
@@ -165,13 +167,20 @@ public final class Planner {
     if (store.haveDrainsChanged() || areDrainsOutdated) {
       readDrains();
     }
+    if (needy.get(Kind.HEALTH).size() < HEALTH_PLAN_NAMES) {
+      needy.get(Kind.HEALTH).add(drainBacklog.nextPart());
+    }
     isPlanningFailOver = needy.get(Kind.HEALTH).size() > 0;
     try {
       propose(Kind.HEALTH, HEALTH_PLAN_NAMES);
     } finally {
       isPlanningFailOver = false;
     }
-    return needy.get(Kind.HEALTH).size() > 0;
+    return hasHealthWork();
+  }
+
+  private boolean hasHealthWork() {
+    return needy.get(Kind.HEALTH).size() > 0 || !drainBacklog.isEmpty();
   }
 
   /// If the store refuses to list the drains, the last ones stay in force, and fail-over goes on.
@@ -181,7 +190,8 @@ public final class Planner {
       try {
         DrainsInForce before = drains;
         drains = new DrainsInForce(store.drains());
-        needy.get(Kind.HEALTH).add(drains.concernedSince(before, known.former().checked()));
+        List<DomainName> concerned = drains.concernedSince(before, known.former().checked());
+        needy.get(Kind.HEALTH).add(drainBacklog.firstPartOf(concerned));
         drainTrouble = Optional.empty();
         areDrainsOutdated = false;
       } catch (NotAcceptedException refusal) {
@@ -368,7 +378,7 @@ public final class Planner {
   }
 
   private List<Long> heldPlansDue() {
-    boolean isBusy = needy.get(Kind.HEALTH).size() > 0 || isPlanningFailOver;
+    boolean isBusy = hasHealthWork() || isPlanningFailOver;
     return known.held().due(isBusy, clock.instant());
   }
 
