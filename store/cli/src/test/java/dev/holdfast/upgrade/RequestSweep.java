@@ -64,7 +64,9 @@ final class RequestSweep {
       try {
         assertThat(api.refusals(method, subjects.fill(bases.getFirst())))
             .as("the refusals of the sample of %s", method)
-            .isSubsetOf(Rule.FORMAT_NOT_YET);
+            .isSubsetOf(
+                // No key of a newly signed zone can be rolled, so the test rolls others later.
+                method.equals("RollKey") ? Rule.KEYS_IN_USE : Rule.FORMAT_NOT_YET);
       } catch (StatusRuntimeException failed) {
         if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
           return Map.of();

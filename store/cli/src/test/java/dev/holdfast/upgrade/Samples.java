@@ -22,6 +22,8 @@ final class Samples {
   private static final String BACKEND = "backends {check: 'one' pools: 'www.example. A main'}";
   private static final String OVERRIDE = "rules: 'never-empty' endpoints: 'www.$zone' ";
   private static final String ENACT = "generation: $plan mode: ENACT_MODE_ATOMIC ";
+  private static final String POLICY = "zone: '$zone' policy {wait {seconds: 600} gate: %s}";
+  private static final String GATE = "'http://$dns/'";
   private static final List<String> ROLL_BACKS =
       List.of("endpoints: 'mail.$zone' # $live", "all_of_plan: $live");
 
@@ -71,10 +73,17 @@ final class Samples {
               List.of("principal: '$granted' role: ACCESS_ROLE_READER scope {store: true}")),
           entry("RevokeToken", List.of("token_id: '$token'")),
           entry("RollBack", ROLL_BACKS),
+          entry("RollKey", List.of("zone: '$signed'")),
           entry(
               "SealPlan",
               List.of("generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1")),
           entry("SetGuards", List.of("zone: '$zone' settings {}", "zone: '$zone'")),
+          entry(
+              "SetRollOutPolicy",
+              List.of(
+                  POLICY.formatted("GATE_KIND_APPROVAL"),
+                  POLICY.formatted("GATE_KIND_HTTP gate_url: " + GATE),
+                  POLICY.formatted("GATE_KIND_PROMETHEUS gate_query: 'up' gate_url: " + GATE))),
           entry("SignZone", List.of("zone: '$zone'", "zone: '$zone' ksk " + KEY)),
           entry("StageRecordSets", List.of("generation: $open " + PLANNED)),
           entry(
@@ -103,10 +112,14 @@ final class Samples {
           entry("RollKeyRequest.zone", List.of("'$signed'")),
           entry("SealPlanRequest.generation", List.of("$open", "999999")),
           entry("StageRecordSetsRequest.generation", List.of("$open", "999999")),
+          entry("Variant.places", List.of("'EU'")),
+          entry("Variant.subnets", List.of("'192.0.2.0/24'")),
           entry("algorithm", List.of("13", "15")),
           entry("all_of_plan", GENERATIONS),
           entry("endpoint", NAMES),
           entry("endpoints", NAMES),
+          entry("gate_query", List.of("'up'")),
+          entry("gate_url", List.of(GATE)),
           entry("generation", GENERATIONS),
           entry("key_count", List.of("2", "1")),
           entry("max_seconds", List.of("3600")),
@@ -116,6 +129,7 @@ final class Samples {
           entry("override_ids", List.of("$override", "999999")),
           entry("position", List.of("''")),
           entry("rules", Guards.LIFTABLE.stream().map(rule -> "'" + rule + "'").toList()),
+          entry("stage_percents", List.of("100")),
           entry("to_generation", GENERATIONS),
           entry("token_id", List.of("'$unique'")),
           entry("type", List.of("'A'")),

@@ -71,9 +71,7 @@ class UpgradeEndToEnd {
       setUp(cluster.first.api());
 
       sendEverything(cluster.first, "the old leader");
-      assertThat(sendEverything(cluster.second, "the new leader"))
-          .as("fields that were never sent with a valid value; add one to Samples")
-          .isEmpty();
+      Map<String, String> invalid = sendEverything(cluster.second, "the new leader");
 
       Map<String, List<LiveEndpoint>> stored;
       try (ServerSocket _ = backend("127.0.0.2", port)) {
@@ -99,6 +97,9 @@ class UpgradeEndToEnd {
       assertThat(endpointsByZone(client)).isEqualTo(stored);
       changeAndDelete(client, stored);
       cluster.assertSameState("the deletion of all names");
+      assertThat(invalid)
+          .as("fields that were never sent with a valid value; add one to Samples")
+          .isEmpty();
     }
   }
 
