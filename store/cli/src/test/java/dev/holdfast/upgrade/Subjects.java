@@ -1,7 +1,6 @@
 package dev.holdfast.upgrade;
 
 import com.google.protobuf.TextFormat;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.OpenPlanResponse;
 import dev.holdfast.v1.StageRecordSetsResponse;
@@ -135,7 +134,7 @@ final class Subjects {
     return TextFormat.escapeBytes(staged.getStagedDigest());
   }
 
-  /// Grants an override of some of [Guards#LIFTABLE] at all names of `$zone`.
+  /// Grants an override of some guards at all names of `$zone`.
   long override(List<String> rules) {
     String request =
         """
