@@ -22,7 +22,8 @@ final class Samples {
   private static final String BACKEND = "backends {check: 'one' pools: 'www.example. A main'}";
   private static final String OVERRIDE = "rules: 'never-empty' endpoints: 'www.$zone' ";
   private static final String ENACT = "generation: $plan mode: ENACT_MODE_ATOMIC ";
-  private static final String POLICY = "zone: '$zone' policy {wait {seconds: 600} gate: %s}";
+  private static final String POLICY =
+      "zone: '$zone' policy {stage_percents: 100 wait {seconds: 600} gate: %s}";
   private static final String GATE = "'http://$dns/'";
   private static final List<String> ROLL_BACKS =
       List.of("endpoints: 'mail.$zone' # $live", "all_of_plan: $live");
@@ -112,8 +113,8 @@ final class Samples {
           entry("RollKeyRequest.zone", List.of("'$signed'")),
           entry("SealPlanRequest.generation", List.of("$open", "999999")),
           entry("StageRecordSetsRequest.generation", List.of("$open", "999999")),
-          entry("Variant.places", List.of("'EU'")),
-          entry("Variant.subnets", List.of("'192.0.2.0/24'")),
+          entry("Variant.places", List.of("'EU'", "'text'")),
+          entry("Variant.subnets", List.of("'192.0.2.0/24'", "'text'")),
           entry("algorithm", List.of("13", "15")),
           entry("all_of_plan", GENERATIONS),
           entry("endpoint", NAMES),

@@ -39,6 +39,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A rolling upgrade from the real last release to this build.
@@ -52,7 +53,9 @@ class UpgradeEndToEnd {
   /// The zone of the planner. It lies outside [Subjects#PARENT].
   private static final String PLANNED = "planned.test.";
 
-  @TempDir Path folder;
+  /// After a failure, it has the logs of the nodes.
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
 
   private Path old;
   private MixedCluster cluster;

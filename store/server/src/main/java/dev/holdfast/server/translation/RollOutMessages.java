@@ -26,13 +26,12 @@ public final class RollOutMessages {
 
   public static RollOutPolicy policy(dev.holdfast.v1.RollOutPolicy message) {
     Field field = Field.of("policy");
-    List<Integer> percents =
-        field
-            .child("stage_percents")
-            .read(() -> {
-              RollOutPolicy.checkPercents(message.getStagePercentsList());
-              return message.getStagePercentsList();
-            });
+    List<Integer> percents = message.getStagePercentsList();
+    try {
+      RollOutPolicy.checkPercents(percents);
+    } catch (IllegalArgumentException wrong) {
+      throw field.child("stage_percents").invalid(wrong.getMessage());
+    }
     Duration wait =
         Times.duration(
             field.child("wait"),
@@ -47,11 +46,12 @@ public final class RollOutMessages {
           case GATE_KIND_UNSPECIFIED, UNRECOGNIZED ->
               throw field.child("gate").invalid("is no kind of gate");
         };
-    Gate gate =
-        field
-            .child("gate")
-            .read(() -> new Gate(kind, message.getGateUrl(), message.getGateQuery()));
-    return new RollOutPolicy(percents, wait, gate);
+    try {
+      return new RollOutPolicy(
+          percents, wait, new Gate(kind, message.getGateUrl(), message.getGateQuery()));
+    } catch (IllegalArgumentException wrong) {
+      throw field.child("gate").invalid(wrong.getMessage());
+    }
   }
 
   public static GateAnswer answer(dev.holdfast.v1.GateAnswer message) {
