@@ -13,6 +13,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.Serial;
@@ -113,6 +115,17 @@ final class Samples {
           days[3].plus(days[0]),
           random.nextBoolean(),
           List.of("192.0.2.1:53"));
+    }
+    if (type == RollOutPolicy.class) {
+      List<Gate> gates =
+          List.of(
+              Gate.APPROVAL,
+              Gate.http("http://127.0.0.1/healthy"),
+              new Gate(Gate.Kind.PROMETHEUS, "http://127.0.0.1", (String) of(String.class)));
+      return new RollOutPolicy(
+          List.of(random.nextInt(1, 100), 100),
+          (Duration) of(Duration.class),
+          gates.get(random.nextInt(gates.size())));
     }
     if (type == DomainName.class) {
       return name();
