@@ -334,15 +334,14 @@ class UpgradeEndToEnd {
       put.clear();
       delete.clear();
       for (LiveEndpoint endpoint : zone) {
-        grant.addEndpoints(endpoint.getName());
+        String name = writtenName(endpoint, stored.keySet());
+        grant.addEndpoints(name);
         for (RecordSet set : endpoint.getRecordSetsList()) {
           // Other signatures would make the zone a newly signed one.
           if (!set.getType().equals("RRSIG")) {
-            put.addRecordSets(
-                set.toBuilder().setName(endpoint.getName()).setTtlSeconds(set.getTtlSeconds() + 1));
+            put.addRecordSets(set.toBuilder().setName(name).setTtlSeconds(set.getTtlSeconds() + 1));
           }
-          delete.addKeys(
-              RecordSetKey.newBuilder().setName(endpoint.getName()).setType(set.getType()));
+          delete.addKeys(RecordSetKey.newBuilder().setName(name).setType(set.getType()));
         }
       }
       long override =
@@ -351,5 +350,15 @@ class UpgradeEndToEnd {
       api.call("DeleteRecordSets", delete.addOverrideIds(override).build());
     }
     assertThat(endpointsByZone(client)).isEmpty();
+  }
+
+  /// The name of a delegation or of glue needs its zone, because an inner zone answers for it.
+  private static String writtenName(LiveEndpoint endpoint, Set<String> zones) {
+    boolean isOuterSide =
+        zones.stream()
+            .anyMatch(zone ->
+                zone.length() > endpoint.getZone().length()
+                    && ("." + endpoint.getName()).endsWith("." + zone));
+    return endpoint.getName() + (isOuterSide ? "@" + endpoint.getZone() : "");
   }
 }
