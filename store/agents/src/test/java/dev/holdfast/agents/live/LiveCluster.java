@@ -3,6 +3,7 @@ package dev.holdfast.agents.live;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.protocol.Formats;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;
@@ -51,9 +52,26 @@ public final class LiveCluster {
       }
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::end));
       IDS.forEach(cluster::startNode);
+      cluster.awaitNewestFormat();
       return cluster;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
+    }
+  }
+
+  /// A new cluster raises its format once the leader has heard from all members. Until then it
+  /// refuses what only the newest format can store.
+  private void awaitNewestFormat() {
+    try (HoldfastClient client = client("start")) {
+      // This runs while the class is initialised, so another thread would wait for it for ever.
+      Awaitility.await()
+          .pollInSameThread()
+          .atMost(Duration.ofMinutes(2))
+          .until(() ->
+              client.cluster().reports(StatusRequest.getDefaultInstance()).stream()
+                  .allMatch(report ->
+                      report instanceof NodeReport.Answered answered
+                          && answered.status().getFormatVersion() == Formats.NEWEST));
     }
   }
 
