@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +75,10 @@ class ConsoleIT {
   @BeforeAll
   static void start() throws InterruptedException {
     PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
-    cluster = Cluster.start(ClusterOptions.small("console"));
+    // The example data fill the usual heap of a small node. The last -Xmx counts.
+    ClusterOptions small = ClusterOptions.small("console");
+    List<String> jvm = Stream.concat(small.jvm().stream(), Stream.of("-Xmx384m")).toList();
+    cluster = Cluster.start(small.withJvm(jvm));
     try (HoldfastClient client = cluster.client("ada")) {
       sealed = new ExampleData(client).create();
       new ExampleData(client).reportDrift();
