@@ -54,7 +54,7 @@ public final class Addresses implements ITypeConverter<String> {
         // Reported below, like every other invalid text.
       }
       throw new TypeConversionException(
-          "'%s' is not a URL; write one such as https://route53.example.net".formatted(text));
+          "'%s' is not a URL; write one such as https://host.example.net".formatted(text));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.cli.rollout;
 
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
@@ -11,6 +12,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.SetRollOutPolicyRequest;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,10 +62,11 @@ final class SetPolicy extends ClusterCommand {
   @Option(
       names = "--gate",
       paramLabel = "URL",
+      converter = Addresses.Url.class,
       description =
           "A URL that must answer 2xx. A status of 4xx or 5xx aborts the roll-out. With --query,"
               + " this is the URL of a Prometheus server.")
-  private Optional<String> url = Optional.empty();
+  private Optional<URI> url = Optional.empty();
 
   @Option(
       names = "--query",
@@ -119,7 +122,7 @@ final class SetPolicy extends ClusterCommand {
                 : stages.stream().map(SetPolicy::percent).toList())
         .setWait(Times.message(time))
         .setGate(approval ? GateKind.GATE_KIND_APPROVAL : ofUrl)
-        .setGateUrl(url.orElse(""))
+        .setGateUrl(url.map(URI::toString).orElse(""))
         .setGateQuery(query.orElse(""))
         .build();
   }
