@@ -21,7 +21,7 @@ public final class Places {
   private static final long COUNTRY_BITS = 0xffffL << 24;
   private static final long PROVINCE_BITS = 0xffffffL;
 
-  /// How finely places are told apart.
+  /// Whether a lookup distinguishes continents, countries or provinces.
   enum Detail {
     CONTINENT(CONTINENT_BITS, CONTINENT_BITS),
     COUNTRY(CONTINENT_BITS | COUNTRY_BITS, COUNTRY_BITS),
