@@ -57,7 +57,9 @@ final class Merge<K extends Comparable<? super K>, V> {
     int width = 0;
     int copied = 0;
     for (int next = from; next < to; next++) {
-      int found = leaf.search(keys.get(next));
+      // The keys of a large plan mostly follow each other as those of the leaf do.
+      boolean isNext = copied < leaf.width() && leaf.key(copied).compareTo(keys.get(next)) == 0;
+      int found = isNext ? copied : leaf.search(keys.get(next));
       int slot = found < 0 ? -found - 1 : found;
       leaf.copyTo(allKeys, all, width, copied, slot);
       width += slot - copied;

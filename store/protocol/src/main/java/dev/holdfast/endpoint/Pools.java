@@ -5,12 +5,13 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 
 /// The values among which health checks and drains may move an endpoint. They arrive with a plan
 /// that the zone's guard has judged, so the store can tell a fail-over from any other change
@@ -32,11 +33,20 @@ public record Pools(List<Pool> inOrder) {
       if (!type.isAddress() && !type.equals(RecordType.CNAME)) {
         throw new IllegalArgumentException("a pool has the type A, AAAA or CNAME, not " + type);
       }
-      values = values.stream().sorted().distinct().toList();
+      values = List.copyOf(isAscending(values) ? values : new TreeSet<>(values));
     }
 
     public Pool(RecordType type, int ttlSeconds, List<Rdata> values) {
       this(type, ttlSeconds, values, 0);
+    }
+
+    private static boolean isAscending(List<Rdata> values) {
+      for (int i = 1; i < values.size(); i++) {
+        if (values.get(i - 1).compareTo(values.get(i)) >= 0) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 
@@ -52,25 +62,35 @@ public record Pools(List<Pool> inOrder) {
   /// must be of a pooled type, and must either be deleted or have only values of the pools. The
   /// conditions of its variants must stay, and each variant must keep to its own pools.
   public boolean allows(RecordSets live, RecordSets next) {
-    return !isEmpty()
-        && live.asList().stream().allMatch(set -> next.has(set.type()) || has(set.type()))
-        && next.asList().stream()
-            .allMatch(
-                set -> live.asList().contains(set) || (hasConditions(live, set) && holds(set)));
+    if (isEmpty()) {
+      return false;
+    }
+    for (RecordSet set : live) {
+      if (!next.has(set.type()) && !has(set.type())) {
+        return false;
+      }
+    }
+    for (RecordSet set : next) {
+      Optional<RecordSet> was = live.find(set.type());
+      if (!was.equals(Optional.of(set)) && !(hasConditions(was, set) && holds(set))) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  private static boolean hasConditions(RecordSets live, RecordSet set) {
-    return live.find(set.type())
-        .map(RecordSet::conditions)
-        .orElse(List.of())
-        .equals(set.conditions());
+  private static boolean hasConditions(Optional<RecordSet> live, RecordSet set) {
+    return live.map(RecordSet::conditions).orElse(List.of()).equals(set.conditions());
   }
 
   /// Whether each variant of `set` has only values of its pools.
   public boolean holds(RecordSet set) {
-    return IntStream.rangeClosed(0, set.variants().size())
-        .allMatch(
-            number -> holds(set.type(), number, set.ttlSeconds(), set.variant(number).rdata()));
+    for (int number = 0; number <= set.variants().size(); number++) {
+      if (!holds(set.type(), number, set.ttlSeconds(), set.variant(number).rdata())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Whether `next` would allow a fail-over that these pools do not allow.
@@ -128,15 +148,33 @@ public record Pools(List<Pool> inOrder) {
   }
 
   private boolean has(RecordType type) {
-    return inOrder.stream().anyMatch(pool -> pool.type().equals(type));
+    for (Pool pool : inOrder) {
+      if (pool.type().equals(type)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean holds(RecordType type, int variant, int ttlSeconds, List<Rdata> values) {
-    Set<Rdata> all = new HashSet<>();
-    of(type, variant).stream()
-        .filter(it -> it.ttlSeconds() == ttlSeconds)
-        .forEach(it -> all.addAll(it.values()));
-    return has(type) && all.containsAll(values);
+    for (Rdata value : values) {
+      if (!holds(type, variant, ttlSeconds, value)) {
+        return false;
+      }
+    }
+    return has(type);
+  }
+
+  private boolean holds(RecordType type, int variant, int ttlSeconds, Rdata value) {
+    for (Pool pool : inOrder) {
+      if (pool.type().equals(type)
+          && pool.variant() == variant
+          && pool.ttlSeconds() == ttlSeconds
+          && Collections.binarySearch(pool.values(), value) >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// The pools of one variant, in the order of preference.

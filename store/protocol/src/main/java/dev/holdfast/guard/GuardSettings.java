@@ -100,6 +100,16 @@ public record GuardSettings(
     return networks.stream().sorted().distinct().toList();
   }
 
+  /// Whether one of the guards is on that judge each endpoint by itself.
+  public boolean guardsEndpoints() {
+    return minAddresses.isPresent()
+        || maxRemovalPercent.isPresent()
+        || velocity.isPresent()
+        || ttlRange.isPresent()
+        || bothFamilies.isPresent()
+        || allowedNetworks.isPresent();
+  }
+
   /// These settings of an endpoint, completed by those of its zone.
   public GuardSettings within(GuardSettings zone) {
     if (equals(NONE)) {

@@ -67,7 +67,16 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
   }
 
   public boolean holds(Rdata address) {
-    return address.length() == base.length() && masked(address, prefixBits).equals(base);
+    if (address.length() != base.length()) {
+      return false;
+    }
+    for (int i = 0, bits = prefixBits; bits > 0; i++, bits -= 8) {
+      int mask = 0xff00 >> Math.min(bits, 8) & 0xff;
+      if (((address.octetAt(i) ^ base.octetAt(i)) & mask) != 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static Rdata masked(Rdata address, int prefixBits) {

@@ -32,6 +32,12 @@ public final class NeverEmpty implements Guard {
     return change.inAnyVariant(NeverEmpty::judgeVariant);
   }
 
+  /// A quick test that spares most changes the full check. A record set is never empty, so an
+  /// endpoint that keeps all its types keeps answering, unless it depends on the target of a CNAME.
+  public static boolean mayRefuse(RecordSets live, RecordSets next) {
+    return !live.isEmpty() && (live.has(RecordType.CNAME) || !live.hasSameTypesAs(next));
+  }
+
   private static Optional<Violation> judgeVariant(GuardedChange change) {
     RecordSets live = change.live();
     RecordSets next = change.next();

@@ -25,8 +25,13 @@ public final class Coverage {
 
   /// @param questioned the plans whose endpoints may be asked about
   public Coverage(Plans plans, Collection<? extends Plan> questioned) {
+    this(plans, questioned.stream().mapToLong(Coverage::endpoints).sum());
+  }
+
+  /// @param endpoints about how many may be asked about
+  public Coverage(Plans plans, long endpoints) {
     this.searched = new ArrayList<>(plans.sealedNewestFirst());
-    this.endpoints = questioned.stream().mapToLong(Coverage::endpoints).sum();
+    this.endpoints = endpoints;
   }
 
   /// Whether some sealed plan newer than `generation` says what `owner` should hold.
@@ -35,9 +40,12 @@ public final class Coverage {
     if (lookups > endpoints && !gathered) {
       gather();
     }
-    return newest.getOrDefault(owner, 0L) > generation
-        || searched.stream()
-            .anyMatch(plan -> plan.generation() > generation && plan.contents().covers(owner));
+    for (Plan.Sealed plan : searched) {
+      if (plan.generation() > generation && plan.contents().covers(owner)) {
+        return true;
+      }
+    }
+    return gathered && newest.getOrDefault(owner, 0L) > generation;
   }
 
   private void gather() {

@@ -52,18 +52,18 @@ public record PlanContents(
   public PlanContents withAll(SequencedMap<DomainName, RecordSets> staged) {
     long moreSets = 0;
     long moreOctets = 0;
-    Digest extended = digest;
+    PlanDigest extended = new PlanDigest(digest);
     for (Map.Entry<DomainName, RecordSets> one : staged.entrySet()) {
       moreSets += one.getValue().size();
       moreOctets += octets(one.getKey(), one.getValue());
-      extended = PlanDigest.extend(extended, one.getKey(), one.getValue());
+      extended.add(one.getKey(), one.getValue());
     }
     List<DomainName> owners = staged.keySet().stream().sorted().toList();
     return new PlanContents(
         endpoints.plusAll(owners, owners.stream().map(staged::get).toList()),
         recordSets + moreSets,
         octets + moreOctets,
-        extended,
+        extended.digest(),
         pools);
   }
 
@@ -86,6 +86,9 @@ public record PlanContents(
   /// What one endpoint adds to [#octets].
   public static long octets(DomainName owner, RecordSets contents) {
     long octets = owner.wireLength();
+    if (contents.isPacked()) {
+      return octets + (long) SET_OCTETS * contents.size() + contents.packedValueBytes(VALUE_OCTETS);
+    }
     for (RecordSet set : contents) {
       octets += octets(set.rdata());
       for (Variant variant : set.variants()) {

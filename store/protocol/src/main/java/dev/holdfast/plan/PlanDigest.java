@@ -10,6 +10,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.Variant;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.List;
 
 /// The digest of a plan's contents: a chain over its endpoints in the order they were staged, so
@@ -36,14 +37,28 @@ public final class PlanDigest {
   /// Octets of a set's type and TTL.
   private static final int SET_OCTETS = 6;
 
-  private PlanDigest() {}
+  private final MessageDigest sha = Digest.sha256();
+  private byte[] last;
+
+  /// A chain that continues after `previous`. For one thread.
+  PlanDigest(Digest previous) {
+    this.last = previous.toBytes();
+  }
 
   /// The digest of a plan with digest `previous` to which one more endpoint has been added.
   public static Digest extend(Digest previous, DomainName owner, RecordSets contents) {
+    PlanDigest chain = new PlanDigest(previous);
+    chain.add(owner, contents);
+    return chain.digest();
+  }
+
+  void add(DomainName owner, RecordSets contents) {
+    List<RecordSet> sets = contents.asList();
+    byte[] name = owner.toWire();
     ByteBuffer link =
-        ByteBuffer.allocate(Digest.OCTETS + owner.wireLength() + Integer.BYTES + octets(contents));
-    link.put(previous.toBytes()).put(owner.toWire()).putInt(contents.size());
-    for (RecordSet set : contents) {
+        ByteBuffer.allocate(Digest.OCTETS + name.length + Integer.BYTES + octets(sets));
+    link.put(last).put(name).putInt(sets.size());
+    for (RecordSet set : sets) {
       link.putShort((short) set.type().code()).putInt(set.ttlSeconds());
       put(link, set.rdata(), set.weights(), set.hasVariants() ? VARIED : 0);
       if (set.hasVariants()) {
@@ -51,7 +66,11 @@ public final class PlanDigest {
         set.variants().forEach(variant -> put(link, variant));
       }
     }
-    return Digest.ofContent(link.array());
+    last = sha.digest(link.array());
+  }
+
+  Digest digest() {
+    return Digest.of(last);
   }
 
   private static void put(ByteBuffer link, List<Rdata> values, List<Integer> weights, int flags) {
@@ -78,9 +97,9 @@ public final class PlanDigest {
     put(link, variant.rdata(), variant.weights(), 0);
   }
 
-  private static int octets(RecordSets contents) {
+  private static int octets(List<RecordSet> sets) {
     int octets = 0;
-    for (RecordSet set : contents) {
+    for (RecordSet set : sets) {
       octets += SET_OCTETS + octets(set.rdata(), set.weights());
       if (set.hasVariants()) {
         octets += Integer.BYTES + set.variants().stream().mapToInt(PlanDigest::octets).sum();

@@ -48,7 +48,9 @@ public record Plans(
 
   /// The sealed plans, newest first.
   public List<Plan.Sealed> sealedNewestFirst() {
-    return first(totals.sealed(), Plan.Sealed.class, newestFirst());
+    return totals.sealed() == 0
+        ? List.of()
+        : first(totals.sealed(), Plan.Sealed.class, newestFirst());
   }
 
   /// The open plans, oldest first.

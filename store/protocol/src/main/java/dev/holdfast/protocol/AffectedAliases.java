@@ -41,6 +41,9 @@ final class AffectedAliases {
   /// alter. The nearest aliases come first.
   SequencedSet<DomainName> to(Collection<EndpointUpdate> changes) {
     SequencedSet<DomainName> found = new LinkedHashSet<>();
+    if (aliases.byTarget().isEmpty()) {
+      return found;
+    }
     List<DomainName> last = nearest(changes);
     for (int hop = 1; hop <= Aliases.LONGEST_CHAIN && !last.isEmpty(); hop++) {
       List<DomainName> next = new ArrayList<>();
@@ -52,6 +55,24 @@ final class AffectedAliases {
       last = next;
     }
     return found;
+  }
+
+  /// Whether `change` neither depends on another name nor alters its answers. The guards can then
+  /// judge the change without the zones that result from it.
+  static boolean isIsolated(EndpointUpdate change, Aliases aliases) {
+    DomainName owner = change.owner();
+    DomainName apex = change.zone().name();
+    RecordSets before = change.before().contents();
+    RecordSets next = change.contents();
+    if (owner.isOuterSide() || owner.isWildcard() || owner.equals(apex)) {
+      return false;
+    }
+    if (before.has(RecordType.CNAME) || next.has(RecordType.CNAME) || handsOnOtherwise(change)) {
+      return false;
+    }
+    return before.isEmpty() == next.isEmpty()
+        ? aliases.leadingTo(owner).isEmpty()
+        : !aliases.leadInto(branch(owner, apex));
   }
 
   private List<DomainName> nearest(Collection<EndpointUpdate> changes) {

@@ -75,10 +75,12 @@ final class CommandTable {
 
   /// The first format version that has a command with its arguments, see [Formats].
   static int format(Command command) {
-    boolean namesOuterSide =
-        needs(State.EMPTY, command).stream()
-            .flatMap(Need::areas)
-            .anyMatch(area -> area instanceof Area.Name(var owner) && owner.isOuterSide());
+    boolean namesOuterSide = false;
+    for (Need need : needs(State.EMPTY, command)) {
+      namesOuterSide |=
+          need.areas()
+              .anyMatch(area -> area instanceof Area.Name(var owner) && owner.isOuterSide());
+    }
     return Math.max(namesOuterSide ? Formats.ZONE_RULES : Formats.OLDEST, formatOfKind(command));
   }
 

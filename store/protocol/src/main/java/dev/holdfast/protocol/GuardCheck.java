@@ -105,8 +105,12 @@ final class GuardCheck {
 
   private void judge(EndpointUpdate change, List<Refusal.GuardBroken> refusals) {
     NameState before = change.before();
-    Return returning = isFailOver.test(change) ? returnOf(List.of(change)) : Return.NONE;
-    judge(before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
+    if (before.settings().guardsEndpoints()
+        || NeverEmpty.mayRefuse(before.contents(), change.contents())) {
+      Return returning = isFailOver.test(change) ? returnOf(List.of(change)) : Return.NONE;
+      judge(
+          before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
+    }
     if (Occlusion.begins(change)) {
       Occlusion.hidden(change, live, after)
           .filter(hidden -> !overrides.lift(NeverEmpty.RULE, hidden))

@@ -57,6 +57,9 @@ final class LiveWriter {
   /// The results of [Signatures#areOutdatedIn] by apex, so that a command searches a zone once.
   private final Map<DomainName, Boolean> outdatedSignatures = new TreeMap<>();
 
+  /// Spares the names of a plan a lookup of their zone's apex each.
+  private Optional<Zone> lastUnsigned = Optional.empty();
+
   private final NameLookup names;
 
   private final Provenances provenances;
@@ -66,6 +69,11 @@ final class LiveWriter {
   private StageLimit stages;
   private final CountedRemovals removals;
   private Zones draft;
+
+  /// The changes of an independent command that have passed, and are not in the draft yet. They are
+  /// merged into it together, because each write of its own would copy a path of the tree.
+  private final List<EndpointUpdate> unmerged = new ArrayList<>();
+
   private int alreadyLive;
 
   /// The zone that is being imported, whose signatures come with it.
@@ -205,11 +213,20 @@ final class LiveWriter {
     boolean givesUp = found.owner().equals(changed.name()) && !contents.has(RecordType.RRSIG);
     return state.hasZoneRules()
         && changed.signing().isEmpty()
-        && Signatures.areIn(changed)
+        && isSignedElsewhere(changed)
         && !givesUp
         && !imported.equals(Optional.of(changed.name()))
         && !hasOutdatedSignatures(changed)
         && !overrides.lift(Guards.SIGNED_ZONE, changed.name());
+  }
+
+  private boolean isSignedElsewhere(Zone zone) {
+    if (lastUnsigned.orElse(null) == zone) {
+      return false;
+    }
+    boolean isSigned = Signatures.areIn(zone);
+    lastUnsigned = isSigned ? lastUnsigned : Optional.of(zone);
+    return isSigned;
   }
 
   /// A zone that already answers without its signatures has nothing left to protect. Formats 4 and
@@ -234,7 +251,11 @@ final class LiveWriter {
     ChangeKind kind = kind(update);
     if (mode == Command.Mode.INDEPENDENT && (into == written || kind.isGuarded())) {
       OverrideUse needed = overrides.fork();
-      Zones after = into == written ? draft.with(List.of(update)) : draft;
+      boolean isIsolated = into == written && AffectedAliases.isIsolated(update, draft.aliases());
+      if (!isIsolated) {
+        merge();
+      }
+      Zones after = into == written && !isIsolated ? draft.with(List.of(update)) : draft;
       GuardCheck check = check(draft, after, needed);
       List<Refusal.GuardBroken> found =
           into == written ? check.refusals(ChangesByOwner.of(update)) : new ArrayList<>();
@@ -252,6 +273,9 @@ final class LiveWriter {
       overrides.adopt(needed);
       check.keepRemovals();
       draft = after;
+      if (isIsolated) {
+        unmerged.add(update);
+      }
     }
     limit.add(update.zone(), kind);
     stages.add(update, kind, overrides);
@@ -259,6 +283,13 @@ final class LiveWriter {
       stages.exempt(update);
     }
     into.put(update);
+  }
+
+  private void merge() {
+    if (!unmerged.isEmpty()) {
+      draft = draft.with(unmerged);
+      unmerged.clear();
+    }
   }
 
   private boolean isByHand() {
@@ -271,6 +302,9 @@ final class LiveWriter {
   /// Roll-backs and aborts only restore what the guards have let through, and the nodes' own writes
   /// keep signed zones valid, so `max-endpoints-changed` takes none of them for a change.
   private ChangeKind kind(EndpointUpdate update) {
+    if (writer instanceof Provenances.Writer.Drain) {
+      return ChangeKind.FAIL_OVER;
+    }
     boolean isExempt =
         writer instanceof Provenances.Writer.RollBack
             || writer instanceof Provenances.Writer.Abort
@@ -293,6 +327,7 @@ final class LiveWriter {
   }
 
   Result conclude() {
+    merge();
     if (mode == Command.Mode.ATOMIC) {
       draft = draft.with(written.all());
       GuardCheck check = check(state.zones(), draft, overrides);

@@ -10,6 +10,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +38,9 @@ final class Provenances {
     /// the zone holds their plans until an operator resumes.
     record Abort() implements Writer {}
 
+    /// A drain that removes addresses at once. Like a fail-over, it is no change by hand.
+    record Drain() implements Writer {}
+
     static Writer of(PlanOrigin origin) {
       return origin.isPlanner()
           ? new Planner(new Provenance.Planned(origin.files()), origin.keepsHandEdits())
@@ -56,8 +60,9 @@ final class Provenances {
   /// The newest plan of a planner that names this endpoint and can still go live there.
   Optional<Plan.Sealed> waiting(NameState name) {
     if (ofPlanners.isEmpty()) {
-      Stream<Plan.Sealed> sealed = state.plans().sealedNewestFirst().stream();
-      ofPlanners = Optional.of(sealed.filter(plan -> plan.origin().isPlanner()).toList());
+      List<Plan.Sealed> sealed = new ArrayList<>(state.plans().sealedNewestFirst());
+      sealed.removeIf(plan -> !plan.origin().isPlanner());
+      ofPlanners = Optional.of(sealed);
     }
     long live = name.generation();
     for (Plan.Sealed plan : ofPlanners.get()) {
@@ -117,7 +122,7 @@ final class Provenances {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
     RecordSets live = before.contents();
     return switch (writer) {
-      case Writer.Nodes _, Writer.Abort _ -> stored;
+      case Writer.Nodes _, Writer.Abort _, Writer.Drain _ -> stored;
       case Writer.Planner(var planned, boolean keepsHandEdits) ->
           keepsHandEdits && of(before) instanceof Provenance.ByHand edit ? edit : planned;
       case Writer.Hand() ->

@@ -32,7 +32,8 @@ final class VariantRules {
   }
 
   private static boolean areIn(RecordSets contents) {
-    return contents.asList().stream().anyMatch(RecordSet::needsChoice);
+    return contents.hasVariants()
+        || contents.find(RecordType.CNAME).filter(RecordSet::needsChoice).isPresent();
   }
 
   /// Returns the reason why the name may not get `next`, if there is one.

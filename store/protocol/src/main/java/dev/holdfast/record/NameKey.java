@@ -11,10 +11,16 @@ final class NameKey {
   /// Every octet of a name may need its escape.
   private static final int MAX_KEY_OCTETS = 2 * DomainName.MAX_WIRE_OCTETS;
 
-  private final byte[] buffer = new byte[MAX_KEY_OCTETS];
-  private int start = MAX_KEY_OCTETS;
+  private final byte[] buffer;
+  private int start;
   private int wireOctets = 1;
   private int labels;
+
+  /// @param sourceLength of the text or the wire form that has the labels
+  NameKey(int sourceLength) {
+    this.buffer = new byte[Math.min(MAX_KEY_OCTETS, 2 * sourceLength + 1)];
+    this.start = buffer.length;
+  }
 
   /// Adds the next label, leftmost first. Of labels that no name has room for only the octets are
   /// counted, so that it can be said how many there were.
@@ -57,9 +63,9 @@ final class NameKey {
           "a name has %d octets; the limit is %d"
               .formatted(wireOctets, DomainName.MAX_WIRE_OCTETS));
     }
-    return start == MAX_KEY_OCTETS
+    return start == buffer.length
         ? DomainName.ROOT
-        : new DomainName(Arrays.copyOfRange(buffer, start, MAX_KEY_OCTETS));
+        : new DomainName(Arrays.copyOfRange(buffer, start, buffer.length));
   }
 
   /// Octets of the label that starts at `start` of `key`, its escapes undone.

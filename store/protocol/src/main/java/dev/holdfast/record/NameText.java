@@ -79,7 +79,7 @@ final class NameText {
   }
 
   private static DomainName readLabels(String text) {
-    NameKey key = new NameKey();
+    NameKey key = new NameKey(text.length());
     byte[] label = new byte[text.length()];
     int length = 0;
     for (int i = 0; i < text.length(); i++) {

@@ -6,7 +6,7 @@ final class NameWire {
   private NameWire() {}
 
   static DomainName read(byte[] wire, int offset) {
-    NameKey key = new NameKey();
+    NameKey key = new NameKey(wire.length);
     int at = offset;
     while (true) {
       if (at >= wire.length) {

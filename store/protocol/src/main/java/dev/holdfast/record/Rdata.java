@@ -27,6 +27,10 @@ public final class Rdata implements Comparable<Rdata> {
     return new Rdata(octets.clone());
   }
 
+  static Rdata copyOf(byte[] source, int offset, int length) {
+    return new Rdata(Arrays.copyOfRange(source, offset, offset + length));
+  }
+
   public int length() {
     return octets.length;
   }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// All records of one type at one owner name (RFC 2181, section 5): one TTL, at least one rdata, no
@@ -168,7 +170,7 @@ public record RecordSet(
 
   /// The conditions of the variants, in their order.
   public List<Clients> conditions() {
-    return variants.stream().map(Variant::clients).toList();
+    return hasVariants() ? variants.stream().map(Variant::clients).toList() : List.of();
   }
 
   /// The variant with this number as a set of its own; 0 is the catch-all.
@@ -182,7 +184,9 @@ public record RecordSet(
 
   /// The catch-all and the variants as sets of their own, by number.
   public List<RecordSet> split() {
-    return IntStream.rangeClosed(0, variants.size()).mapToObj(this::variant).toList();
+    return hasVariants()
+        ? IntStream.rangeClosed(0, variants.size()).mapToObj(this::variant).toList()
+        : List.of(this);
   }
 
   /// The opposite of [#split].
@@ -201,6 +205,26 @@ public record RecordSet(
         IntStream.range(0, conditions.size())
             .mapToObj(i -> Variant.of(conditions.get(i), parts.get(i + 1)))
             .toList());
+  }
+
+  /// This set without the values that `isRemoved` accepts; empty if no value would remain that is
+  /// in any answer. The set must have no variants.
+  public Optional<RecordSet> without(Predicate<Rdata> isRemoved) {
+    List<Rdata> values = new ArrayList<>(rdata.size());
+    List<Integer> theirWeights = new ArrayList<>(weights.size());
+    boolean isAnswered = false;
+    for (int i = 0; i < rdata.size(); i++) {
+      if (!isRemoved.test(rdata.get(i))) {
+        isAnswered = isAnswered || isAnswerable(i);
+        values.add(rdata.get(i));
+        if (isWeighted()) {
+          theirWeights.add(weights.get(i));
+        }
+      }
+    }
+    return isAnswered
+        ? Optional.of(new RecordSet(type, ttlSeconds, values, theirWeights))
+        : Optional.empty();
   }
 
   public RecordSet withTtl(int seconds) {

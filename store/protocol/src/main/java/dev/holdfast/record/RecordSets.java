@@ -11,15 +11,29 @@ import java.util.Optional;
 ///
 /// Sets of rules that concern one owner name alone are checked here: a CNAME stands alone but for
 /// DNSSEC records (RFC 2181, section 10.1), and no SOA is kept, because the zone makes its own.
+///
+/// Contents of the usual size are held as one block of bytes, which plan, live state and history
+/// share. That saves most of their memory, and most of the garbage collector's work on a large
+/// store. Their [RecordSet] objects are built on each access, so a caller that needs them several
+/// times should keep them.
 public final class RecordSets implements Iterable<RecordSet> {
+  /// Larger contents keep their objects, because each access would take too long to build them.
+  private static final int MOST_PACKED_BYTES = 512;
+
+  private static final byte[] NOT_PACKED = {};
 
   /// No record set at all: what a retired endpoint holds.
-  public static final RecordSets NONE = new RecordSets(List.of());
+  public static final RecordSets NONE = ofOrdered(new RecordSet[0]);
 
-  private final List<RecordSet> sets;
+  /// See [PackedSets].
+  private final byte[] packed;
 
-  private RecordSets(List<RecordSet> sets) {
-    this.sets = sets;
+  /// Empty if the contents are packed.
+  private final List<RecordSet> objects;
+
+  private RecordSets(byte[] packed, List<RecordSet> objects) {
+    this.packed = packed;
+    this.objects = objects;
   }
 
   /// The given sets as one endpoint's contents.
@@ -30,20 +44,21 @@ public final class RecordSets implements Iterable<RecordSet> {
     if (sets.isEmpty()) {
       return NONE;
     }
-    RecordSet[] ordered = sets.toArray(RecordSet[]::new);
-    Arrays.sort(ordered, Comparator.comparing(RecordSet::type));
-    List<RecordSet> sorted = List.of(ordered);
-    RecordSets contents = new RecordSets(sorted);
-    for (int i = 1; i < sorted.size(); i++) {
-      if (sorted.get(i).type().equals(sorted.get(i - 1).type())) {
+    RecordSet[] sorted = sets.toArray(new RecordSet[sets.size()]);
+    if (sorted.length > 1) {
+      Arrays.sort(sorted, Comparator.comparing(RecordSet::type));
+    }
+    for (int i = 1; i < sorted.length; i++) {
+      if (sorted[i].type().equals(sorted[i - 1].type())) {
         throw new InvalidRecordException(
-            "record set %s is given twice".formatted(sorted.get(i).type()));
+            "record set %s is given twice".formatted(sorted[i].type()));
       }
     }
+    RecordSets contents = ofOrdered(sorted);
     if (contents.has(RecordType.SOA)) {
       throw new InvalidRecordException("the SOA belongs to the zone; it is not a record set here");
     }
-    if (contents.has(RecordType.CNAME) && sorted.stream().anyMatch(RecordSets::excludesCname)) {
+    if (contents.has(RecordType.CNAME) && sets.stream().anyMatch(RecordSets::excludesCname)) {
       throw new InvalidRecordException("a CNAME stands beside other record sets; it must be alone");
     }
     return contents;
@@ -53,6 +68,17 @@ public final class RecordSets implements Iterable<RecordSet> {
     return of(List.of(sets));
   }
 
+  private static RecordSets ofOrdered(RecordSet[] sets) {
+    long length = PackedSets.length(sets);
+    boolean fits = length <= MOST_PACKED_BYTES;
+    for (RecordSet set : sets) {
+      fits &= !set.hasVariants();
+    }
+    return fits
+        ? new RecordSets(PackedSets.pack(sets, (int) length), List.of())
+        : new RecordSets(NOT_PACKED, List.of(sets));
+  }
+
   private static boolean excludesCname(RecordSet set) {
     RecordType type = set.type();
     return !type.equals(RecordType.CNAME)
@@ -60,30 +86,59 @@ public final class RecordSets implements Iterable<RecordSet> {
         && !type.equals(RecordType.NSEC);
   }
 
+  public boolean isPacked() {
+    return packed != NOT_PACKED;
+  }
+
+  /// The length of the block; 0 unless the contents are packed.
+  public int packedLength() {
+    return packed.length;
+  }
+
+  /// Copies the block to `target` from `offset` on.
+  public void copyPackedTo(byte[] target, int offset) {
+    System.arraycopy(packed, 0, target, offset, packed.length);
+  }
+
+  /// The lengths of the values of packed contents, with `overhead` more for each value.
+  public long packedValueBytes(int overhead) {
+    return PackedSets.valueBytes(packed, overhead);
+  }
+
   public boolean isEmpty() {
-    return sets.isEmpty();
+    return this == NONE;
   }
 
   public int size() {
-    return sets.size();
+    return isPacked() ? PackedSets.count(packed) : objects.size();
   }
 
   public boolean has(RecordType type) {
-    return find(type).isPresent();
+    return isPacked() ? PackedSets.find(packed, type) >= 0 : find(type).isPresent();
   }
 
   public Optional<RecordSet> find(RecordType type) {
-    for (int i = 0; i < sets.size(); i++) {
-      if (sets.get(i).type().code() == type.code()) {
-        return Optional.of(sets.get(i));
+    if (isPacked()) {
+      int offset = PackedSets.find(packed, type);
+      return offset < 0 ? Optional.empty() : Optional.of(PackedSets.set(packed, offset));
+    }
+    for (int i = 0; i < objects.size(); i++) {
+      if (objects.get(i).type().code() == type.code()) {
+        return Optional.of(objects.get(i));
       }
     }
     return Optional.empty();
   }
 
+  public boolean hasSameTypesAs(RecordSets other) {
+    return isPacked() && other.isPacked()
+        ? PackedSets.haveSameTypes(packed, other.packed)
+        : size() == other.size() && asList().stream().allMatch(set -> other.has(set.type()));
+  }
+
   public boolean hasVariants() {
-    for (int i = 0; i < sets.size(); i++) {
-      if (sets.get(i).hasVariants()) {
+    for (int i = 0; i < objects.size(); i++) {
+      if (objects.get(i).hasVariants()) {
         return true;
       }
     }
@@ -116,12 +171,15 @@ public final class RecordSets implements Iterable<RecordSet> {
 
   /// These contents less the set of `type`.
   public RecordSets without(RecordType type) {
-    return of(others(type));
+    return has(type) ? of(others(type)) : this;
   }
 
   private List<RecordSet> others(RecordType type) {
-    List<RecordSet> others = new ArrayList<>(sets.size() + 1);
-    for (RecordSet set : sets) {
+    List<RecordSet> others = new ArrayList<>(size() + 1);
+    if (size() == 1 && has(type)) {
+      return others;
+    }
+    for (RecordSet set : this) {
       if (!set.type().equals(type)) {
         others.add(set);
       }
@@ -130,26 +188,28 @@ public final class RecordSets implements Iterable<RecordSet> {
   }
 
   public List<RecordSet> asList() {
-    return sets;
+    return isPacked() ? PackedSets.unpack(packed) : objects;
   }
 
   @Override
   public Iterator<RecordSet> iterator() {
-    return sets.iterator();
+    return asList().iterator();
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof RecordSets contents && sets.equals(contents.sets);
+    return other instanceof RecordSets contents
+        && Arrays.equals(packed, contents.packed)
+        && objects.equals(contents.objects);
   }
 
   @Override
   public int hashCode() {
-    return sets.hashCode();
+    return isPacked() ? Arrays.hashCode(packed) : objects.hashCode();
   }
 
   @Override
   public String toString() {
-    return sets.toString();
+    return asList().toString();
   }
 }

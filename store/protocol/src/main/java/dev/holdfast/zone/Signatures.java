@@ -66,7 +66,7 @@ public final class Signatures {
 
   /// `contents` as they were before the zone was signed.
   public static RecordSets without(RecordSets contents) {
-    if (contents.asList().stream().noneMatch(Signatures::isOne)) {
+    if (!hasAny(contents)) {
       return contents;
     }
     List<RecordSet> others = contents.asList().stream().filter(set -> !isOne(set)).toList();
@@ -77,8 +77,11 @@ public final class Signatures {
   /// have none of it. A DS at the apex goes too: it is the parent's.
   public static RecordSets unsigned(RecordSets contents, boolean atApex) {
     RecordSets rest = without(contents);
+    if (!atApex) {
+      return rest;
+    }
     for (RecordSet set : contents) {
-      if (atApex && (Signing.isOfKeys(set.type()) || set.type().equals(RecordType.DS))) {
+      if (Signing.isOfKeys(set.type()) || set.type().equals(RecordType.DS)) {
         rest = rest.without(set.type());
       }
     }
@@ -88,6 +91,13 @@ public final class Signatures {
   /// Whether `type` is RRSIG, NSEC, NSEC3 or NSEC3PARAM.
   public static boolean isOne(RecordType type) {
     return TYPES.contains(type.code());
+  }
+
+  private static boolean hasAny(RecordSets contents) {
+    return contents.has(RecordType.RRSIG)
+        || contents.has(RecordType.NSEC)
+        || contents.has(RecordType.NSEC3)
+        || contents.has(RecordType.NSEC3PARAM);
   }
 
   private static boolean isOne(RecordSet set) {

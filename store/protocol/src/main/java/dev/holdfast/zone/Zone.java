@@ -1,5 +1,6 @@
 package dev.holdfast.zone;
 
+import dev.holdfast.collection.NearbyLookup;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
@@ -215,8 +216,9 @@ public record Zone(
   ///   because the update was then checked against an outdated fence
   Zone with(List<EndpointUpdate> changes) {
     int more = 0;
+    NearbyLookup<DomainName, Endpoint> present = new NearbyLookup<>(endpoints);
     for (EndpointUpdate change : changes) {
-      if (endpoints.get(change.owner().plain()) != change.before().endpoint().orElse(null)) {
+      if (present.get(change.owner().plain()) != change.before().endpoint().orElse(null)) {
         throw new IllegalStateException(
             change.owner() + " has changed since this change was checked");
       }

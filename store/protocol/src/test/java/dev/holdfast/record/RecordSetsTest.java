@@ -3,7 +3,10 @@ package dev.holdfast.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.plan.PlanContents;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class RecordSetsTest {
@@ -51,6 +54,43 @@ final class RecordSetsTest {
     refuses(() -> RecordType.of("BOGUS"), "TYPE123");
     assertThat(RecordType.of("type65280")).isEqualTo(new RecordType(65280));
     assertThat(RecordType.of("aaaa")).isEqualTo(RecordType.AAAA);
+  }
+
+  @Test
+  void returnsTheSetsThatItWasGivenWhetherItPacksThemOrNot() {
+    RecordSet weighted =
+        new RecordSet(
+            RecordType.A,
+            RecordSet.MAX_TTL_SECONDS,
+            List.of(ONE, TWO),
+            List.of(0, RecordSet.MAX_WEIGHT));
+    RecordSet last = RecordSet.of(new RecordType(65_535), 0, Rdata.of(new byte[0]));
+    Set<Boolean> packed = new HashSet<>();
+    for (int length = 0; length < 600; length++) {
+      RecordSet text = RecordSet.of(RecordType.TXT, 60, Rdata.of(new byte[length]));
+      RecordSets contents = RecordSets.of(last, text, weighted);
+      packed.add(contents.isPacked());
+
+      assertThat(contents.asList()).containsExactly(weighted, text, last);
+      assertThat(contents.find(RecordType.TXT)).contains(text);
+      assertThat(contents.find(last.type())).contains(last);
+      assertThat(contents.has(RecordType.MX)).isFalse();
+      assertThat(contents)
+          .isEqualTo(RecordSets.of(text).with(weighted).with(last))
+          .hasSameHashCodeAs(RecordSets.of(text, last, weighted))
+          .isNotEqualTo(contents.with(text.withTtl(61)));
+      assertThat(
+              contents.hasSameTypesAs(
+                  RecordSets.of(weighted, last, RecordSet.of(RecordType.TXT, 1, ONE))))
+          .isTrue();
+      assertThat(
+              contents.hasSameTypesAs(
+                  RecordSets.of(weighted, last, RecordSet.of(RecordType.CAA, 1, ONE))))
+          .isFalse();
+      assertThat(PlanContents.octets(DomainName.ROOT, contents))
+          .isEqualTo(1 + 3 * 10 + 4 * 8 + 2 * 4 + length);
+    }
+    assertThat(packed).containsExactlyInAnyOrder(true, false);
   }
 
   @Test

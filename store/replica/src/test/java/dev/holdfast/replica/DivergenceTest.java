@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordType;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.storage.StorageException;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -89,20 +87,10 @@ class DivergenceTest {
   @Test
   void aFullRecountFindsABitFlipInMemory() throws Exception {
     await().atMost(Cluster.TIMEOUT).until(() -> cluster.node(odd).checkup().comparedIndex() >= 0);
-    Rdata address =
-        cluster
-            .node(odd)
-            .applied()
-            .state()
-            .zones()
-            .find(Story.ZONE)
-            .orElseThrow()
-            .contents(Story.endpoint(0))
-            .find(RecordType.A)
-            .orElseThrow()
-            .rdata()
-            .getFirst();
-    octetsOf(address)[3] ^= 4;
+    RecordSets contents = cluster.node(odd).applied().state().zones().contents(Story.endpoint(0));
+    byte[] block = octetsOf(contents);
+    // The last byte of the address, before the number of weights.
+    block[block.length - Integer.BYTES - 1] ^= 4;
 
     awaitOutOfService();
     assertThat(cluster.node(odd).checkup().miscounts()).isPositive();
@@ -155,13 +143,9 @@ class DivergenceTest {
   }
 
   /// The octets inside a value, by reflection: it has no accessor for them.
-  private static byte[] octetsOf(Rdata rdata) throws IllegalAccessException {
-    Field octets =
-        Arrays.stream(Rdata.class.getDeclaredFields())
-            .filter(field -> field.getType() == byte[].class)
-            .findFirst()
-            .orElseThrow();
+  private static byte[] octetsOf(RecordSets contents) throws ReflectiveOperationException {
+    Field octets = RecordSets.class.getDeclaredField("packed");
     octets.setAccessible(true);
-    return (byte[]) octets.get(rdata);
+    return (byte[]) octets.get(contents);
   }
 }

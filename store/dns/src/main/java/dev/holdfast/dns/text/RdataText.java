@@ -119,6 +119,9 @@ public final class RdataText {
   /// The text of `rdata`, which [#parse] reads back as the same octets. Data that does not follow
   /// its type's grammar is written in the generic form.
   public static String print(RecordType type, Rdata rdata) {
+    if (type.equals(RecordType.A) && rdata.length() == 4) {
+      return AddressText.print(rdata.toBytes());
+    }
     return RdataGrammar.of(type.code())
         .filter(_ -> TypeText.hasMnemonic(type))
         .flatMap(grammar -> print(grammar, rdata))

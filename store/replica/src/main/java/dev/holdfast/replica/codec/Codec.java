@@ -17,8 +17,12 @@ public final class Codec {
 
   public static ByteString encode(Record value) {
     WireOutput out = new WireOutput(Changes.IN_FULL);
-    FORMS.get(value.getClass()).writeFields(value, out);
+    encode(value, out);
     return out.written();
+  }
+
+  static void encode(Record value, WireOutput out) {
+    FORMS.get(value.getClass()).writeFields(value, out);
   }
 
   /// @param what the octets are, for the exception

@@ -1,6 +1,7 @@
 package dev.holdfast.replica.codec;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Request;
 
@@ -23,12 +24,35 @@ public final class EncodedRequest {
   /// @throws CodecException if the decoded request differs
   public static EncodedRequest of(Request request) {
     ByteString octets = Codec.encode(request);
-    if (!decode(octets).equals(request)) {
+    if (!isSurelyStorable(request) && !decode(octets).equals(request)) {
       throw new CodecException(
           "the request of %s cannot be stored unchanged; its text may hold invalid characters"
               .formatted(request.caller()));
     }
     return new EncodedRequest(request, octets);
+  }
+
+  /// The commands that carry most of the load have only numbers, names and record sets, which their
+  /// constructors have validated. Reading them back would double the leader's work on them.
+  private static boolean isSurelyStorable(Request request) {
+    boolean hasNoText =
+        request.command() instanceof Command.StageRecordSets
+            || request.command() instanceof Command.EnactPlan
+            || request.command() instanceof Command.PutRecordSets;
+    return hasNoText
+        && isStorable(request.caller())
+        && isStorable(request.reason())
+        && isStorable(request.key().map(Request.Key::id).orElse(""));
+  }
+
+  /// UTF-8 cannot store half of a surrogate pair.
+  private static boolean isStorable(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static Request decode(ByteString octets) {

@@ -99,7 +99,7 @@ final class Forms {
     KNOWN.put(
         RecordType.class,
         Scalar.number(RecordType.class, RecordType::code, code -> RecordType.of((int) code)));
-    KNOWN.put(RecordSets.class, contents());
+    KNOWN.put(RecordSets.class, new RecordSetsForm(message(RecordSet.class)));
     KNOWN.put(Change.class, change());
     // This comes last, because the causes are made of the forms above.
     KNOWN.put(
@@ -124,21 +124,6 @@ final class Forms {
   private static Object duration(Object value) {
     Time time = (Time) value;
     return Duration.ofSeconds(time.seconds().value(), time.nanos());
-  }
-
-  private static Form contents() {
-    Form sets = list(message(RecordSet.class));
-    return new Form() {
-      @Override
-      public void write(Object value, WireOutput out) {
-        sets.write(((RecordSets) value).asList(), out);
-      }
-
-      @Override
-      public Object read(WireInput in) throws IOException {
-        return RecordSetsReader.read(in.octets());
-      }
-    };
   }
 
   private static Form change() {

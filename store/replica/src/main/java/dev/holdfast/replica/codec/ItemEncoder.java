@@ -25,6 +25,7 @@ final class ItemEncoder {
   private byte[] octets = new byte[FIRST_OCTETS];
   private ByteBuffer fixed = ByteBuffer.wrap(octets);
   private int length;
+  private final WireOutput scratch = new WireOutput(Changes.IN_FULL);
 
   /// Begins the next item.
   ///
@@ -78,7 +79,13 @@ final class ItemEncoder {
 
   /// A record in its stored form.
   ItemEncoder stored(Record value) {
-    return octets(Codec.encode(value).toByteArray());
+    Codec.encode(value, scratch);
+    int size = scratch.length();
+    count(size);
+    need(size);
+    scratch.moveTo(octets, length);
+    length += size;
+    return this;
   }
 
   ItemEncoder name(DomainName value) {
@@ -95,6 +102,12 @@ final class ItemEncoder {
   }
 
   ItemEncoder contents(RecordSets value) {
+    if (value.isPacked()) {
+      need(value.packedLength());
+      value.copyPackedTo(octets, length);
+      length += value.packedLength();
+      return this;
+    }
     count(value.size());
     for (RecordSet set : value) {
       count(set.type().code()).count(set.ttlSeconds()).count(set.rdata().size());

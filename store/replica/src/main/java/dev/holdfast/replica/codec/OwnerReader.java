@@ -86,7 +86,7 @@ final class OwnerReader {
     List<RecordSets> distinct = new ArrayList<>(1);
     int tag = in.readTag();
     for (; tag == CONTENTS; tag = in.readTag()) {
-      distinct.add(RecordSetsReader.read(in));
+      distinct.add(RecordSetsForm.read(in));
     }
     List<RecordSets> contents = ValueInterner.recordSets(distinct);
     building.heap().owner(name, contents);

@@ -25,7 +25,7 @@ final class ValueInterner {
 
   /// The same contents, with equal record sets among them being one object.
   static List<RecordSets> recordSets(List<RecordSets> contents) {
-    if (contents.size() < 2) {
+    if (contents.size() < 2 || contents.stream().allMatch(RecordSets::isPacked)) {
       return contents;
     }
     Map<RecordSet, RecordSet> seen = new HashMap<>();

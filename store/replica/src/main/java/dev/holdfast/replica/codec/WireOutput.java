@@ -10,7 +10,7 @@ import java.util.Arrays;
 /// before it afterwards.
 final class WireOutput {
 
-  private static final int FIRST_OCTETS = 256;
+  private static final int FIRST_OCTETS = 512;
   private static final int LONGEST_VARINT = 10;
 
   private final Changes changes;
@@ -59,8 +59,10 @@ final class WireOutput {
   void end(int place) {
     int size = length - place;
     int moved = CodedOutputStream.computeUInt32SizeNoTag(size) - 1;
-    need(moved);
-    System.arraycopy(octets, place, octets, place + moved, size);
+    if (moved > 0) {
+      need(moved);
+      System.arraycopy(octets, place, octets, place + moved, size);
+    }
     length = place - 1;
     varint(size);
     length += size;
@@ -76,6 +78,16 @@ final class WireOutput {
   void moveTo(OutputStream target) throws IOException {
     target.write(octets, 0, length);
     length = 0;
+  }
+
+  /// Copies all to `target` from `offset` on, and begins anew.
+  void moveTo(byte[] target, int offset) {
+    System.arraycopy(octets, 0, target, offset, length);
+    length = 0;
+  }
+
+  int length() {
+    return length;
   }
 
   ByteString written() {

@@ -4,7 +4,6 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.protocol.State;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +13,9 @@ import java.util.function.Supplier;
 /// Admits only requests that every voter's heap can hold. The budget is the smallest configured
 /// maximum heap of all voters, not the memory that happens to be free at the leader.
 ///
-/// Each admitted request counts with the most it may need until the state is measured again: every
-/// [#MEASURE_EVERY], and before a request is refused.
+/// Each admitted request counts with the most it may need until the state is measured again. That
+/// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
+/// of the free heap. A request waits for a measurement only if it would be refused without one.
 public final class HeapBudget {
 
   /// The share of a heap that state and requests may use. The collector needs the rest.
@@ -38,6 +38,7 @@ public final class HeapBudget {
   private final Supplier<State> state;
   private final StateHeap heap = new StateHeap();
   private Map<String, Long> heaps = Map.of();
+  private Optional<Map.Entry<String, Long>> smallest = Optional.empty();
   private long known;
   private boolean isKnown;
   private long measuredNanos;
@@ -62,6 +63,7 @@ public final class HeapBudget {
   /// @param maxHeaps octets by member, as each last reported
   public synchronized void members(Map<String, Long> maxHeaps) {
     heaps = Map.copyOf(maxHeaps);
+    smallest = heaps.entrySet().stream().min(Map.Entry.comparingByValue());
   }
 
   /// Measures the state.
@@ -95,7 +97,13 @@ public final class HeapBudget {
   }
 
   private synchronized boolean isDue(boolean leads) {
-    return isKnown ? System.nanoTime() - measuredNanos >= MEASURE_EVERY.toNanos() : leads;
+    if (!isKnown) {
+      return leads;
+    }
+    long free =
+        smallest.map(it -> (long) (USABLE * it.getValue())).orElse(Long.MAX_VALUE) - IDLE - known;
+    return applied - measured > Math.max(0, free / 2)
+        || System.nanoTime() - measuredNanos >= MEASURE_EVERY.toNanos();
   }
 
   /// A warning about the heap of `node`: the store nearly fills it, or it is smaller than other
@@ -118,37 +126,43 @@ public final class HeapBudget {
   /// @param octets the size of the request in the log
   /// @param inNeed whether the request repairs harm or frees memory, and may therefore use more of
   ///   the heap
-  public synchronized Room admit(Request request, int octets, boolean inNeed) {
+  public Room admit(Request request, int octets, boolean inNeed) {
+    if (isUnknown()) {
+      look();
+    }
+    Room room = reserve(request, octets, inNeed);
+    if (room instanceof Room.Lacking && isOutdated()) {
+      look();
+      return reserve(request, octets, inNeed);
+    }
+    return room;
+  }
+
+  private synchronized boolean isUnknown() {
+    return !isKnown && !heaps.isEmpty();
+  }
+
+  private synchronized boolean isOutdated() {
+    return applied > measured;
+  }
+
+  private synchronized Room reserve(Request request, int octets, boolean inNeed) {
     Optional<String> id = request.key().map(Request.Key::id);
-    if (id.filter(ids::contains).isPresent()) {
+    if (id.isPresent() && ids.contains(id.get())) {
       // Sent again while the first is still being applied: it only gets the same reply.
       return new Room.Taken(0, Optional.empty());
     }
-    Room room = admit(request.command(), octets, inNeed, id);
+    Room room =
+        smallest.isEmpty()
+            ? new Room.Taken(0, id)
+            : reserve(request.command(), octets, inNeed, id, smallest.get());
     if (room instanceof Room.Taken) {
       id.ifPresent(ids::add);
     }
     return room;
   }
 
-  private Room admit(Command command, int octets, boolean inNeed, Optional<String> id) {
-    Optional<Map.Entry<String, Long>> least =
-        heaps.entrySet().stream().min(Comparator.comparingLong(Map.Entry::getValue));
-    if (least.isEmpty()) {
-      return new Room.Taken(0, id);
-    }
-    if (!isKnown) {
-      look();
-    }
-    Room room = admit(command, octets, inNeed, id, least.get());
-    if (room instanceof Room.Lacking && applied > measured) {
-      look();
-      return admit(command, octets, inNeed, id, least.get());
-    }
-    return room;
-  }
-
-  private Room admit(
+  private Room reserve(
       Command command,
       int octets,
       boolean inNeed,

@@ -48,6 +48,9 @@ final class HeapSizes {
     if (contents.isEmpty()) {
       return 0;
     }
+    if (contents.isPacked()) {
+      return SMALL_OBJECT + array(contents.packedLength());
+    }
     long octets = SMALL_OBJECT + list(contents.size());
     for (RecordSet set : contents) {
       octets += RECORD_SET + of(set.rdata(), set.weights());

@@ -7,7 +7,10 @@ import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import java.lang.StackWalker.StackFrame;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -127,9 +130,35 @@ class HeapBudgetTest {
   }
 
   @Test
+  void measuresInTheBackgroundBeforeReservationsFillTheHeap() {
+    List<String> measuredBy = new ArrayList<>();
+    HeapBudget watched =
+        new HeapBudget(() -> {
+          StackWalker.getInstance()
+              .walk(frames ->
+                  frames
+                      .map(StackFrame::getMethodName)
+                      .dropWhile(name -> !name.equals("look"))
+                      .skip(1)
+                      .findFirst())
+              .ifPresent(measuredBy::add);
+          return plans.state();
+        });
+    watched.members(Map.of("n1", 104 * MIB));
+
+    for (int request = 0; request < 100; request++) {
+      watched.refresh(true);
+      watched.applied(
+          (HeapBudget.Room.Taken) admit(watched, new Command.OpenPlan(), 1 << 18, false));
+    }
+
+    assertThat(measuredBy).hasSizeBetween(5, 20).containsOnly("refresh");
+  }
+
+  @Test
   void admitsCleanUpWithoutFreeRoom() {
     plans.seal(0, 100_000);
-    budget.members(Map.of("n1", 72 * MIB));
+    budget.members(Map.of("n1", 67 * MIB));
 
     assertThat(admit(budget, new Command.OpenPlan(), 100, false))
         .isInstanceOf(HeapBudget.Room.Lacking.class);

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Request;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordType;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
+import dev.holdfast.zone.Zone;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -50,19 +50,14 @@ class ProposalTest {
       cluster.submit(Story.createZone(Story.ZONE));
       Committed committed = cluster.submit(put);
 
-      assertThat(address(Cluster.awaitApplied(cluster.node("n1"), committed.index())))
-          .isSameAs(put.puts().getFirst().recordSet());
+      assertThat(owner(Cluster.awaitApplied(cluster.node("n1"), committed.index())))
+          .isSameAs(put.puts().getFirst().owner());
     }
   }
 
-  private static RecordSet address(Applied applied) {
-    return applied
-        .state()
-        .zones()
-        .find(Story.ZONE)
-        .orElseThrow()
-        .contents(Story.endpoint(1))
-        .find(RecordType.A)
-        .orElseThrow();
+  /// The object under which the zone keeps the endpoint.
+  private static DomainName owner(Applied applied) {
+    Zone zone = applied.state().zones().find(Story.ZONE).orElseThrow();
+    return zone.endpoints().tailMap(Story.endpoint(1), true).keySet().iterator().next();
   }
 }

@@ -9,7 +9,7 @@ record DrainedAddresses(List<Network> networks) {
 
   boolean has(Rdata address) {
     for (int i = 0; i < networks.size(); i++) {
-      if (isIn(networks.get(i), address)) {
+      if (networks.get(i).holds(address)) {
         return true;
       }
     }
@@ -27,19 +27,5 @@ record DrainedAddresses(List<Network> networks) {
 
   List<Rdata> among(List<Rdata> addresses) {
     return addresses.stream().filter(this::has).toList();
-  }
-
-  private static boolean isIn(Network network, Rdata address) {
-    Rdata base = network.base();
-    if (address.length() != base.length()) {
-      return false;
-    }
-    for (int i = 0, bits = network.prefixBits(); bits > 0; i++, bits -= 8) {
-      int mask = 0xff00 >> Math.min(bits, 8) & 0xff;
-      if (((address.octetAt(i) ^ base.octetAt(i)) & mask) != 0) {
-        return false;
-      }
-    }
-    return true;
   }
 }

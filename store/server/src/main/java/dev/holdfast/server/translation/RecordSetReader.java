@@ -98,6 +98,9 @@ public final class RecordSetReader {
 
   static List<Rdata> values(Field field, RecordType type, List<String> texts) {
     field.count(texts.size(), 1, Limits.VALUES_PER_RECORD_SET, "values");
+    if (texts.size() == 1) {
+      return List.of(field.at(0).read(() -> RdataText.parse(type, texts.getFirst())));
+    }
     Map<Rdata, Integer> seen = new HashMap<>();
     List<Rdata> values = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {

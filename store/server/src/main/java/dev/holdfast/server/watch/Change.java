@@ -38,7 +38,10 @@ public record Change(
   public record Enacted(DomainName zone, DomainName owner, Live live) {
 
     private long entries() {
-      return 1 + PlanContents.octets(owner, live.contents()) / OCTETS_PER_ENTRY;
+      // Packed contents are smaller than that.
+      return live.contents().isPacked()
+          ? 1
+          : 1 + PlanContents.octets(owner, live.contents()) / OCTETS_PER_ENTRY;
     }
   }
 
@@ -46,6 +49,14 @@ public record Change(
   public record Gone(DomainName zone, DomainName owner, long generation) {}
 
   static Change of(Replica.Step step) {
+    if (step.events().size() == 1
+        && step.events().getFirst()
+            instanceof Event.EndpointChanged(var zone, var owner, var endpoint)) {
+      // Most changes are of this kind, and every node keeps very many of them.
+      List<Enacted> one = List.of(new Enacted(zone, owner, endpoint.live()));
+      List<PlanEvent> plan = enacted(step, one).map(List::of).orElse(List.of());
+      return new Change(step.after().revision(), one, List.of(), plan, false);
+    }
     List<Enacted> endpoints = new EnactedEndpoints(step.events());
     List<Gone> gone = new ArrayList<>();
     List<PlanEvent> plans = new ArrayList<>();
@@ -121,9 +132,12 @@ public record Change(
   /// A command makes all its endpoints live under one generation: the enacted plan's, or a new one
   /// for a direct write.
   private static Optional<PlanEvent> enacted(Replica.Step step, List<Enacted> endpoints) {
-    return endpoints.stream()
-        .findFirst()
-        .flatMap(first -> step.after().plans().find(first.live().generation()))
+    if (endpoints.isEmpty()) {
+      return Optional.empty();
+    }
+    return step.after()
+        .plans()
+        .find(endpoints.getFirst().live().generation())
         .map(plan ->
             PlanMessages.event(PlanEvent.Kind.KIND_ENACTED, plan).toBuilder()
                 .setEnactedCount(endpoints.size())
@@ -136,10 +150,11 @@ public record Change(
 
   /// The size of the change, for the limit on kept changes.
   long entries() {
-    return endpoints.stream().mapToLong(Enacted::entries).sum()
-        + gone.size()
-        + plans.size()
-        + (rules ? 1 : 0);
+    long entries = gone.size() + plans.size() + (rules ? 1 : 0);
+    for (int i = 0; i < endpoints.size(); i++) {
+      entries += endpoints.get(i).entries();
+    }
+    return entries;
   }
 
   /// A compact list of the endpoints that one change gave new contents. The last change is kept

@@ -15,9 +15,12 @@ import java.util.concurrent.locks.ReentrantLock;
 /// the change they need next has been dropped. [WatchRegistry] wakes them.
 public final class RecentChanges {
 
+  /// @param entries counted once, because the contents of an old change are slow to read again
+  private record Kept(Change change, long entries) {}
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
-  private final NavigableMap<Long, Change> byRevision = new TreeMap<>();
+  private final NavigableMap<Long, Kept> byRevision = new TreeMap<>();
   private final int revisionLimit;
   private final int entryLimit;
   private boolean begun;
@@ -60,8 +63,9 @@ public final class RecentChanges {
       }
       last = step.after().revision();
       if (!change.isEmpty()) {
-        byRevision.put(change.revision(), change);
-        entries += change.entries();
+        Kept kept = new Kept(change, change.entries());
+        byRevision.put(change.revision(), kept);
+        entries += kept.entries();
         forgetOldest();
       }
       grown.signalAll();
@@ -81,7 +85,7 @@ public final class RecentChanges {
 
   private void forgetOldest() {
     while (byRevision.size() > 1 && (byRevision.size() > revisionLimit || entries > entryLimit)) {
-      Map.Entry<Long, Change> oldest = byRevision.pollFirstEntry();
+      Map.Entry<Long, Kept> oldest = byRevision.pollFirstEntry();
       entries -= oldest.getValue().entries();
       base = oldest.getKey();
     }
@@ -97,10 +101,10 @@ public final class RecentChanges {
       if (revision < base) {
         return new NextChange.Forgotten(base + 1);
       }
-      Map.Entry<Long, Change> next = byRevision.higherEntry(revision);
+      Map.Entry<Long, Kept> next = byRevision.higherEntry(revision);
       return next == null
           ? new NextChange.Nothing(Math.max(revision, last))
-          : new NextChange.Next(next.getValue());
+          : new NextChange.Next(next.getValue().change());
     } finally {
       lock.unlock();
     }

@@ -11,11 +11,58 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads contents from their octets, for [OwnerReader]; the same as the form of a list of
-/// [RecordSet].
-final class RecordSetsReader {
+/// The stored form of an endpoint's contents, which is that of a list of [RecordSet]. It is written
+/// by hand, because contents make up most of the log and of a snapshot.
+final class RecordSetsForm implements Form {
+  private static final int SET = tag(1, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+  private static final int TYPE = tag(1, WireFormat.WIRETYPE_VARINT);
+  private static final int TTL = tag(2, WireFormat.WIRETYPE_VARINT);
+  private static final int VALUE = tag(3, WireFormat.WIRETYPE_LENGTH_DELIMITED);
 
-  private RecordSetsReader() {}
+  /// The form that follows from the record, for sets with weights or variants.
+  private final Form anySet;
+
+  RecordSetsForm(Form anySet) {
+    this.anySet = anySet;
+  }
+
+  private static int tag(int field, int wireType) {
+    return field << 3 | wireType;
+  }
+
+  @Override
+  public void write(Object value, WireOutput out) {
+    int place = out.begin();
+    for (RecordSet set : (RecordSets) value) {
+      out.varint(SET);
+      if (set.isWeighted() || set.hasVariants()) {
+        anySet.write(set, out);
+      } else {
+        writePlain(set, out);
+      }
+    }
+    out.end(place);
+  }
+
+  private static void writePlain(RecordSet set, WireOutput out) {
+    int place = out.begin();
+    out.varint(TYPE);
+    out.varint(set.type().code());
+    if (set.ttlSeconds() > 0) {
+      out.varint(TTL);
+      out.varint(set.ttlSeconds());
+    }
+    for (int i = 0; i < set.rdata().size(); i++) {
+      out.varint(VALUE);
+      out.octets(set.rdata().get(i).toBytes());
+    }
+    out.end(place);
+  }
+
+  @Override
+  public Object read(WireInput in) throws IOException {
+    return read(in.octets());
+  }
 
   /// Reads contents that are preceded by their length.
   static RecordSets read(CodedInputStream in) throws IOException {
