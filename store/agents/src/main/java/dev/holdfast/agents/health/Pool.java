@@ -4,6 +4,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -60,27 +61,45 @@ public record Pool(String name, List<Member> members) {
 
   /// This pool as if the members with these addresses had the status [Status#DOWN].
   Pool without(Predicate<Rdata> isDrained) {
-    return new Pool(
-        name,
-        members.stream()
-            .map(it ->
-                isDrained.test(it.address)
-                    ? new Member(it.address, it.weight, Status.DOWN, it.check)
-                    : it)
-            .toList());
+    List<Member> left = new ArrayList<>(members);
+    left.replaceAll(it ->
+        isDrained.test(it.address) ? new Member(it.address, it.weight, Status.DOWN, it.check) : it);
+    return new Pool(name, left);
   }
 
   /// The members that may be published at all.
   List<Member> usable() {
-    return members.stream().filter(member -> member.status() != Status.DOWN).toList();
+    return where(member -> member.status() != Status.DOWN);
   }
 
   List<Member> healthy(Set<HealthCheck> down) {
-    return members.stream().filter(member -> member.isHealthy(down)).toList();
+    return where(member -> member.isHealthy(down));
+  }
+
+  /// A planner evaluates every pool that a fail-over concerns. It runs without the optimising
+  /// compiler, so a stream would take several times as long as this loop.
+  private List<Member> where(Predicate<Member> test) {
+    List<Member> found = new ArrayList<>(members.size());
+    for (Member member : members) {
+      if (test.test(member)) {
+        found.add(member);
+      }
+    }
+    return found;
+  }
+
+  static List<Rdata> addresses(List<Member> members) {
+    List<Rdata> addresses = new ArrayList<>(members.size());
+    members.forEach(member -> addresses.add(member.address()));
+    return addresses;
   }
 
   static int weight(Collection<Member> members) {
-    return members.stream().mapToInt(Member::weight).sum();
+    int sum = 0;
+    for (Member member : members) {
+      sum += member.weight();
+    }
+    return sum;
   }
 
   /// A pool whose members all have the same weight has a record set without weights, so that each
@@ -90,11 +109,11 @@ public record Pool(String name, List<Member> members) {
     boolean weighted =
         type.equals(RecordType.CNAME)
             ? chosen.size() > 1
-            : members.stream().mapToInt(Member::weight).distinct().count() > 1;
+            : !where(member -> member.weight() != members.getFirst().weight()).isEmpty();
     return new RecordSet(
         type,
         ttlSeconds,
-        chosen.stream().map(Member::address).toList(),
+        addresses(chosen),
         weighted ? chosen.stream().map(Member::weight).toList() : List.of());
   }
 }

@@ -5,8 +5,10 @@ import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,11 +86,14 @@ public record PooledRecordSet(
   }
 
   public List<Clients> conditions() {
-    return rules.stream().map(Rule::clients).toList();
+    return rules.isEmpty() ? List.of() : rules.stream().map(Rule::clients).toList();
   }
 
   /// The catch-all and each rule as a record set without rules, by the number of the variant.
   public List<PooledRecordSet> split() {
+    if (rules.isEmpty()) {
+      return List.of(this);
+    }
     return Stream.concat(Stream.of(pools), rules.stream().map(Rule::pools))
         .map(chain -> new PooledRecordSet(source, owner, lastResort, chain, policy))
         .toList();
@@ -105,20 +110,29 @@ public record PooledRecordSet(
 
   /// The addresses that may be published.
   public Set<Rdata> usable() {
-    return allPools().stream()
-        .flatMap(pool -> pool.usable().stream())
-        .map(Pool.Member::address)
-        .collect(Collectors.toSet());
+    Set<Rdata> addresses = new HashSet<>();
+    allPools().forEach(pool -> addresses.addAll(Pool.addresses(pool.usable())));
+    return addresses;
   }
 
   /// Whether it may publish an address that `test` accepts.
   public boolean hasAddress(Predicate<Rdata> test) {
-    return lastResort.type().isAddress()
-        && (lastResort.rdata().stream().anyMatch(test)
-            || allPools().stream()
-                .flatMap(pool -> pool.members().stream())
-                .anyMatch(
-                    member -> member.status() != Pool.Status.DOWN && test.test(member.address())));
+    if (!lastResort.type().isAddress()) {
+      return false;
+    }
+    for (Rdata address : lastResort.rdata()) {
+      if (test.test(address)) {
+        return true;
+      }
+    }
+    for (Pool pool : allPools()) {
+      for (Pool.Member member : pool.usable()) {
+        if (test.test(member.address())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// The pools of one name as the store keeps them. An ALIAS has none.
@@ -126,27 +140,28 @@ public record PooledRecordSet(
     if (sets.isEmpty()) {
       return Pools.NONE;
     }
-    return new Pools(
-        sets.stream()
-            .filter(set -> !AliasRecord.is(set))
-            .sorted(Comparator.comparing(set -> set.lastResort().type()))
-            .flatMap(PooledRecordSet::storedPools)
-            .toList());
+    List<PooledRecordSet> byType = new ArrayList<>(sets);
+    byType.removeIf(AliasRecord::is);
+    byType.sort(Comparator.comparing(set -> set.lastResort().type()));
+    List<Pools.Pool> stored = new ArrayList<>();
+    for (PooledRecordSet set : byType) {
+      List<PooledRecordSet> parts = set.split();
+      for (int variant = 0; variant < parts.size(); variant++) {
+        parts.get(variant).addStoredPools(variant, stored);
+      }
+    }
+    return new Pools(stored);
   }
 
-  private Stream<Pools.Pool> storedPools() {
-    List<PooledRecordSet> parts = split();
-    return IntStream.range(0, parts.size())
-        .boxed()
-        .flatMap(number -> parts.get(number).storedPoolsOf(number));
-  }
-
-  private Stream<Pools.Pool> storedPoolsOf(int variant) {
-    return Stream.concat(
-            pools.stream().map(pool -> pool.usable().stream().map(Pool.Member::address).toList()),
-            Stream.of(lastResort.rdata()))
-        .filter(values -> !values.isEmpty())
-        .map(values -> new Pools.Pool(lastResort.type(), lastResort.ttlSeconds(), values, variant));
+  private void addStoredPools(int variant, List<Pools.Pool> stored) {
+    RecordType type = lastResort.type();
+    for (Pool pool : pools) {
+      List<Rdata> values = Pool.addresses(pool.usable());
+      if (!values.isEmpty()) {
+        stored.add(new Pools.Pool(type, lastResort.ttlSeconds(), values, variant));
+      }
+    }
+    stored.add(new Pools.Pool(type, lastResort.ttlSeconds(), lastResort.rdata(), variant));
   }
 
   /// The same with the weights that backends report.
@@ -187,7 +202,7 @@ public record PooledRecordSet(
     if (!hasAddress(isDrained)) {
       return select(down);
     }
-    Optional<RecordSet> own = without(lastResort, isDrained);
+    Optional<RecordSet> own = lastResort.without(isDrained);
     PooledRecordSet rest = without(isDrained);
     if (rest.usable().isEmpty() && own.isPresent()) {
       return selection(
@@ -215,7 +230,7 @@ public record PooledRecordSet(
       if (one.change() instanceof Change.Delete) {
         one =
             selection(
-                new Change.Publish(without(lastResort, isDrained).orElse(lastResort)),
+                new Change.Publish(lastResort.without(isDrained).orElse(lastResort)),
                 "no pool has a healthy address, so its own values are published");
       }
       String rule = changes.isEmpty() ? " (catch-all)" : " (rule %d)".formatted(changes.size());
@@ -272,30 +287,12 @@ public record PooledRecordSet(
     if (!hasAddress(isDrained) || without(isDrained).usable().isEmpty()) {
       return live.orElseGet(this::whole);
     }
-    return live.flatMap(set -> without(set, isDrained)).orElseGet(without(isDrained)::whole);
+    return live.flatMap(set -> set.without(isDrained)).orElseGet(without(isDrained)::whole);
   }
 
   private PooledRecordSet without(Predicate<Rdata> isDrained) {
     List<Pool> left = pools.stream().map(pool -> pool.without(isDrained)).toList();
     return new PooledRecordSet(source, owner, lastResort, left, policy);
-  }
-
-  /// Empty if no address would remain that is in any answer.
-  private static Optional<RecordSet> without(RecordSet set, Predicate<Rdata> isDrained) {
-    List<Integer> left =
-        IntStream.range(0, set.rdata().size())
-            .filter(i -> !isDrained.test(set.rdata().get(i)))
-            .boxed()
-            .toList();
-    if (left.stream().noneMatch(set::isAnswerable)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new RecordSet(
-            set.type(),
-            set.ttlSeconds(),
-            left.stream().map(set.rdata()::get).toList(),
-            set.isWeighted() ? left.stream().map(set.weights()::get).toList() : List.of()));
   }
 
   /// What to publish while the backends of these checks are down.

@@ -12,6 +12,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Variant;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Converts endpoints to and from API messages.
@@ -36,7 +37,9 @@ public final class EndpointMessages {
         message.getTtlSeconds(),
         values(type, message.getValuesList()),
         message.getWeightsList(),
-        message.getVariantsList().stream().map(variant -> variant(type, variant)).toList());
+        message.getVariantsCount() == 0
+            ? List.of()
+            : message.getVariantsList().stream().map(variant -> variant(type, variant)).toList());
   }
 
   private static Variant variant(RecordType type, dev.holdfast.v1.Variant message) {
@@ -47,8 +50,10 @@ public final class EndpointMessages {
     return new Variant(clients, values(type, message.getValuesList()), message.getWeightsList());
   }
 
-  private static List<Rdata> values(RecordType type, List<String> texts) {
-    return texts.stream().map(value -> RdataText.parse(type, value)).toList();
+  static List<Rdata> values(RecordType type, List<String> texts) {
+    List<Rdata> values = new ArrayList<>(texts.size());
+    texts.forEach(text -> values.add(RdataText.parse(type, text)));
+    return values;
   }
 
   private static RecordSet message(dev.holdfast.record.RecordSet set) {

@@ -58,7 +58,7 @@ public final class PoolMessages {
     return new Pools.Pool(
         type,
         message.getTtlSeconds(),
-        message.getValuesList().stream().map(value -> RdataText.parse(type, value)).toList(),
+        EndpointMessages.values(type, message.getValuesList()),
         message.getVariant());
   }
 }

@@ -205,7 +205,7 @@ public final class ClusterStore implements PlannerStore {
   }
 
   private static List<RecordType> types(List<String> types) {
-    return types.stream().map(TypeText::parse).toList();
+    return types.isEmpty() ? List.of() : types.stream().map(TypeText::parse).toList();
   }
 
   private static List<String> texts(List<DomainName> names) {

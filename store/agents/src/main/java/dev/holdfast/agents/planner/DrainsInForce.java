@@ -21,11 +21,15 @@ record DrainsInForce(List<Drain> all) {
   ///
   /// @param zone of the store that the name is in
   Predicate<Rdata> at(DomainName owner, Optional<DomainName> zone) {
-    List<Drain> covering =
-        all.stream()
-            .filter(drain -> drain.scopes().stream().anyMatch(scope -> covers(scope, owner, zone)))
-            .toList();
-    return address -> covering.stream().anyMatch(drain -> drain.holds(address));
+    return address -> {
+      for (Drain drain : all) {
+        if (drain.holds(address)
+            && drain.scopes().stream().anyMatch(scope -> covers(scope, owner, zone))) {
+          return true;
+        }
+      }
+      return false;
+    };
   }
 
   private static boolean covers(Scope scope, DomainName owner, Optional<DomainName> zone) {

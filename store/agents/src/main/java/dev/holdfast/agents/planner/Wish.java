@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What the files, the health checks and the drains ask for at one name.
@@ -41,6 +40,7 @@ final class Wish {
   private final HealthResults health;
   private final Predicate<Rdata> isDrained;
   private final RecordSets present;
+  private Optional<Pools> pools = Optional.empty();
   private final List<Change> choices = new ArrayList<>(0);
   private final List<String> warnings = new ArrayList<>(0);
 
@@ -87,7 +87,10 @@ final class Wish {
 
   /// The pools that the store is to keep for the name.
   Pools pools() {
-    return PooledRecordSet.stored(pooled);
+    if (pools.isEmpty()) {
+      pools = Optional.of(PooledRecordSet.stored(pooled));
+    }
+    return pools.get();
   }
 
   /// What the same health and drains ask for within the pools that the store has, with all else as
@@ -236,12 +239,17 @@ final class Wish {
   }
 
   private static boolean isChoiceOf(PooledRecordSet set, RecordSet live) {
+    if (live.ttlSeconds() != set.lastResort().ttlSeconds()
+        || !live.conditions().equals(set.conditions())) {
+      return false;
+    }
     List<PooledRecordSet> parts = set.split();
-    return live.ttlSeconds() == set.lastResort().ttlSeconds()
-        && live.conditions().equals(set.conditions())
-        && IntStream.range(0, parts.size())
-            .allMatch(
-                number -> values(parts.get(number)).containsAll(live.variant(number).rdata()));
+    for (int number = 0; number < parts.size(); number++) {
+      if (!values(parts.get(number)).containsAll(live.variant(number).rdata())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// All that the record set may publish.
