@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Measures how long the nodes of a large store take from their start to their first DNS answer:
 /// all three at once, and one while the others run. The table includes each node's processor time,
-/// which depends little on other load of the machine.
+/// which depends little on other load of the machine. [RestartsUnderLoad] adds the last rows.
 public final class Restarts {
 
   private static final int VALUE_OCTETS = 256;
@@ -58,6 +58,7 @@ public final class Restarts {
       List<NodeProcess> one = cluster.nodes().subList(0, 1);
       table.step("stop one", () -> stop(one), _ -> "");
       table.step("start it again", () -> start(cluster, one), ANSWERED);
+      RestartsUnderLoad.measure(cluster, recordSets, table);
     }
   }
 

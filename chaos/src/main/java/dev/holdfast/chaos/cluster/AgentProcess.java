@@ -4,6 +4,7 @@ import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /// A planner or an enactor of a [Cluster], as a process of its own.
@@ -39,6 +40,10 @@ public final class AgentProcess {
   /// The most resident memory that its process has had.
   public long mostResidentBytes() throws IOException {
     return ProcessStatus.mostResidentBytes(process.pid());
+  }
+
+  public Duration processorTime() {
+    return ProcessStatus.processorTime(process.pid());
   }
 
   void kill() {

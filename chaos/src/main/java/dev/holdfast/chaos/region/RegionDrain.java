@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.region;
 
+import dev.holdfast.chaos.cluster.AgentProcess;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.cli.drain.DrainWait;
@@ -8,6 +9,7 @@ import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GetPlanResponse;
+import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SurveyDrainRequest;
@@ -27,13 +29,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Compares a drain of an address that many names have with a plan that takes an address from as
-/// many names. Each has a zone of its own, and is timed until all nodes answer with the change.
+/// many names. Each has a zone of its own, and is timed until all nodes answer with the change. The
+/// end of the drain is timed too, because planners have to plan every name for it.
 public final class RegionDrain {
 
   /// The times of all rounds.
-  public record Times(int names, List<Duration> drains, List<Duration> plans) {}
+  public record Times(
+      int names, List<Duration> drains, List<Duration> undrains, List<Duration> plans) {}
 
   private static final int ROUNDS = 3;
+  private static final Duration SAMPLE = Duration.ofSeconds(1);
+  private static final Duration IDLE_PER_SAMPLE = Duration.ofMillis(300);
+
+  /// For each name.
+  private static final Duration LONGEST_COMPARISON = Duration.ofMillis(2);
+
   private static final String POOLED = "drain.example.";
   private static final String PLANNED = "plan.example.";
 
@@ -45,10 +55,13 @@ public final class RegionDrain {
 
   private final HoldfastClient client;
   private final int names;
+  private final List<AgentProcess> planners;
   private final Runnable alive;
 
-  private RegionDrain(HoldfastClient client, int names, Runnable alive) {
+  private RegionDrain(
+      HoldfastClient client, int names, List<AgentProcess> planners, Runnable alive) {
     this.client = client;
+    this.planners = planners;
     this.names = names;
     this.alive = alive;
   }
@@ -56,21 +69,26 @@ public final class RegionDrain {
   /// @param folder from which running planners read their files
   /// @param alive throws if a planner or an enactor has ended
   /// @throws ClusterException if a change does not become live
-  static Times measure(HoldfastClient client, Path folder, int names, Runnable alive)
+  static Times measure(
+      HoldfastClient client, Path folder, int names, List<AgentProcess> planners, Runnable alive)
       throws IOException, InterruptedException {
-    RegionDrain step = new RegionDrain(client, names, alive);
+    RegionDrain step = new RegionDrain(client, names, planners, alive);
     client.zones().create(EmptyZone.named(POOLED));
     client.zones().create(EmptyZone.named(PLANNED));
     step.writeFiles(folder);
     List<Duration> drains = new ArrayList<>();
     List<Duration> plans = new ArrayList<>();
+    List<Duration> undrains = new ArrayList<>();
+    step.awaitUndrained();
     for (int round = 0; round < ROUNDS; round++) {
       step.plan(ADDRESSES);
-      step.awaitUndrained();
+      step.awaitIdlePlanners();
       plans.add(step.plan(ADDRESSES.subList(1, ADDRESSES.size())));
       drains.add(step.drain());
+      step.awaitIdlePlanners();
+      undrains.add(step.undrain());
     }
-    return new Times(names, drains, plans);
+    return new Times(names, drains, undrains, plans);
   }
 
   /// Planners skip hidden folders, so they see all files at once.
@@ -134,23 +152,51 @@ public final class RegionDrain {
           "drain %d has not reached %,d of %,d names"
               .formatted(id, survey.getSummary().getRemainingCount(), names));
     }
-    Duration time = answered(survey.getHeader().getRevision(), beganNanos);
+    return answered(survey.getHeader().getRevision(), beganNanos);
+  }
+
+  private Duration undrain() throws InterruptedException {
+    long id =
+        client.drains().list(ListDrainsRequest.getDefaultInstance()).toList().getFirst().getId();
+    long beganNanos = System.nanoTime();
     client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
-    return time;
+    return answered(awaitUndrained(), beganNanos);
+  }
+
+  /// After a change, each planner compares the changed names again. That must not slow down the
+  /// next measurement. Planners with many health checks are never idle, so the wait has a limit.
+  private void awaitIdlePlanners() throws InterruptedException {
+    long deadline = System.nanoTime() + LONGEST_COMPARISON.multipliedBy(names).toNanos();
+    Duration before;
+    do {
+      before = plannerTime();
+      Thread.sleep(SAMPLE);
+    } while (plannerTime().minus(before).compareTo(IDLE_PER_SAMPLE) > 0
+        && System.nanoTime() - deadline < 0);
+  }
+
+  private Duration plannerTime() {
+    return planners.stream().map(AgentProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
   }
 
   /// Waits until all pooled names have the address, and a planner would take it out.
-  private void awaitUndrained() throws InterruptedException {
+  ///
+  /// @return the revision at which they do
+  private long awaitUndrained() throws InterruptedException {
     SurveyDrainRequest preview =
         SurveyDrainRequest.newBuilder()
             .addNetworks(ADDRESSES.getFirst())
             .addScopes(AccessScope.newBuilder().setZone(POOLED))
             .setProgressOnly(true)
             .build();
-    await(
-        "the plan of zone " + POOLED,
-        () -> client.drains().survey(preview).getSummary(),
-        summary -> summary.getRemainingCount() == names && summary.getPendingCount() > 0);
+    return await(
+            "the plan of zone " + POOLED,
+            () -> client.drains().survey(preview),
+            survey ->
+                survey.getSummary().getRemainingCount() == names
+                    && survey.getSummary().getPendingCount() > 0)
+        .getHeader()
+        .getRevision();
   }
 
   private <T> T await(String what, Supplier<T> read, Predicate<T> isLive)

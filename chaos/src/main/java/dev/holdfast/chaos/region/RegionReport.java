@@ -78,6 +78,7 @@ public record RegionReport(
               "afterwards, a drain of an address of %,d names, from the call to all nodes"
                   .formatted(times.names()),
               times.drains()));
+      text.append(row("the end of that drain, from the call to all nodes", times.undrains()));
       text.append(
           row(
               "a plan of %,d names beside it, from submit to all nodes".formatted(times.names()),
@@ -146,6 +147,7 @@ public record RegionReport(
     drain.ifPresent(times -> {
       json.addProperty("drained", times.names());
       json.add("drain", json(histogram(times.drains())));
+      json.add("undrain", json(histogram(times.undrains())));
       json.add("plan_beside_drain", json(histogram(times.plans())));
     });
     JsonObject octets = new JsonObject();

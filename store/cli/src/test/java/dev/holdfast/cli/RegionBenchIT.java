@@ -37,7 +37,13 @@ class RegionBenchIT {
     assertThat(report.get("answers").getAsLong()).isGreaterThan(1000);
     for (String change :
         List.of(
-            "backend_down", "changed_line", "deployment", "put", "drain", "plan_beside_drain")) {
+            "backend_down",
+            "changed_line",
+            "deployment",
+            "put",
+            "drain",
+            "undrain",
+            "plan_beside_drain")) {
       assertThat(report.getAsJsonObject(change).get("count").getAsLong()).as(change).isPositive();
     }
     assertThat(report.getAsJsonObject("memory_bytes").keySet())

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /// Puts a target under load. Keys are drawn evenly, and each write has a unique value.
 public final class Load {
@@ -34,7 +35,16 @@ public final class Load {
   /// Runs the load. The target must have been prepared for these keys and values.
   public static LoadReport run(Target target, LoadOptions options) throws InterruptedException {
     Load load = new Load(target, options);
-    return options.rate().isPresent() ? load.atRate(options.rate().getAsInt()) : load.inTurns();
+    return options.rate().isPresent()
+        ? load.atRate(options.rate().getAsInt(), () -> false)
+        : load.inTurns();
+  }
+
+  /// Runs a load that has a rate until `isOver`, whatever times its options have.
+  public static LoadReport runUntil(Target target, LoadOptions options, BooleanSupplier isOver)
+      throws InterruptedException {
+    return new Load(target, options.lasting(Duration.ZERO, Duration.ofDays(1)))
+        .atRate(options.rate().orElseThrow(), isOver);
   }
 
   /// Counts the operations that end in the measured time.
@@ -65,12 +75,14 @@ public final class Load {
 
   /// Starts operations at fixed times, and counts those due in the measured time, however late they
   /// end. An operation beyond the maximum in flight waits, and the wait counts in its time.
-  private LoadReport atRate(int perSecond) throws InterruptedException {
+  private LoadReport atRate(int perSecond, BooleanSupplier isOver) throws InterruptedException {
     Random random = new Random(perSecond);
     Mix.Draw draw = options.mix().draw(random);
     Semaphore free = new Semaphore(options.inFlight());
     try (ExecutorService places = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (long number = 0, due = begin; due < end; due = dueAt(++number, perSecond)) {
+      for (long number = 0, due = begin;
+          due < end && !isOver.getAsBoolean();
+          due = dueAt(++number, perSecond)) {
         sleepUntil(due);
         free.acquire();
         Work work = draw.next();
@@ -85,7 +97,8 @@ public final class Load {
         });
       }
     }
-    return tally.report(target.name(), seconds(Math.max(end, System.nanoTime()) - measuredFrom));
+    long last = isOver.getAsBoolean() ? System.nanoTime() : Math.max(end, System.nanoTime());
+    return tally.report(target.name(), seconds(last - measuredFrom));
   }
 
   private long dueAt(long number, int perSecond) {

@@ -37,6 +37,10 @@ public record LoadOptions(
     return new LoadOptions(mix, changed, rate, keys, valueOctets, warmUp, measured);
   }
 
+  public LoadOptions withKeys(int changed) {
+    return new LoadOptions(mix, inFlight, rate, changed, valueOctets, warmUp, measured);
+  }
+
   public LoadOptions withRate(int perSecond) {
     return new LoadOptions(
         mix, inFlight, OptionalInt.of(perSecond), keys, valueOctets, warmUp, measured);
