@@ -1,8 +1,8 @@
 ------------------------------- MODULE Drains --------------------------------
 (***************************************************************************)
 (* A drain takes addresses out of the pools of all names in its scope.     *)
-(* The store only keeps the drains.  Planners apply them, by plans that    *)
-(* enactors make live later and in any order.                              *)
+(* The store removes the addresses at once where others remain.  Planners  *)
+(* do the rest, by plans that enactors make live later and in any order.   *)
 (*                                                                         *)
 (* All names have the same pool.  The caller "root" is an operator of all  *)
 (* names, and the caller "team" only of TeamNames.                         *)
@@ -15,7 +15,7 @@ CONSTANTS
     Pool,
     Failures,        \* the sets of addresses that may be down together
     MaxDrains,
-    MaxGeneration
+    MaxPlans
 
 VARIABLES
     lastDrain,
@@ -24,14 +24,16 @@ VARIABLES
     seen,            \* the drains in force, as the planner's watch has last shown them
     down,
     lastGeneration,
-    plans            \* generation -> [name, addresses, unavoidable]; the last is a witness
+    plans,           \* generation -> [name, addresses, unavoidable]; the last is a witness
+    live             \* name -> [generation, addresses]
 
 drainVars   == <<lastDrain, drains>>
-plannerVars == <<seen, down, lastGeneration, plans>>
+plannerVars == <<seen, down, lastGeneration, plans, live>>
 vars        == <<drainVars, plannerVars>>
 
 Callers        == {"root", "team"}
 Ids            == 1..MaxDrains
+Generations    == 1..(MaxPlans + MaxDrains)
 RightsOf(caller) == IF caller = "root" THEN Names ELSE TeamNames
 
 InForce == {drains[id] : id \in {id \in DOMAIN drains : ~drains[id].expired}}
@@ -42,15 +44,35 @@ Unexpired == [id \in {id \in DOMAIN drains : ~drains[id].expired} |-> drains[id]
 -----------------------------------------------------------------------------
 (* The store *)
 
+DrainedBy(n, some) == UNION {d.addresses : d \in {d \in some : n \in d.scope}}
+
+Waits(g) == g > live[plans[g].name].generation
+
+(* The addresses that n keeps when the drain `new` begins.                 *)
+Left(n, new) == live[n].addresses \ DrainedBy(n, InForce \cup {new})
+
+(* The names that the store changes itself when the drain `new` begins.    *)
+DrainedAtOnce(new) ==
+    {n \in new.scope :
+        /\ live[n].addresses \cap new.addresses # {}
+        /\ AtOnceLeavesOne => Left(n, new) # {}
+        /\ AtOnceSparesPlans => \A g \in DOMAIN plans : plans[g].name = n => ~Waits(g)}
+
 (* An operator drains some addresses at the names of a scope.              *)
 Drain(caller, addresses, scope) ==
     /\ lastDrain < MaxDrains
     /\ DrainNeedsRole => scope \subseteq RightsOf(caller)
     /\ lastDrain' = lastDrain + 1
-    /\ drains' = Unexpired @@ (lastDrain' :> [addresses |-> addresses, scope |-> scope,
-                                              expired |-> FALSE, by |-> caller,
-                                              since |-> lastGeneration])
-    /\ UNCHANGED plannerVars
+    /\ LET new   == [addresses |-> addresses, scope |-> scope, expired |-> FALSE,
+                     by |-> caller, since |-> lastGeneration]
+           names == DrainedAtOnce(new)
+       IN  /\ drains' = Unexpired @@ (lastDrain' :> new)
+           /\ lastGeneration' = IF names = {} THEN lastGeneration ELSE lastGeneration + 1
+           /\ live' = [n \in Names |->
+                         IF n \in names
+                         THEN [generation |-> lastGeneration', addresses |-> Left(n, new)]
+                         ELSE live[n]]
+    /\ UNCHANGED <<seen, down, plans>>
 
 (* An operator ends a drain.                                               *)
 Undrain(caller, id) ==
@@ -67,11 +89,19 @@ DrainExpires(id) ==
     /\ drains' = [drains EXCEPT ![id].expired = TRUE]
     /\ UNCHANGED <<lastDrain, plannerVars>>
 
+(* An enactor makes a plan live, unless the fence refuses it.              *)
+Enact(g) ==
+    /\ g \in DOMAIN plans /\ Waits(g)
+    /\ live' = [live EXCEPT ![plans[g].name] =
+                   [generation |-> g, addresses |-> plans[g].addresses]]
+    /\ UNCHANGED <<drainVars, seen, down, lastGeneration, plans>>
+
 StoreNext ==
     \/ \E caller \in Callers, addresses \in SUBSET Pool \ {{}}, scope \in {Names, TeamNames} :
           Drain(caller, addresses, scope)
     \/ \E caller \in Callers, id \in Ids : Undrain(caller, id)
     \/ \E id \in Ids : DrainExpires(id)
+    \/ \E g \in Generations : Enact(g)
 
 -----------------------------------------------------------------------------
 (* The planner *)
@@ -88,30 +118,30 @@ Wanted(n, known) ==
         healthy == usable \ down
     IN  IF healthy # {} THEN healthy ELSE IF DrainIsNoFailure THEN usable ELSE Pool
 
-TrulyDrained(n) == UNION {d.addresses : d \in {d \in InForce : n \in d.scope}}
+TrulyDrained(n) == DrainedBy(n, InForce)
+
+Seal(n, addresses) ==
+    /\ Cardinality(DOMAIN plans) < MaxPlans
+    /\ lastGeneration' = lastGeneration + 1
+    /\ plans' = plans @@ (lastGeneration' :>
+          [name |-> n, addresses |-> addresses, unavoidable |-> TrulyDrained(n) = Pool])
+    /\ UNCHANGED <<drainVars, seen, down, live>>
 
 (* The planner allocates a generation, reads the drains again, and seals a *)
 (* plan.                                                                   *)
-Plan(n) ==
-    /\ lastGeneration < MaxGeneration
-    /\ lastGeneration' = lastGeneration + 1
-    /\ plans' = plans @@ (lastGeneration' :>
-          [name        |-> n,
-           addresses   |-> Wanted(n, IF DrainsReadAgain THEN InForce ELSE seen),
-           unavoidable |-> TrulyDrained(n) = Pool])
-    /\ UNCHANGED <<drainVars, seen, down>>
+Plan(n) == Seal(n, Wanted(n, IF DrainsReadAgain THEN InForce ELSE seen))
 
 (* The planner's watch shows the drains.                                   *)
 Watch ==
     /\ seen # InForce
     /\ seen' = InForce
-    /\ UNCHANGED <<drainVars, down, lastGeneration, plans>>
+    /\ UNCHANGED <<drainVars, down, lastGeneration, plans, live>>
 
 (* Backends fail or recover.                                               *)
 HealthChanges(addresses) ==
     /\ down # addresses
     /\ down' = addresses
-    /\ UNCHANGED <<drainVars, seen, lastGeneration, plans>>
+    /\ UNCHANGED <<drainVars, seen, lastGeneration, plans, live>>
 
 Init ==
     /\ lastDrain = 0
@@ -120,6 +150,7 @@ Init ==
     /\ down = {}
     /\ lastGeneration = 0
     /\ plans = <<>>
+    /\ live = [n \in Names |-> [generation |-> 0, addresses |-> Pool]]
 
 Next ==
     \/ StoreNext
@@ -131,11 +162,24 @@ Spec == Init /\ [][Next]_vars
 
 (* This specification has only the commands, for the comparison with the   *)
 (* code.                                                                   *)
-StoreSpec == Init /\ [][StoreNext]_vars
+Commands ==
+    \/ StoreNext
+    \/ \E n \in TeamNames, addresses \in SUBSET Pool \ {{}} : Seal(n, addresses)
+
+StoreSpec == Init /\ [][Commands]_vars
 
 -----------------------------------------------------------------------------
-(* No plan may be empty, whatever is drained.                              *)
-NoDrainEmptiesAName == \A g \in DOMAIN plans : plans[g].addresses # {}
+(* No plan and no name may be empty, whatever is drained.                  *)
+NoDrainEmptiesAName ==
+    /\ \A g \in DOMAIN plans : plans[g].addresses # {}
+    /\ \A n \in Names : live[n].addresses # {}
+
+(* The start of a drain must not fence out a sealed plan.  That plan may   *)
+(* be a fail-over, or one that the guard of its zone has refused, of which *)
+(* a smaller rest could pass.                                              *)
+DrainOvertakesNoPlan ==
+    [][lastDrain' > lastDrain =>
+          \A g \in DOMAIN plans : Waits(g) => g > live'[plans[g].name].generation]_vars
 
 (* A plan that is newer than a drain must not have its addresses, unless   *)
 (* the whole pool was drained.  The fence keeps older plans from replacing *)
@@ -174,8 +218,11 @@ NeverDrainedTogether ==
 (* within the bounds of the model.                                         *)
 
 Compared ==
-    [id \in DOMAIN Unexpired |-> [addresses |-> drains[id].addresses, scope |-> drains[id].scope]]
+    [drains |-> [id \in DOMAIN Unexpired |->
+                    [addresses |-> drains[id].addresses, scope |-> drains[id].scope]],
+     live   |-> live]
 
 SendsDrain(caller, addresses, scope) == lastDrain < MaxDrains
 SendsUndrain(caller, id)             == id <= lastDrain
+SendsEnact(g)                        == g \in DOMAIN plans
 =============================================================================

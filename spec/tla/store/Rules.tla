@@ -35,7 +35,8 @@ ASSUME Without \subseteq
       "alias remembers", "spares go freely", "returns take back" }
     \cup
     { "drain needs role", "undrain needs role", "drain scope heeded",
-      "drain leaves one", "drain is no failure", "drains read again" }
+      "drain leaves one",
+    "at once leaves one", "at once spares plans", "drain is no failure", "drains read again" }
     \cup
     { "stage limits", "others start again", "count is kept",
       "pass names step", "pass after wait", "failure names stage",
@@ -354,6 +355,11 @@ PutsSpend    == "puts spend"     \notin Without
 \* Only an operator of all names in its scope can begin or end a drain.
 DrainNeedsRole   == "drain needs role"   \notin Without
 UndrainNeedsRole == "undrain needs role" \notin Without
+
+\* When a drain begins, the store removes its addresses only from names that
+\* keep an address, and for which no sealed plan waits.
+AtOnceLeavesOne   == "at once leaves one"   \notin Without
+AtOnceSparesPlans == "at once spares plans" \notin Without
 
 \* A planner applies a drain only within its scope.
 DrainScopeHeeded == "drain scope heeded" \notin Without

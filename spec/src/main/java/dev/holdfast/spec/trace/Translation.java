@@ -136,6 +136,14 @@ final class Translation {
     }
   }
 
+  private void drain(Event event) {
+    if (event.lastGeneration() > rows.known.lastGeneration) {
+      rows.addAsLogged(event, "a drain that removed addresses, followed as it was recorded");
+    } else {
+      rows.addNothing(event, "drains, which Drains.tla is about");
+    }
+  }
+
   private void addFirst(Event event) {
     // This comes first, because OperationRows takes every command whose name begins with "Set".
     if (OF_ROLL_OUTS.contains(event.action())) {
@@ -149,7 +157,7 @@ final class Translation {
       case "Transact" -> transact(event);
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
-      case "Drain", "Undrain" -> rows.addNothing(event, "drains, which Drains.tla is about");
+      case "Drain", "Undrain" -> drain(event);
 
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->

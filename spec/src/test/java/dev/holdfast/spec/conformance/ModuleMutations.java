@@ -102,6 +102,22 @@ final class ModuleMutations {
             edit(
                 "protocol/CommandTable.java",
                 "drain.scopes().stream().map(Area.All::new)",
-                "drain.scopes().stream().limit(1).map(Area.All::new)")));
+                "drain.scopes().stream().limit(1).map(Area.All::new)")),
+        Mutation.in(
+            "Drains_commands",
+            "a drain that leaves only the address of an earlier drain",
+            "Drain",
+            edit(
+                "protocol/DrainedNames.java",
+                "for (Drain any : inForce) {",
+                "for (Drain any : List.of(drain)) {")),
+        Mutation.in(
+            "Drains_commands",
+            "a drain that overtakes a sealed plan",
+            "Drain",
+            edit(
+                "protocol/DrainedNames.java",
+                "return !sealed.coveredAfter(name.generation(), name.owner());",
+                "return true;")));
   }
 }

@@ -127,7 +127,8 @@ class DrainCommandIT {
     String id = started.out().strip().replaceFirst(".* ", "");
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(() -> done("drains", id).out().contains("waiting for an enactor, 2 names"));
+        .until(() -> done("drains", id).out().contains("waiting for an enactor, 1 name"));
+    assertThat(live("web")).as("the store needs no plan for this name").doesNotContain("192.0.2.1");
     Cli stalled = run("drains", id, "--wait", "--stall-timeout", "300ms");
     assertThat(stalled.exitCode()).isNotZero();
     assertThat(stalled.err()).contains("has stopped waiting. The drain stays in force.");

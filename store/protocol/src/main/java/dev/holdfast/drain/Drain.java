@@ -3,6 +3,7 @@ package dev.holdfast.drain;
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Network;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,10 @@ public record Drain(
   public static final int MAX_NETWORKS = 256;
   public static final int MAX_SCOPES = 1_000;
   public static final Duration LONGEST = Duration.ofDays(366);
+
+  /// The most names that the store changes itself when a drain begins. All other changes wait
+  /// meanwhile, so planners change the rest.
+  public static final int MOST_NAMES_AT_ONCE = 200_000;
 
   public Drain {
     networks = networks.stream().sorted().distinct().toList();
@@ -42,12 +47,26 @@ public record Drain(
     }
   }
 
+  /// Whether a drain with these scopes may cover names of the zone at `apex`.
+  public static boolean reaches(List<Scope> scopes, DomainName apex) {
+    Scope zone = new Scope.OneZone(apex);
+    return scopes.stream()
+        .anyMatch(scope ->
+            scope.covers(zone)
+                || scope instanceof Scope.Suffix(DomainName suffix) && suffix.isWithin(apex));
+  }
+
   public boolean isExpired(Instant now) {
     return until.filter(end -> !now.isBefore(end)).isPresent();
   }
 
   /// Whether the address lies in one of the networks.
   public boolean holds(Rdata address) {
-    return networks.stream().anyMatch(network -> network.holds(address));
+    for (Network network : networks) {
+      if (network.holds(address)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

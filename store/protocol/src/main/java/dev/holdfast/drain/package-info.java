@@ -1,5 +1,5 @@
 /// Drains: networks that operators have taken out of all pools.
 ///
-/// The store only keeps them, and [dev.holdfast.protocol] changes them. Planners apply them through
-/// ordinary health plans, so a drain by itself changes no answer.
+/// [dev.holdfast.protocol] begins and ends them. The start of a drain only ever removes addresses
+/// from names that keep others. Planners do the rest through ordinary health plans.
 package dev.holdfast.drain;

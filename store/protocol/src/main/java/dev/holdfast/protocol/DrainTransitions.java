@@ -20,7 +20,12 @@ final class DrainTransitions {
     }
     Optional<Instant> until = command.validFor().map(state.clock()::plus);
     Drain drain = new Drain(change.revision(), command.networks(), command.scopes(), until, change);
-    return Transition.of(state.with(others.with(drain)), new Outcome.Drained(drain.id(), until));
+    State stored = state.with(others.with(drain));
+    LiveWriter.Result written = DrainedNames.write(stored, drain, change);
+    Outcome outcome = new Outcome.Drained(drain.id(), until, written.enacted());
+    return written.enacted() == 0
+        ? Transition.of(stored, outcome)
+        : new Transition(written.state(), outcome, written.events());
   }
 
   static Transition undrain(State state, Command.Undrain command) {

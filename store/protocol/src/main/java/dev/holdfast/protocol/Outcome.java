@@ -80,7 +80,10 @@ public sealed interface Outcome {
       case Frozen frozen -> frozen.subjects() + " frozen";
       case Unfrozen unfrozen -> unfrozen.subjects() + " unfrozen";
       case Drained drained ->
-          "drain " + drained.drain() + drained.until().map(end -> ", until " + end).orElse("");
+          "drain "
+              + drained.drain()
+              + drained.until().map(end -> ", until " + end).orElse("")
+              + (drained.changed() == 0 ? "" : ", %d changed at once".formatted(drained.changed()));
       case Undrained _ -> "ended";
       case RollOutPolicySet set -> set.policy().map(RollOutPolicySet::text).orElse("stages off");
       case RollOutMoved moved -> moved.text();
@@ -195,8 +198,9 @@ public sealed interface Outcome {
   record Unfrozen(int subjects) implements Outcome {}
 
   /// @param until absent if the drain has no end
+  /// @param changed the number of names that lost addresses in the same step
   @Stored(34)
-  record Drained(long drain, Optional<Instant> until) implements Outcome {}
+  record Drained(long drain, Optional<Instant> until, int changed) implements Outcome {}
 
   @Stored(35)
   record Undrained(long drain) implements Outcome {}

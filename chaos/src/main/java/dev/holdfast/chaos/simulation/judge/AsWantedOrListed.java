@@ -161,6 +161,11 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   private void written(Name name, NameState was, NameState is, State before, Command command) {
+    if (command instanceof Command.Drain) {
+      // A drain changes the wish, and is no change by hand.
+      name.hasRested = false;
+      return;
+    }
     // After the abort of a roll-out, planners rightly ask for their files again.
     name.hasRested &= !RollOuts.mayAbort(command);
     name.isLastWriteByHand =

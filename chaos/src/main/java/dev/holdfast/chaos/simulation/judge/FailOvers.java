@@ -14,17 +14,30 @@ import java.util.Optional;
 final class FailOvers {
   private FailOvers() {}
 
-  /// Whether the command is a health plan that only moves the name within its stored pools.
+  /// Whether the command is a health plan that only moves the name within its stored pools, or a
+  /// drain that only removes addresses there.
   static boolean is(State before, Command command, NameState name, RecordSets next) {
     Optional<RecordSet> addresses = next.find(RecordType.A);
-    return command instanceof Command.EnactPlan enact
-        && before.plans().find(enact.generation()).orElse(null) instanceof Plan.Sealed plan
-        && plan.isOfHealth()
-        && addresses.isPresent()
+    return addresses.isPresent()
+        && (isHealthPlan(before, command)
+            || command instanceof Command.Drain && onlyRemoves(name, addresses.get()))
         && next.without(RecordType.A).equals(name.contents().without(RecordType.A))
         && name.pools().inOrder().stream()
             .flatMap(pool -> pool.values().stream())
             .toList()
             .containsAll(addresses.get().rdata());
+  }
+
+  private static boolean isHealthPlan(State before, Command command) {
+    return command instanceof Command.EnactPlan enact
+        && before.plans().find(enact.generation()).orElse(null) instanceof Plan.Sealed plan
+        && plan.isOfHealth();
+  }
+
+  private static boolean onlyRemoves(NameState name, RecordSet next) {
+    return name.contents()
+        .find(RecordType.A)
+        .filter(live -> live.rdata().containsAll(next.rdata()))
+        .isPresent();
   }
 }

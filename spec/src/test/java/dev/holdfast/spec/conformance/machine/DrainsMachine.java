@@ -5,8 +5,14 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drain.Drain;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.Network;
+import dev.holdfast.plan.PlanOrigin.Source;
 import dev.holdfast.protocol.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.spec.conformance.Counterpart;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,9 +28,23 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
   /// @param made all drains that were accepted; the module numbers them from 1
   record Drained(Sender sender, List<Drain> made) {}
 
+  /// The store changes names itself only in a zone whose planner runs.
+  private static final Command PLANNER_REPORT =
+      new Command.ReportPlanner(
+          "planner",
+          new PlannerStatus.Summary("", 0, 0),
+          false,
+          List.of(new Command.ReportedZone(Numbers.APEX, "")),
+          List.of(),
+          List.of(),
+          List.of());
+
   private final List<String> names;
   private final List<String> teamNames;
   private final List<Integer> pool;
+
+  /// The store's number for generation 0 of the module.
+  private long firstGeneration;
 
   DrainsMachine(Map<String, Object> constants) {
     this.names = Sender.members(constants.get("Names"), String.class);
@@ -39,6 +59,15 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
     for (String name : teamNames) {
       sender = sender.with(grant("team", Role.OPERATOR, scope(name)));
     }
+    Pools pools =
+        new Pools(List.of(new Pools.Pool(RecordType.A, Sender.TTL_SECONDS, Sender.values(pool))));
+    sender =
+        sender.withPlan(
+            Source.FILES,
+            names.stream()
+                .map(name -> new Command.Desired(Numbers.owner(name), Sender.contents(pool), pools))
+                .toList());
+    firstGeneration = sender.state().lastGeneration();
     return new Drained(sender.with(new Command.EnableAccess()), List.of());
   }
 
@@ -58,6 +87,20 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
       case "Undrain" -> {
         Command undrain = new Command.Undrain(made(before, arguments.get(1)).id());
         yield new Drained(sender.trying((String) arguments.get(0), undrain), before.made());
+      }
+      case "Seal" -> {
+        RecordSets contents = Sender.contents(Sender.members(arguments.get(1), Integer.class));
+        var planned = new Command.Desired(Numbers.owner((String) arguments.getFirst()), contents);
+        yield new Drained(sender.withSealedPlan(Source.HEALTH, List.of(planned)), before.made());
+      }
+      case "Enact" -> {
+        Command enact =
+            new Command.EnactPlan(
+                firstGeneration + (Integer) arguments.getFirst(),
+                new Command.Scope.All(),
+                Command.Mode.INDEPENDENT,
+                List.of());
+        yield new Drained(sender.trying(Sender.ROOT, enact), before.made());
       }
       case "DrainExpires" -> {
         Drain drain = made(before, arguments.getFirst());
@@ -83,7 +126,11 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
                 .toList(),
             Optional.of(Sender.TICK));
     Sender after =
-        before.sender().later(Duration.ofMinutes(1)).trying((String) arguments.get(0), command);
+        before
+            .sender()
+            .later(Duration.ofMinutes(1))
+            .with(PLANNER_REPORT)
+            .trying((String) arguments.get(0), command);
     Stream<Drain> stored = after.state().drains().byId().values().stream();
     return new Drained(after, Stream.concat(before.made().stream(), stored).distinct().toList());
   }
@@ -100,6 +147,14 @@ final class DrainsMachine implements Counterpart<DrainsMachine.Drained> {
               .collect(Collectors.toSet());
       drains.put(machine.made().indexOf(drain) + 1, Map.of("addresses", addresses, "scope", scope));
     }
-    return drains;
+    Map<String, Object> live = new HashMap<>();
+    for (String name : names) {
+      DomainName owner = Numbers.owner(name);
+      int generation =
+          (int) (machine.sender().state().zones().at(owner).generation() - firstGeneration);
+      live.put(
+          name, Map.of("generation", generation, "addresses", machine.sender().addressesAt(owner)));
+    }
+    return Map.of("drains", drains, "live", live);
   }
 }

@@ -46,7 +46,7 @@ public final class Planner {
   }
 
   /// A larger fail-over becomes several plans, so that the next one does not wait for all of it.
-  private static final int HEALTH_PLAN_NAMES = 10_000;
+  static final int HEALTH_PLAN_NAMES = 10_000;
 
   /// Fail-overs in a frozen zone make one waiting plan each. They must not use up the store's limit
   /// of sealed plans, which all zones share.

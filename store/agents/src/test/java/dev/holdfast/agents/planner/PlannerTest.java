@@ -705,12 +705,46 @@ class PlannerTest {
     }
 
     @Test
+    void takesAFailOverBeforeTheRestOfALargeDrain() throws Exception {
+      int names = 2 * Planner.HEALTH_PLAN_NAMES + 1;
+      planner.publish(
+          IntStream.range(0, names)
+                  .mapToObj(i ->
+                      "n%d: {type: A, ttl: 60, value: %s, dynamic: {pools: {main: {values: [{value: %s, status: up}]}}, rules: [{pool: main}]}}%n"
+                          .formatted(i, THREE, FOUR))
+                  .collect(Collectors.joining())
+              + pool("min_healthy: 0%", ONE, TWO));
+      drain(zone.name(), FOUR);
+      List<Sealed> plans = new ArrayList<>(planner.runHealth());
+
+      planner.downAt("www", ONE);
+      plans.addAll(planner.runHealth());
+
+      assertThat(plans.getLast().labels()).contains("www");
+      assertThat(plans.stream().mapToInt(plan -> plan.labels().size()).sum()).isLessThan(names);
+    }
+
+    @Test
     void readsTheDrainsAfterTheGenerationWasDrawn() throws Exception {
+      planner.publish(withSpares("www", THREE));
+      planner.down(ONE);
+      planner.afterOpen = () -> drain(zone.name(), ONE, TWO);
+
+      zone.enact(planner.runHealth().getFirst().generation());
+
+      assertThat(zone.addresses("www")).containsExactly(THREE);
+    }
+
+    @Test
+    void plansAFailOverAgainThatTheStartOfADrainHasOvertaken() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE));
       planner.down(THREE);
       planner.afterOpen = () -> drain(zone.name(), TWO);
+      planner.runHealth();
+      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
 
-      zone.enact(planner.runHealth().getFirst().generation());
+      planner.afterOpen = () -> {};
+      planner.runAfter(Duration.ofSeconds(2)).forEach(plan -> zone.enact(plan.generation()));
 
       assertThat(zone.addresses("www")).containsExactly(ONE);
     }
@@ -719,7 +753,7 @@ class PlannerTest {
     void removesADeadAddressBeforeADrainedOneIfGuardsAllowOnlyOne() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
       guards(GuardSettings.newBuilder().setMaxRemovalPercent(25));
-      drain(zone.name(), TWO);
+      drain(zone.name(), TWO, THREE);
       planner.down(ONE);
 
       planner.publish();

@@ -122,6 +122,12 @@ final class SteppedPlanner implements AutoCloseable {
     health(Set.of(addresses), Set.of());
   }
 
+  /// The same for a backend that only one name has.
+  void downAt(String label, String address) {
+    health.down = Set.of(address);
+    health.changed.add(DomainName.of(zone.endpoint(label)));
+  }
+
   /// Takes steps until no work is waiting, and returns the plans that they have sealed.
   List<Sealed> run() throws InterruptedException {
     sealed.clear();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     name = "drain",
     description = {
       "Takes the addresses of a site, a load balancer or one server out of all pools.",
-      "Planners then publish the other addresses of each pool, or those of the next pool. A drain"
+      "Names then answer with the other addresses of each pool, or those of the next pool. A drain"
           + " never takes the last addresses of a record set, and freezes and guards still apply."
           + " The command waits until all nodes answer without the addresses, and lists the"
           + " names that keep one, with the cause.",

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.heap;
 
+import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.State;
@@ -24,6 +25,9 @@ record HeapNeed(long now, long later, int endpoints) {
   /// An endpoint of a deleted zone, as the change kept for watches has it.
   private static final int GONE = 40;
 
+  /// An endpoint that a drain changes, with new contents of a few addresses.
+  private static final long DRAINED = HeapSizes.LIVE + WRITING + 100;
+
   /// For each octet of a request that brings its record sets along.
   private static final int PER_OCTET = 8;
 
@@ -45,6 +49,8 @@ record HeapNeed(long now, long later, int endpoints) {
                 writing(planned(generation, state), octets);
             case Command.Selection.Endpoints(var endpoints) -> writing(endpoints.size(), octets);
           };
+      case Command.Drain drain ->
+          new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
       case Command.DeleteZone gone ->
           new HeapNeed(simple(octets) + GONE * endpoints(gone.zone(), state), 0, 0);
       default -> new HeapNeed(simple(octets), 0, 0);
@@ -57,6 +63,16 @@ record HeapNeed(long now, long later, int endpoints) {
 
   private static long endpoints(DomainName apex, State state) {
     return state.zones().find(apex).map(Zone::endpoints).map(it -> it.size()).orElse(0);
+  }
+
+  private static long drainable(Command.Drain drain, State state) {
+    long endpoints =
+        state.zones().all().stream()
+            .filter(zone ->
+                state.planners().cover(zone.name()) && Drain.reaches(drain.scopes(), zone.name()))
+            .mapToLong(Zone::answering)
+            .sum();
+    return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);
   }
 
   private static int planned(long generation, State state) {
