@@ -31,6 +31,7 @@ public final class WorkloadClients implements Agents {
   private final RecordedClients callers;
   private final Samples samples;
   private final long seed;
+  private final Backpressure backpressure = new Backpressure();
   private final List<EnactorControl> leashes =
       IntStream.rangeClosed(1, ENACTORS).mapToObj(i -> new EnactorControl("enactor-" + i)).toList();
   private final Gate planning = new Gate();
@@ -66,7 +67,8 @@ public final class WorkloadClients implements Agents {
       HoldfastClient client = keep(callers.anywhere("writer-" + i));
       steady.add(
           ClientLoop.start(
-              "writer-" + i, new Writer(client, samples, this, i, seed, acknowledged)));
+              "writer-" + i,
+              backpressure.slowing(new Writer(client, samples, this, i, seed, acknowledged))));
     }
     nodes.forEach(this::welcome);
   }
@@ -84,13 +86,16 @@ public final class WorkloadClients implements Agents {
     String name = "reader-%s-%s".formatted(node.id(), work.name().toLowerCase(Locale.ROOT));
     HoldfastClient client = keep(callers.only(name, node));
     Random chance = new Random(seed + name.hashCode());
-    steady.add(ClientLoop.start(name, new Reader(client, samples, work, acknowledged, chance)));
+    steady.add(
+        ClientLoop.start(
+            name, backpressure.slowing(new Reader(client, samples, work, acknowledged, chance))));
   }
 
   private void plan(int number, Gate gate) {
     String name = "planner-" + number;
     HoldfastClient client = keep(callers.anywhere(name));
-    steady.add(ClientLoop.start(name, new PlannerClient(client, samples, gate)));
+    steady.add(
+        ClientLoop.start(name, backpressure.slowing(new PlannerClient(client, samples, gate))));
   }
 
   private ClientLoop enact(int kind, String name) {
