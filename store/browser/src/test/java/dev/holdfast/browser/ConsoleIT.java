@@ -404,6 +404,45 @@ class ConsoleIT {
   }
 
   @Test
+  void showsARollOutWithItsStageAndTheAnswerOfItsGateAsText() {
+    try (HoldfastClient client = cluster.client("ada")) {
+      long plan = new ExampleData(client).beginRollOut("staged.example.");
+      try (Page page = open("")) {
+        assertThat(region(page, "Roll-outs")).containsText("stage 1 of 2, due in");
+        assertThat(region(page, "Roll-outs")).containsText("plan %d at 2 names".formatted(plan));
+        assertThat(region(page, "Roll-outs")).containsText("unclear: " + ExampleData.HOSTILE);
+        assertThat(page.locator("main img")).hasCount(0);
+        assertThat(Chromium.violations(page)).isEmpty();
+        page.screenshot(
+            new Page.ScreenshotOptions()
+                .setPath(Path.of("target", "console-rollout.png"))
+                .setFullPage(true));
+      } finally {
+        client.plans().abandon(plan, "the test is over");
+      }
+    }
+  }
+
+  @Test
+  void showsTheAnswerOfOneClientAndItsRule() {
+    try (HoldfastClient client = cluster.client("ada")) {
+      new ExampleData(client).putVariants("near.eu.example.");
+    }
+    try (Page page = open("endpoint/near.eu.example.")) {
+      assertThat(region(page, "Answers now")).containsText("192.0.2.3 (rule 1: 10.0.0.0/8)");
+
+      page.getByLabel("Address or subnet of a client").fill("10.1.2.3");
+      press(page, "Show its answer");
+
+      assertThat(region(page, "Answers now")).containsText("rule 1 (10.0.0.0/8), scope /8");
+      assertThat(region(page, "Answers now")).not().containsText("192.0.2.5");
+      assertThat(Chromium.violations(page)).isEmpty();
+      page.screenshot(
+          new Page.ScreenshotOptions().setPath(Path.of("target", "console-variants.png")));
+    }
+  }
+
+  @Test
   void showsTheNameOfTheProduct() {
     try (Page page = open("drift")) {
       assertThat(page.locator("header")).containsText("Holdfast");

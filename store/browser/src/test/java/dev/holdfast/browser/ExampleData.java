@@ -2,24 +2,33 @@ package dev.holdfast.browser;
 
 import com.google.protobuf.Duration;
 import dev.holdfast.agents.health.HealthCheck;
+import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.FreezeRequest;
+import dev.holdfast.v1.GateAnswer;
+import dev.holdfast.v1.GateKind;
+import dev.holdfast.v1.GateVerdict;
+import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.v1.ReportGateRequest;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportedDrift;
 import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RollOutPolicy;
+import dev.holdfast.v1.SetRollOutPolicyRequest;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.UpdateBackendsRequest;
+import dev.holdfast.v1.Variant;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,6 +182,64 @@ record ExampleData(HoldfastClient client) {
                   .addPools("pool.eu.example. A main"));
       client.backends().update(part.build());
     }
+  }
+
+  /// Creates a zone in which a plan has changed one of three names, and whose gate is unclear. No
+  /// enactor runs, so nothing contacts the gate.
+  ///
+  /// @return the generation of the plan
+  long beginRollOut(String zone) {
+    client.zones().create(EmptyZone.named(zone));
+    List<String> names = List.of("a." + zone, "b." + zone, "c." + zone);
+    enact("the first addresses", planAll("the first addresses", "192.0.2.1", names));
+    RollOutPolicy.Builder policy =
+        RollOutPolicy.newBuilder()
+            .addStagePercents(25)
+            .addStagePercents(100)
+            .setWait(Duration.newBuilder().setSeconds(3600))
+            .setGate(GateKind.GATE_KIND_HTTP)
+            .setGateUrl("http://127.0.0.1:9/gate");
+    client
+        .rollOuts()
+        .setPolicy(SetRollOutPolicyRequest.newBuilder().setZone(zone).setPolicy(policy).build());
+    long plan = planAll("other addresses", "192.0.2.2", names);
+    client
+        .plans()
+        .enact(
+            EnactPlanRequest.newBuilder()
+                .setGeneration(plan)
+                .addEndpoints(names.getFirst())
+                .build());
+    long step =
+        client
+            .rollOuts()
+            .get(GetRollOutRequest.newBuilder().setZone(zone).build())
+            .getZone()
+            .getRollout()
+            .getStep();
+    client
+        .rollOuts()
+        .reportGate(
+            ReportGateRequest.newBuilder()
+                .setZone(zone)
+                .setStep(step)
+                .setAnswer(
+                    GateAnswer.newBuilder()
+                        .setVerdict(GateVerdict.GATE_VERDICT_UNCLEAR)
+                        .setText(HOSTILE))
+                .build());
+    return plan;
+  }
+
+  /// Gives clients in 10.0.0.0/8 another address than all others.
+  void putVariants(String name) {
+    Variant.Builder office = Variant.newBuilder().addSubnets("10.0.0.0/8").addValues("192.0.2.3");
+    client
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(set("A", "192.0.2.5").toBuilder().setName(name).addVariants(office))
+                .build());
   }
 
   /// Changes an endpoint without a plan, and returns the generation of the change.

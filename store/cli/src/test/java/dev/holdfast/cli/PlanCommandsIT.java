@@ -55,6 +55,36 @@ class PlanCommandsIT {
   }
 
   @Test
+  void theDiffWarnsOfRulesAndEachClientGetsItsOwnAnswer() throws IOException {
+    plan(
+        """
+        api:
+          type: A
+          value: 192.0.2.9
+          dynamic:
+            pools:
+              office: {values: [{value: 192.0.2.3, status: up}]}
+              world: {values: [{value: 192.0.2.5, status: up}]}
+            rules: [{pool: office, subnets: [10.0.0.0/8]}, {pool: world}]
+        """);
+    String generation = submit();
+
+    assertThat(LiveNodes.done("plan", "diff", generation).err())
+        .contains("outside targets get the catch-all", "api." + zone);
+
+    LiveNodes.done("plan", "enact", generation);
+    assertThat(LiveNodes.done("records", "get", "api." + zone, "--client", "10.1.2.3").out())
+        .containsPattern("192.0.2.3 +1 \\(10.0.0.0/8\\) +/8")
+        .doesNotContain("192.0.2.5");
+    assertThat(LiveNodes.done("records", "get", "api." + zone, "--client", "198.51.100.7").out())
+        .containsPattern("192.0.2.5 +catch-all +/1")
+        .contains("The node has no table of places");
+    Cli wrong = LiveNodes.run("records", "get", "api." + zone, "--client", "office");
+    assertThat(wrong.exitCode()).isEqualTo(2);
+    assertThat(wrong.err()).contains("office");
+  }
+
+  @Test
   void aRepositoryOfOctodnsIsComparedAndMovedOver() throws IOException {
     String made = "made." + zone;
     Files.writeString(folder.resolve(made + "yaml"), "www: {type: CNAME, value: web.example}");

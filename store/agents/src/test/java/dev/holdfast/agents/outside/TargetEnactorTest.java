@@ -13,10 +13,13 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteZoneRequest;
 import dev.holdfast.v1.ForgetTargetRequest;
+import dev.holdfast.v1.GateKind;
+import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.HeldEndpoint;
@@ -26,8 +29,10 @@ import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.SetHistoryLimitRequest;
+import dev.holdfast.v1.SetRollOutPolicyRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +157,54 @@ class TargetEnactorTest {
 
     assertThat(summary).isEqualTo(new TargetPass.Summary(3, List.of()));
     assertThat(target.read(zone).at(zone).text()).contains("MX 10 " + live.endpoint("mx1"));
+  }
+
+  @Test
+  void followsARollOutStageByStageAndItsAbort() {
+    List<String> labels = List.of("a", "b", "c");
+    labels.forEach(label -> enact(label, "192.0.2.1"));
+    new Adoption(client, target, zone).adopt();
+    RollOutPolicy policy =
+        RollOutPolicy.newBuilder()
+            .addStagePercents(25)
+            .addStagePercents(100)
+            .setWait(com.google.protobuf.Duration.newBuilder().setSeconds(60))
+            .setGate(GateKind.GATE_KIND_APPROVAL)
+            .build();
+    client
+        .rollOuts()
+        .setPolicy(
+            SetRollOutPolicyRequest.newBuilder().setZone(live.name()).setPolicy(policy).build());
+    List<String> wrong = List.of("192.0.2.66");
+
+    live.enact(live.seal(Map.of("a", wrong, "b", wrong, "c", wrong)));
+    pass(false);
+    assertThat(labels)
+        .map(label -> held(label).contents())
+        .containsExactly(
+            Samples.address("192.0.2.66"),
+            Samples.address("192.0.2.1"),
+            Samples.address("192.0.2.1"));
+
+    long id =
+        client
+            .rollOuts()
+            .get(GetRollOutRequest.newBuilder().setZone(live.name()).build())
+            .getZone()
+            .getRollout()
+            .getId();
+    client
+        .rollOuts()
+        .abort(
+            AbortRollOutRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("a test"))
+                .setZone(live.name())
+                .setId(id)
+                .build());
+    pass(false);
+    assertThat(labels)
+        .map(label -> held(label).contents())
+        .containsOnly(Samples.address("192.0.2.1"));
   }
 
   @Test
