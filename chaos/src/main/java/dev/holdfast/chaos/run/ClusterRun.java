@@ -144,7 +144,7 @@ final class ClusterRun {
       outside.ifPresent(stage::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
-      Optional<StagedRun> staged = startStaged(cluster);
+      Optional<StagedRun> staged = startStaged(cluster, callers);
       List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
       findEnded(cluster);
       Convergence convergence = new Convergence(dns, stopwatch);
@@ -205,7 +205,7 @@ final class ClusterRun {
     return Optional.of(RegionRun.start(cluster, callers, folder));
   }
 
-  private Optional<StagedRun> startStaged(Cluster cluster)
+  private Optional<StagedRun> startStaged(Cluster cluster, RecordedClients callers)
       throws IOException, InterruptedException {
     if (!isStaged) {
       return Optional.empty();
@@ -214,7 +214,8 @@ final class ClusterRun {
     return Optional.of(
         new StagedRun(
             cluster.client("stager"),
-            cluster.client("staged-planner"),
+            // The run's enactors make its plans live, so the checks need their contents.
+            callers.anywhere("staged-planner"),
             Files.createDirectory(folder.resolve("staged")),
             schedule.seed()));
   }
