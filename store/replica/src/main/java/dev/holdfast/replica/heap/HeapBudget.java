@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 ///
 /// Each admitted request counts with the most it may need until the state is measured again. That
 /// happens in the background, every [#MEASURE_EVERY] and whenever such requests have reserved half
-/// of the free heap. A request waits for a measurement only if it would be refused without one.
+/// of the free heap. A request waits for a measurement only if there has been none yet, or if it
+/// would be refused without a new one.
 public final class HeapBudget {
 
   /// The share of a heap that state and requests may use. The collector needs the rest.
