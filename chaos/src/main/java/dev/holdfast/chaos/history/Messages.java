@@ -231,6 +231,7 @@ final class Messages {
         message.getRevision(),
         message.getCurrent(),
         message.getMore(),
+        message.getNamesOnly(),
         message.getEndpointsList().stream().map(Messages::endpoint).toList());
   }
 

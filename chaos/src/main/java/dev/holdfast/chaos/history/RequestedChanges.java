@@ -1,6 +1,7 @@
 package dev.holdfast.chaos.history;
 
 import com.google.protobuf.Message;
+import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -8,6 +9,7 @@ import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.Precondition;
 import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.ReportGateRequest;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
@@ -48,6 +50,10 @@ final class RequestedChanges {
       case CreateZoneRequest create -> others(Stream.of(create.getName()));
       case ImportZoneRequest load -> others(Stream.of(load.getZone()));
       case DeleteZoneRequest delete -> others(Stream.of(delete.getName()));
+      case ReportGateRequest gate ->
+          List.of(new RequestedChange.OthersIn(Messages.name(gate.getZone())));
+      case AbortRollOutRequest abort ->
+          List.of(new RequestedChange.OthersIn(Messages.name(abort.getZone())));
       case RollBackRequest back -> others(back.getEndpointsList().stream());
       case TransactRequest transact ->
           others(

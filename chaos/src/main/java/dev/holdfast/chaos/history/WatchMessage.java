@@ -7,6 +7,7 @@ import java.util.List;
 ///
 /// @param current whether it holds the state at the start of the watch
 /// @param more whether the next message continues the same revision
+/// @param namesOnly whether the endpoints have only their names
 public record WatchMessage(
     String session,
     int stream,
@@ -14,8 +15,21 @@ public record WatchMessage(
     long revision,
     boolean current,
     boolean more,
+    boolean namesOnly,
     List<Endpoint> endpoints)
     implements Entry {
+
+  /// A message with the contents of its endpoints.
+  public WatchMessage(
+      String session,
+      int stream,
+      Duration at,
+      long revision,
+      boolean current,
+      boolean more,
+      List<Endpoint> endpoints) {
+    this(session, stream, at, revision, current, more, false, endpoints);
+  }
 
   public boolean isBookmark() {
     return endpoints.isEmpty() && !current;

@@ -4,6 +4,7 @@ import dev.holdfast.chaos.history.Change;
 import dev.holdfast.chaos.history.Outcome;
 import dev.holdfast.chaos.history.Refusal;
 import dev.holdfast.chaos.history.RequestedChange;
+import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Reply;
 import dev.holdfast.protocol.Request;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ record Response(
     List<Refusal> refusals = sorted(ExpectedResponse.refusals(reply.outcome()));
     return new Response(
         request.key().map(Request.Key::id).orElse(""),
-        request.command().getClass().getSimpleName(),
+        call(request.command()),
         HistoryText.wishes(request.command()),
         !(reply.outcome() instanceof dev.holdfast.protocol.Outcome.Refused),
         reply.revision(),
@@ -42,6 +43,13 @@ record Response(
         ExpectedResponse.figures(reply.outcome()),
         refusals,
         refusals.size());
+  }
+
+  /// The call of the API that sends the command.
+  private static String call(Command command) {
+    return command instanceof Command.ReportBackends
+        ? "UpdateBackends"
+        : command.getClass().getSimpleName();
   }
 
   /// @throws IllegalArgumentException if the client received no response
@@ -81,7 +89,9 @@ record Response(
     return new Response(
         change.request(),
         change.call(),
-        change.wishes().stream().anyMatch(RequestedChange.Other.class::isInstance)
+        change.wishes().stream()
+                .anyMatch(it ->
+                    it instanceof RequestedChange.Other || it instanceof RequestedChange.OthersIn)
             ? List.of()
             : change.wishes(),
         accepted,

@@ -175,6 +175,16 @@ class LinearizabilityJudgeTest {
   }
 
   @Test
+  void skipsTheNamesOfAZoneWhoseRollOutMayHaveBeenAborted() {
+    RequestedChange here = new RequestedChange.OthersIn(ModelStore.ZONE);
+    RequestedChange elsewhere = new RequestedChange.OthersIn("other.test.");
+
+    assertThat(judge(FIRST, change("g1", span(30, 31), enacted(), here)).count("names")).isZero();
+    assertThat(judge(FIRST, change("g1", span(30, 31), enacted(), elsewhere)).count("names"))
+        .isOne();
+  }
+
+  @Test
   void skipsNamesWithUnsupportedChanges() {
     Verdict verdict =
         judge(FIRST, change("b1", span(30, 31), enacted(), new RequestedChange.Other(NAME)));

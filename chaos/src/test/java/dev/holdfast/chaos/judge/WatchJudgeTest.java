@@ -95,6 +95,20 @@ class WatchJudgeTest {
   }
 
   @Test
+  void aMessageWithoutContentsMustHaveTheRightNames() {
+    assertThat(found(opened(1, 2), names(3, SECOND, BESIDE))).isEmpty();
+    assertThat(found(opened(1, 2), names(3, SECOND))).containsExactly(WatchedStream.ATOMIC);
+    assertThat(found(opened(1, 1), names(2, FIRST, BESIDE)))
+        .containsExactly(WatchedStream.CONTENTS);
+  }
+
+  private static WatchMessage names(long revision, Endpoint... endpoints) {
+    List<Endpoint> names =
+        Stream.of(endpoints).map(it -> new Endpoint(it.name(), 0, 0, new TreeMap<>())).toList();
+    return new WatchMessage("w", 1, Duration.ofMillis(1), revision, false, false, true, names);
+  }
+
+  @Test
   void reportsMessagesOutOfOrder() {
     assertThat(found(opened(1, 1), message(1, 3, SECOND, BESIDE), message(1, 2, FIRST)))
         .containsExactly(WatchedStream.RELIABLE, WatchedStream.ORDERED);

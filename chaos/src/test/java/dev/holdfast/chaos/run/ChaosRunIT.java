@@ -71,6 +71,26 @@ class ChaosRunIT {
     assertThat(options.report()).content().contains("Every check held.", "kill-leader");
   }
 
+  @Test
+  @Tag("long")
+  @Tag("part-10")
+  void aRegionAndAStagedZoneKeepTheirPromisesWhileEnactorsAreLateAndLeadersDie() throws Exception {
+    RunOptions options =
+        new RunOptions(
+            SEED,
+            Duration.ofSeconds(60),
+            List.of("hold-enactor", "kill-leader", "hand-over", "duplicate-enactor"),
+            folder.resolve("run.html"),
+            true,
+            false,
+            true,
+            Optional.empty());
+    List<String> lines = new ArrayList<>();
+
+    assertThat(ChaosRun.run(options, lines::add)).as(String.join("\n", lines)).isTrue();
+    assertThat(lines).anyMatch(line -> line.contains("completed roll-outs"));
+  }
+
   /// It needs `named` on the PATH. Each fault ends only when the server has a newer plan.
   @Test
   @Tag("long")

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The commands that begin and end drains.
@@ -71,6 +73,20 @@ class DrainsTest {
     assertThat(store.live("web.example.")).isEqualTo(store.state().lastGeneration());
     assertThat(store.state().zones().at(owner("web")).endpoint().orElseThrow().provenance())
         .isInstanceOf(Provenance.Planned.class);
+  }
+
+  @Test
+  @Tag("thorough")
+  void leavesTheNamesBeyondItsLimitToThePlanners() {
+    for (int first = 0; first <= Drain.MOST_NAMES_AT_ONCE; first += 10_000) {
+      publish(
+          a(1, 2),
+          IntStream.range(first, first + 10_000).mapToObj(n -> "h" + n).toArray(String[]::new));
+    }
+    report();
+
+    assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(Drain.MOST_NAMES_AT_ONCE);
+    assertThat(drainFirstAddress(Scope.STORE)).isEqualTo(10_000);
   }
 
   @Test

@@ -45,8 +45,25 @@ record NameOperations(
     }
     tries(history).forEach(tries -> all.add(tries, plans));
     history.all(Read.class).forEach(all::add);
+    zonesChangedUnseen(history)
+        .forEach(zone ->
+            all.byName.keySet().stream()
+                .filter(name -> name.equals(zone) || name.endsWith("." + zone))
+                .forEach(all.passedOver::add));
     all.byName.keySet().removeAll(all.passedOver);
     return all;
+  }
+
+  private static Set<String> zonesChangedUnseen(History history) {
+    Set<String> zones = new HashSet<>();
+    for (Change change : history.all(Change.class)) {
+      for (RequestedChange wish : change.wishes()) {
+        if (wish instanceof RequestedChange.OthersIn(String zone)) {
+          zones.add(zone);
+        }
+      }
+    }
+    return zones;
   }
 
   /// The attempts that may have had an effect, grouped by request.
@@ -110,6 +127,7 @@ record NameOperations(
         case RequestedChange.ExpectGeneration expected -> of(byName, expected.name()).add(expected);
         case RequestedChange.ExpectPresent expected -> of(byName, expected.name()).add(expected);
         case RequestedChange.Other other -> passOver(attempt, other.name());
+        case RequestedChange.OthersIn _ -> {}
         case RequestedChange.Enact enact -> enacted(attempt, invoked, enact, plans);
       }
     }

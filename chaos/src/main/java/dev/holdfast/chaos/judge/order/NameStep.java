@@ -69,7 +69,8 @@ sealed interface NameStep {
                     case RequestedChange.Put _,
                         RequestedChange.Delete _,
                         RequestedChange.Enact _,
-                        RequestedChange.Other _ ->
+                        RequestedChange.Other _,
+                        RequestedChange.OthersIn _ ->
                         false;
                   });
       return mayBeUnmet ? Optional.of(before) : Optional.empty();
@@ -122,7 +123,8 @@ sealed interface NameStep {
         case RequestedChange.Put _,
             RequestedChange.Delete _,
             RequestedChange.Enact _,
-            RequestedChange.Other _ -> {}
+            RequestedChange.Other _,
+            RequestedChange.OthersIn _ -> {}
       }
     }
     return Optional.of(register);
@@ -136,7 +138,7 @@ sealed interface NameStep {
         case RequestedChange.Put put -> after.put(put.type(), put.set());
         case RequestedChange.Delete delete when delete.type().isEmpty() -> after.clear();
         case RequestedChange.Delete delete -> after.remove(delete.type());
-        case RequestedChange.Enact _, RequestedChange.Other _ -> {}
+        case RequestedChange.Enact _, RequestedChange.Other _, RequestedChange.OthersIn _ -> {}
         case RequestedChange.ExpectGeneration _, RequestedChange.ExpectPresent _ -> {}
       }
     }

@@ -135,7 +135,9 @@ public final class WatchedStream {
     for (Endpoint endpoint : received) {
       if (!names.add(endpoint.name())) {
         sheet.found(UNIQUE, "%s is sent twice".formatted(endpoint.name()), message);
-      } else if (!owed.remove(endpoint)) {
+      } else if (!(message.namesOnly()
+          ? owed.removeIf(it -> it.name().equals(endpoint.name()))
+          : owed.remove(endpoint))) {
         sheet.found(
             CONTENTS,
             "the log has something else at revision %d, or nothing: %s"

@@ -3,6 +3,9 @@ package dev.holdfast.replica.heap;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.access.Scope;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.guard.Network;
 import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Request;
 import dev.holdfast.record.Digest;
@@ -153,6 +156,30 @@ class HeapBudgetTest {
     }
 
     assertThat(measuredBy).hasSizeBetween(5, 20).containsOnly("refresh");
+  }
+
+  @Test
+  void aDrainNeedsRoomOnlyForZonesThatHaveAPlanner() {
+    plans.importInto(Plans.ZONE, plans.seal(0, 100_000));
+    budget.members(Map.of("n1", 90 * MIB));
+    Command drain =
+        new Command.Drain(
+            List.of(Network.of("10.0.0.0/8")), List.of(Scope.STORE), Optional.empty());
+    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Taken.class);
+
+    plans.apply(
+        new Command.ReportPlanner(
+            "planner-1",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(Plans.ZONE, "")),
+            List.of(),
+            List.of(),
+            List.of()));
+    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Lacking.class);
+
+    budget.members(Map.of("n1", 160 * MIB));
+    assertThat(admit(budget, drain, 100, true)).isInstanceOf(HeapBudget.Room.Taken.class);
   }
 
   @Test
