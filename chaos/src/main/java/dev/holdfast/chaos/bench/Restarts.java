@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /// Measures how long the nodes of a large store take from their start to their first DNS answer:
 /// all three at once, and one while the others run. The table includes each node's processor time,
-/// which depends little on other load of the machine. [RestartsUnderLoad] adds the last rows.
+/// which depends little on other load of the machine. [RestartsUnderLoad] adds the last rows, with
+/// a cluster of its own.
 public final class Restarts {
 
   private static final int VALUE_OCTETS = 256;
@@ -25,6 +26,10 @@ public final class Restarts {
 
   /// A node counts as idle when it uses less than a tenth of a processor.
   private static final int SHARE_AT_REST = 10;
+
+  /// All nodes share this machine's processors. With a larger store, the node that starts takes
+  /// them from the two that serve, which nodes on separate machines cannot do to each other.
+  private static final int MOST_UNDER_LOAD = 100_000;
 
   private static final String LARGE_HEAP = "-Xmx4g";
 
@@ -58,7 +63,15 @@ public final class Restarts {
       List<NodeProcess> one = cluster.nodes().subList(0, 1);
       table.step("stop one", () -> stop(one), _ -> "");
       table.step("start it again", () -> start(cluster, one), ANSWERED);
-      RestartsUnderLoad.measure(cluster, recordSets, table);
+    }
+    int underLoad = Math.min(recordSets, MOST_UNDER_LOAD);
+    try (Cluster cluster = Cluster.start(options)) {
+      table.weigh(cluster.nodes());
+      table.step(
+          "put %d record sets into a new cluster".formatted(underLoad),
+          () -> fill(cluster, underLoad),
+          _ -> "");
+      RestartsUnderLoad.measure(cluster, underLoad, table);
     }
   }
 

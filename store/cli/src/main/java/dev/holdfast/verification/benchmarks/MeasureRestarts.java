@@ -18,8 +18,9 @@ import picocli.CommandLine.Spec;
       "Measures how long the nodes of a large store take to restart.",
       "Starts three nodes on this machine and fills them with record sets. Then it"
           + " restarts all three, and measures the time until they answer DNS queries again. It"
-          + " also restarts one node while the other two keep running. Finally it restarts one node"
-          + " after the other under half the full load of writes, and prints how long the writes took.",
+          + " also restarts one node while the other two keep running.",
+      "Finally it fills a new cluster with at most 100000 record sets, restarts one node after the"
+          + " other under half the full load of writes, and prints how long the writes took.",
       "With a million record sets, this takes some minutes and needs 3 GiB of memory and"
           + " 3 GiB of disk space."
     },
