@@ -111,7 +111,15 @@ final class Calls {
   /// use, even if it refused the call.
   void moveOn(Node node, Failure failure) {
     switch (failure.kind()) {
-      case UNAVAILABLE, TLS_MISMATCH, TOO_LATE, OUTCOME_UNKNOWN, BROKEN -> nodes.failed(node);
+      case UNAVAILABLE -> {
+        // Only a node that has answered names a pause.
+        if (((Failure.Unavailable) failure).retryAfter().isZero()) {
+          nodes.failed(node);
+        } else {
+          nodes.declined(node);
+        }
+      }
+      case TLS_MISMATCH, TOO_LATE, OUTCOME_UNKNOWN, BROKEN -> nodes.failed(node);
       case REFUSED, INVALID_INPUT, NOT_FOUND, OUTCOME_FORGOTTEN -> {}
       case HISTORY_GONE, AUDIT_GONE, OVER_LIMIT, THROTTLED -> {}
       case NOT_PERMITTED, UNAUTHENTICATED -> {}

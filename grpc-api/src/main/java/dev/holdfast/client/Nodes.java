@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The nodes that a client knows: those it was given and those that the cluster has reported. It
 /// tracks the node for reads and the presumed leader. A wrong guess of the leader only costs one
@@ -45,6 +47,10 @@ final class Nodes implements AutoCloseable {
 
   private volatile String current;
   private volatile Optional<String> leader = Optional.empty();
+
+  /// Opens when the latest search for the leader has ended.
+  private final AtomicReference<CountDownLatch> search =
+      new AtomicReference<>(new CountDownLatch(0));
 
   Nodes(List<String> addresses, ClientOptions options, List<ClientInterceptor> interceptors) {
     if (addresses.isEmpty()) {
@@ -101,7 +107,7 @@ final class Nodes implements AutoCloseable {
   /// The node for changes: the leader if any node has named it, otherwise any node, which forwards
   /// them.
   Node leaderOrCurrent() {
-    return at(leader.or(this::askForLeader).filter(this::isTrusted).orElse(current));
+    return at(leader.or(this::searchLeader).filter(this::isTrusted).orElse(current));
   }
 
   private boolean isTrusted(String address) {
@@ -110,7 +116,26 @@ final class Nodes implements AutoCloseable {
         .orElse(true);
   }
 
-  private Optional<String> askForLeader() {
+  /// Calls that need the leader at the same time share one search. Otherwise every waiting call
+  /// would ask each node, and keep the nodes busy just when they are electing a leader.
+  private Optional<String> searchLeader() {
+    CountDownLatch own = new CountDownLatch(1);
+    CountDownLatch shared = search.updateAndGet(latest -> latest.getCount() == 0 ? own : latest);
+    try {
+      if (shared.equals(own)) {
+        askForLeader();
+      } else {
+        shared.await();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } finally {
+      own.countDown();
+    }
+    return leader;
+  }
+
+  private void askForLeader() {
     for (String address : currentFirst()) {
       try {
         StatusResponse status =
@@ -121,13 +146,12 @@ final class Nodes implements AutoCloseable {
                     STATUS_TIMEOUT);
         learn(status);
         if (leader.isPresent()) {
-          return leader;
+          return;
         }
       } catch (StatusRuntimeException failed) {
         // This node may be the failed one, so the others are still asked.
       }
     }
-    return Optional.empty();
   }
 
   private List<String> currentFirst() {
@@ -168,9 +192,15 @@ final class Nodes implements AutoCloseable {
   /// [#AVOID_FOR], unless it serves a call before that.
   void failed(Node node) {
     avoidUntilNanos.put(node.address(), System.nanoTime() + AVOID_FOR.toNanos());
+    declined(node);
+    node.channel().resetConnectBackoff();
+  }
+
+  /// Records that `node` asked the client to try again later, as all nodes do during an election.
+  /// It is not avoided, because it may be the next leader.
+  void declined(Node node) {
     leader = leader.filter(address -> !address.equals(node.address()));
     leave(node);
-    node.channel().resetConnectBackoff();
   }
 
   /// Moves reads to the next node, if they go to `node`.

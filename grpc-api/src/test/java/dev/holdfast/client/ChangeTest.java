@@ -9,10 +9,14 @@ import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +74,49 @@ class ChangeTest {
 
     assertThat(cluster.tries.subList(1, 4))
         .containsExactly("node-2 second", "node-0 second", "node-0 third");
+  }
+
+  @Test
+  void goesToTheNewLeaderThoughItDeclinedACallDuringTheElection() {
+    FakeNode winner = cluster.leader();
+    winner.onPut =
+        (_, caller) -> {
+          winner.onPut = winner::put;
+          caller.onError(
+              new Failure.Unavailable("No leader is known.", Duration.ofMillis(1)).toException());
+        };
+
+    client.recordSets().put(identified("twice"));
+
+    assertThat(cluster.tries).containsExactly("node-2 twice", "node-2 twice");
+  }
+
+  @Test
+  void sharesOneSearchForTheLeaderWithTheOtherChangesThatWait() throws InterruptedException {
+    FakeNode asked = cluster.nodes.getFirst();
+    List<StreamObserver<StatusResponse>> questions = new CopyOnWriteArrayList<>();
+    CountDownLatch firstQuestion = new CountDownLatch(1);
+    asked.onStatus =
+        (_, caller) -> {
+          questions.add(caller);
+          firstQuestion.countDown();
+        };
+    List<Thread> callers =
+        Stream.generate(() -> Thread.ofVirtual().start(() -> client.recordSets().put(PUT)))
+            .limit(20)
+            .toList();
+    firstQuestion.await();
+    while (callers.stream().anyMatch(caller -> caller.getState() == Thread.State.RUNNABLE)) {
+      Thread.sleep(1);
+    }
+
+    FakeNode.reply(questions.getFirst(), asked.status());
+    for (Thread caller : callers) {
+      caller.join();
+    }
+
+    assertThat(questions).hasSize(1);
+    assertThat(cluster.tries).hasSize(20).allMatch(tried -> tried.startsWith("node-2 "));
   }
 
   @Test
