@@ -8,8 +8,11 @@ import dev.holdfast.cli.load.Load;
 import dev.holdfast.cli.load.LoadOptions;
 import dev.holdfast.cli.load.LoadReport;
 import dev.holdfast.cli.load.Target;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.StatusRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -79,11 +82,21 @@ final class RestartsUnderLoad {
   }
 
   private static void restartAll(Cluster cluster) throws InterruptedException {
-    for (NodeProcess node : cluster.nodes()) {
+    for (NodeProcess node : leaderLast(cluster)) {
       node.stop();
       node.start();
       cluster.awaitReady();
       Thread.sleep(PAUSE);
+    }
+  }
+
+  /// The order that the manual recommends, in which the leader changes only once.
+  private static List<NodeProcess> leaderLast(Cluster cluster) {
+    try (HoldfastClient client = cluster.client("restarts")) {
+      String leader = client.cluster().status(StatusRequest.getDefaultInstance()).getLeaderId();
+      return cluster.nodes().stream()
+          .sorted(Comparator.comparing(node -> node.id().equals(leader)))
+          .toList();
     }
   }
 }
