@@ -11,6 +11,7 @@ import dev.holdfast.v1.SealPlanResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,9 +80,11 @@ class PlanCommandsIT {
     assertThat(LiveNodes.done("records", "get", "api." + zone, "--client", "198.51.100.7").out())
         .containsPattern("192.0.2.5 +catch-all +/1")
         .contains("The node has no table of places");
-    Cli wrong = LiveNodes.run("records", "get", "api." + zone, "--client", "office");
-    assertThat(wrong.exitCode()).isEqualTo(2);
-    assertThat(wrong.err()).contains("office");
+    for (String client : List.of("office", "10.1", "10.1.0/24")) {
+      Cli wrong = LiveNodes.run("records", "get", "api." + zone, "--client", client);
+      assertThat(wrong.exitCode()).isEqualTo(2);
+      assertThat(wrong.err()).contains("'%s' is no network or address".formatted(client));
+    }
   }
 
   @Test

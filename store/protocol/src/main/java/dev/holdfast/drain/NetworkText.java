@@ -2,7 +2,7 @@ package dev.holdfast.drain;
 
 import dev.holdfast.guard.Network;
 
-/// Reads the networks of a drain as operators write them.
+/// Reads the networks of drains and variants as operators write them.
 public final class NetworkText {
 
   private NetworkText() {}

@@ -116,14 +116,19 @@ public final class DrainText {
   }
 
   /// A further line, if some names have lost the addresses.
-  static String caches(DrainSummary summary, Instant now) {
+  ///
+  /// @param isServedByAll whether all nodes are known to answer with the change
+  static String caches(DrainSummary summary, boolean isServedByAll, Instant now) {
+    if (summary.getConcernedCount() == summary.getRemainingCount()) {
+      return "";
+    }
     Duration ttl = Duration.ofSeconds(summary.getLongestTtlSeconds());
-    return summary.getConcernedCount() == summary.getRemainingCount()
-        ? ""
-        : "\nAll nodes serve the change. Caches may keep the removed addresses for %s, until %s."
-            .formatted(
-                ttl.isZero() ? "0s" : Durations.print(ttl),
-                Instant.ofEpochSecond(now.plus(ttl).getEpochSecond() + 1));
+    String kept =
+        "Caches may keep the removed addresses for " + (ttl.isZero() ? "0s" : Durations.print(ttl));
+    return isServedByAll
+        ? "\nAll nodes serve the change. %s, until %s."
+            .formatted(kept, Instant.ofEpochSecond(now.plus(ttl).getEpochSecond() + 1))
+        : "\n%s after the last node has stopped answering with them.".formatted(kept);
   }
 
   private static String nothing(SurveyDrainResponse survey) {

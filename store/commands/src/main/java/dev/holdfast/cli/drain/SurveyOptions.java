@@ -92,7 +92,7 @@ final class SurveyOptions {
         survey,
         () ->
             DrainText.result(survey)
-                + (behind.isEmpty() ? DrainText.caches(survey.getSummary(), Instant.now()) : ""));
+                + DrainText.caches(survey.getSummary(), behind.isEmpty(), Instant.now()));
     notes(console, survey);
     if (survey.getSummary().getPendingCount() > 0) {
       console.note(

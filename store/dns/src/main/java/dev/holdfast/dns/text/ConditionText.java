@@ -1,5 +1,6 @@
 package dev.holdfast.dns.text;
 
+import dev.holdfast.drain.NetworkText;
 import dev.holdfast.guard.Network;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Place;
@@ -16,10 +17,12 @@ public final class ConditionText {
 
   private ConditionText() {}
 
-  /// @throws InvalidRecordException if `text` is not a network
+  /// Reads a network, or a single address as a network of its own.
+  ///
+  /// @throws InvalidRecordException if `text` is neither
   public static Network subnet(String text) {
     try {
-      return Network.of(text);
+      return NetworkText.parse(text);
     } catch (IllegalArgumentException problem) {
       throw new InvalidRecordException(problem.getMessage());
     }

@@ -18,8 +18,7 @@ public final class ClientViews {
 
   /// @param text an address or a subnet
   public ClientViews(String text, Places places) {
-    String subnet = text.contains("/") ? text : text + (text.contains(":") ? "/128" : "/32");
-    this.client = Field.of("client").read(() -> ConditionText.subnet(subnet));
+    this.client = Field.of("client").read(() -> ConditionText.subnet(text));
     this.places = places;
     view.setHasPlaces(places.builtAt().isPresent())
         .setPlace(places.describe(ClientSubnet.of(client)));
