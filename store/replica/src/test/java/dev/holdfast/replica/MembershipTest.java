@@ -189,6 +189,31 @@ class MembershipTest {
     assertThat(cluster.halts).isEmpty();
   }
 
+  /// Between the two steps of its promotion, a node is neither a learner nor a voter.
+  @Test
+  void aNodeStartsAgainInTheMiddleOfItsPromotion() throws Exception {
+    cluster.join("n4");
+    Configuration learning = cluster.change(new MembershipChange.Add(cluster.member("n4")));
+    cluster.settle();
+    String leader = cluster.leader();
+    cluster.node(leader).raftMembers().step(learning.promoting("n4")).join();
+    cluster.stop("n4");
+    put(0, 3);
+    // It learns of the first step when it catches up for the second.
+    Files.copy(
+        cluster.folder(leader).resolve("members"),
+        cluster.folder("n4").resolve("members"),
+        StandardCopyOption.REPLACE_EXISTING);
+
+    cluster.start("n4", config -> config.mayInitialise(false).joining(true));
+
+    Configuration voting = cluster.change(new MembershipChange.Promote("n4"));
+    assertThat(voting.voters().keySet()).containsExactly("n1", "n2", "n3", "n4");
+    put(3, 6);
+    assertThat(cluster.hashes()).hasSize(1);
+    assertThat(cluster.halts).isEmpty();
+  }
+
   /// Otherwise a node lost long ago would appear to have answered at the leader change.
   @Test
   void aNewLeaderReportsNoContactWithALostNode() {

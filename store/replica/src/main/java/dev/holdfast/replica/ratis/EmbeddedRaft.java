@@ -65,7 +65,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     this.folder = folder;
     this.lostNothing = lostNothing;
     this.halt = halt;
-    this.group = RaftSettings.group(config.cluster(), known);
+    this.group = RaftSettings.group(config.cluster(), config.node(), known);
     this.threads = new RaftThreads(config.node(), halt);
     this.commits = new CommitNotifier(config.node());
     this.portThreads = new RaftPortThreads(config.node());

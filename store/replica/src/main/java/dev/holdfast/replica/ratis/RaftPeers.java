@@ -44,7 +44,7 @@ final class RaftPeers {
         .toList();
   }
 
-  private static RaftPeer peer(Member member, Configuration configuration, RaftPeerRole role) {
+  static RaftPeer peer(Member member, Configuration configuration, RaftPeerRole role) {
     return RaftPeer.newBuilder()
         .setId(member.id())
         .setAddress(member.raft())

@@ -7,13 +7,14 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -40,11 +41,17 @@ public final class RaftSettings {
     return Member.text(address);
   }
 
+  /// Ratis starts only a node that is in its group. A node in the middle of its promotion is
+  /// neither a voter nor a learner, so it starts as the learner that it was.
+  ///
   /// @param members the members until Raft's own log has a newer configuration
-  static RaftGroup group(String cluster, Configuration members) {
-    List<RaftPeer> peers =
-        Stream.concat(RaftPeers.voters(members).stream(), RaftPeers.learners(members).stream())
-            .toList();
+  static RaftGroup group(String cluster, String node, Configuration members) {
+    List<RaftPeer> peers = new ArrayList<>(RaftPeers.voters(members));
+    peers.addAll(RaftPeers.learners(members));
+    members
+        .promoting()
+        .filter(member -> member.id().equals(node))
+        .ifPresent(member -> peers.add(RaftPeers.peer(member, members, RaftPeerRole.LISTENER)));
     return RaftGroup.valueOf(RaftGroupId.valueOf(groupId(cluster)), peers);
   }
 
