@@ -4,7 +4,7 @@
 
   <groupId>dev.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Holdfast</name>
@@ -37,7 +37,7 @@
     <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</holdfast.jvm>
     <!-- Only .ci/run waits for the thorough tests and for some of the long ones. Some of them need other DNS servers on
          the machine. -->
-    <tests.excluded>long | thorough</tests.excluded>
+    <tests.excluded>thorough | long | full-only</tests.excluded>
     <!-- JVMs that run a module's tests side by side, each with nodes and ports of its own. More than two where tests mostly
          wait, as for an election. -->
     <tests.jvms>2</tests.jvms>

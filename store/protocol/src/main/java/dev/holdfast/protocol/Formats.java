@@ -11,12 +11,13 @@ package dev.holdfast.protocol;
 /// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
 /// | 5 | zones that the nodes sign; encrypted TSIG keys |
 /// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed; refusals are stored with their causes; `max-endpoints-changed` judges whole plans and can be a budget; pools of endpoints, and verified fail-overs; `velocity` remembers at aliases; drains; staged roll-outs; variants of record sets, and weights of CNAMEs; deleted names are forgotten; a zone that changed after it was signed elsewhere is not guarded as signed; the check of DS records; roll-overs of the algorithm, and steps of signing by hand |
+/// | 7 | the format of release 0.3.0 |
 public final class Formats {
 
   public static final int OLDEST = 1;
 
   /// The newest that this software knows.
-  public static final int NEWEST = 6;
+  public static final int NEWEST = 7;
 
   /// From this version on, writing the record sets that an endpoint already has makes no history,
   /// serial or event. The contents of the store are limited, and a caller can get past each limit

@@ -113,6 +113,27 @@ class PreviousFormatTest {
   }
 
   @Test
+  void readsTheLastSectionWhoseFormatIsKnown() throws IOException {
+    State state = story(Formats.NEWEST).getLast();
+
+    assertThat(savedForFormatSix(state, Formats.NEWEST).manifest().formatVersion())
+        .isEqualTo(Formats.NEWEST);
+    Backup ofLaterRelease = savedForFormatSix(state, Formats.NEWEST + 1);
+    assertThat(ofLaterRelease.manifest().formatVersion()).isEqualTo(6);
+    assertThat(ofLaterRelease.state().revision()).isEqualTo(state.revision());
+  }
+
+  private static Backup savedForFormatSix(State state, int format) throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupWriter.write(
+        new BackupManifest(format, "demo", 77, state.revision(), START, "n1", "1.2.3"),
+        state,
+        6,
+        file);
+    return BackupReader.read("the file", new ByteArrayInputStream(file.toByteArray()));
+  }
+
+  @Test
   void aBackupForAnOlderCommandAlsoHoldsTheCompleteState() throws IOException {
     State state = story(Formats.NEWEST).getLast();
     BackupManifest manifest =

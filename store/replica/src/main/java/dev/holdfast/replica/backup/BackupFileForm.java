@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 /// records (see [dev.holdfast.replica.codec.StateWriter]), the state's hash, and the SHA-256 of
 /// everything before it.
 ///
-/// Manifest, state and hash form a section. A file for an older command has two: the first in that
-/// command's format, and the second with the complete state. The older command checks the digest of
-/// the whole file, and reads only the first section.
+/// Manifest, state and hash form a section. A file for an older command has several: the last one
+/// holds the complete state, and an earlier one is in that command's format. A reader checks the
+/// digest of the whole file, and uses the last section whose format it knows.
 final class BackupFileForm {
 
   static final byte[] MAGIC = "holdfast-backup\n".getBytes(StandardCharsets.US_ASCII);
@@ -25,7 +25,7 @@ final class BackupFileForm {
   /// Octets behind the state: its hash and the digest of the file.
   static final int TRAILER_OCTETS = 2 * Digest.OCTETS;
 
-  private static final int MANIFEST_OCTETS_MAX = 1 << 16;
+  static final int MANIFEST_OCTETS_MAX = 1 << 16;
 
   private BackupFileForm() {}
 

@@ -78,21 +78,30 @@ public final class BackupReader {
     Digest digest = requireDigest(octets);
     try (InputStream in = open()) {
       in.skipNBytes(BackupFileForm.MAGIC.length);
-      Optional<Backup> only = sectionIfLast(in, digest, octets);
-      return only.isPresent() ? only.get() : section(in, digest, octets);
+      Optional<Backup> last = Optional.empty();
+      while (last.isEmpty()) {
+        last = sectionIfLast(in, digest, octets);
+      }
+      return last.get();
     } catch (CodecException e) {
       throw InvalidBackupException.damaged(file, "its digest is right, but " + e.getMessage());
     }
   }
 
-  /// Reads a section, and drops its state if another section follows, so that only one needs heap.
+  /// Reads a section, and drops its state if a readable one follows, so that only one needs heap.
   private Optional<Backup> sectionIfLast(InputStream in, Digest digest, long octets)
       throws IOException {
-    Backup first = section(in, digest, octets);
-    in.mark(Digest.OCTETS + 1);
+    Backup section = section(in, digest, octets);
+    return readableSectionFollows(in) ? Optional.empty() : Optional.of(section);
+  }
+
+  private static boolean readableSectionFollows(InputStream in) throws IOException {
+    in.mark(2 * BackupFileForm.MANIFEST_OCTETS_MAX);
     boolean more = in.readNBytes(Digest.OCTETS + 1).length > Digest.OCTETS;
     in.reset();
-    return more ? Optional.empty() : Optional.of(first);
+    boolean readable = more && BackupFileForm.manifest(in).formatVersion() <= Formats.NEWEST;
+    in.reset();
+    return readable;
   }
 
   private Backup section(InputStream in, Digest digest, long octets) throws IOException {

@@ -16,6 +16,10 @@ public final class BackupWriter {
 
   private static final int BUFFER_OCTETS = 1 << 16;
 
+  /// The format of release 0.2.0. If a file has several sections, that release discards the first,
+  /// uses the second and ignores the others. So its section needs a placeholder before it.
+  private static final int READS_SECOND_SECTION = 6;
+
   private BackupWriter() {}
 
   /// Writes `state` to `target` and leaves it open.
@@ -25,27 +29,41 @@ public final class BackupWriter {
   }
 
   /// Like [#write(BackupManifest,State,OutputStream)], for a receiver that reads formats up to
-  /// `readable`. If the state has a newer format, a section in the [PreviousFormat] precedes it.
+  /// `readable`. If the state has a newer format, a section for that receiver precedes it.
   public static void write(BackupManifest manifest, State state, int readable, OutputStream target)
       throws IOException {
     MessageDigest ofFile = Digest.sha256();
     OutputStream file = new DigestOutputStream(target, ofFile);
     file.write(BackupFileForm.MAGIC);
-    if (readable < manifest.formatVersion() && PreviousFormat.VERSION < manifest.formatVersion()) {
-      section(previous(manifest), out -> PreviousFormat.write(state, out), file);
+    if (readable < manifest.formatVersion()) {
+      writeOlderSections(manifest, state, readable, file);
     }
     section(manifest, out -> StateWriter.write(state, out), file);
     target.write(ofFile.digest());
     target.flush();
   }
 
+  private static void writeOlderSections(
+      BackupManifest manifest, State state, int readable, OutputStream file) throws IOException {
+    if (readable == READS_SECOND_SECTION) {
+      State empty = State.begunIn(readable);
+      section(older(manifest, readable, empty), out -> StateWriter.write(empty, out), file);
+      section(older(manifest, readable, state), out -> StateWriter.write(state, out), file);
+    } else if (PreviousFormat.VERSION < manifest.formatVersion()) {
+      section(
+          older(manifest, PreviousFormat.VERSION, state),
+          out -> PreviousFormat.write(state, out),
+          file);
+    }
+  }
+
   /// An older command prints the version, which is the only way to warn its user.
-  private static BackupManifest previous(BackupManifest manifest) {
+  private static BackupManifest older(BackupManifest manifest, int format, State state) {
     return new BackupManifest(
-        PreviousFormat.VERSION,
+        format,
         manifest.cluster(),
         manifest.index(),
-        manifest.revision(),
+        state.revision(),
         manifest.takenAt(),
         manifest.node(),
         manifest.version() + " (restore with that version; older ones leave out newer settings)");
