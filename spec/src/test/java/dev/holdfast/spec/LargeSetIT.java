@@ -21,7 +21,6 @@ class LargeSetIT {
 
   @TestFactory
   @Tag("long")
-  @Tag("part-1")
   Stream<DynamicTest> everyLargeCheckOfTheConsensusIsAsExpected()
       throws InterruptedException, IOException {
     return DefaultSetIT.run(large(CONSENSUS), ProgressListener.NONE, "checks-consensus.txt");
@@ -29,7 +28,6 @@ class LargeSetIT {
 
   @TestFactory
   @Tag("long")
-  @Tag("part-8")
   Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
       throws InterruptedException, IOException {
     Set<String> reported = new HashSet<>();
@@ -41,7 +39,6 @@ class LargeSetIT {
 
   @TestFactory
   @Tag("long")
-  @Tag("part-5")
   Stream<DynamicTest> everyOtherLargeCheckIsAsExpected() throws InterruptedException, IOException {
     return DefaultSetIT.run(
         large(CONSENSUS.or(STORE).negate()), ProgressListener.NONE, "checks-large.txt");

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.TestFactory;
 
 /// The long checks have their expected results.
 @Tag("long")
-@Tag("part-3")
 class LargerModelsIT {
 
   @TestFactory

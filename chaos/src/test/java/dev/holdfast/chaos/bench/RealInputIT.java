@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 /// A zone of 10 000 endpoints goes through import, an atomic change, export and a restart in a real
 /// cluster. A wrong result ends the run.
 @Tag("long")
-@Tag("part-7")
 class RealInputIT {
 
   @Test

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// reason, the others continue, no acknowledged write is lost, and the node can start again where
 /// that is safe.
 @Tag("long")
-@Tag("part-3")
 class DiskFaultsIT {
 
   private static final int STOPPED_ITSELF = 70;

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /// continues with everything else, and accepts writes again when there is room. The node never
 /// stops.
 @Tag("long")
-@Tag("part-11")
 class SmallDiskIT {
 
   private static final String KEPT = "kept." + AcknowledgedWrites.ZONE;

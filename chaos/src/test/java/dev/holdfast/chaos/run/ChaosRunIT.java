@@ -30,7 +30,6 @@ class ChaosRunIT {
 
   @Test
   @Tag("long")
-  @Tag("part-9")
   void everyCheckHoldsAndEachFaultHappened() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -73,7 +72,6 @@ class ChaosRunIT {
 
   @Test
   @Tag("long")
-  @Tag("part-10")
   void aRegionAndAStagedZoneKeepTheirPromisesWhileEnactorsAreLateAndLeadersDie() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -94,7 +92,6 @@ class ChaosRunIT {
   /// It needs `named` on the PATH. Each fault ends only when the server has a newer plan.
   @Test
   @Tag("long")
-  @Tag("part-9")
   void anotherDnsServerIsCurrentAfterEachOfItsFaults() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -119,7 +116,6 @@ class ChaosRunIT {
   /// The fault itself measures how long the node takes to be current again.
   @Test
   @Tag("long")
-  @Tag("part-10")
   void aNodeIsCurrentSoonAfterTwoMinutesOfLostPackets() throws Exception {
     RunOptions options =
         new RunOptions(

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Bugs of the consensus in running nodes: the check of the nodes' records finds each, without what
 /// clients saw.
 @Tag("long")
-@Tag("part-7")
 class ConsensusBugsIT {
 
   private static final String REPLICA = "replica/src/main/java/dev/holdfast/replica/";

@@ -45,7 +45,6 @@ import org.xbill.DNS.Type;
 /// Goal: a log entry that fails at every node never leaves a DNS query unanswered, and both repairs
 /// of the runbook work. The nodes run with a bug that the requests of one caller trigger.
 @Tag("long")
-@Tag("part-2")
 @Timeout(600)
 class FailingEntryIT {
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Each bug is compiled into the product, real nodes run with it, and the check for it must report
 /// it. The same scenarios find nothing without the bug.
 @Tag("long")
-@Tag("part-8")
 class SeededBugsIT {
 
   private static final List<String> TABLE = new ArrayList<>();

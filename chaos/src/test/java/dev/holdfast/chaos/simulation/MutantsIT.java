@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The simulation must find each bug within a few seeds, as a breach of the right promise.
 @ExtendWith(QuietAgents.class)
 @Tag("long")
-@Tag("part-6")
 class MutantsIT {
 
   /// The search stops at the first seed that finds the bug. Any change of the product can move that

@@ -32,14 +32,12 @@ class SimulationIT {
 
   @Test
   @Tag("long")
-  @Tag("part-5")
   void noPromiseIsBrokenInSeeds251To1250() throws InterruptedException {
     assertEverythingHappened(simulate(251, 1000));
   }
 
   @Test
   @Tag("long")
-  @Tag("part-12")
   void noPromiseIsBrokenInSeeds1251To2250() throws InterruptedException {
     assertEverythingHappened(simulate(1251, 1000));
   }

@@ -87,7 +87,6 @@ class SecondariesIT {
   /// secondary is away once, until the nodes have forgotten the changes since.
   @Test
   @Tag("long")
-  @Tag("part-11")
   void secondariesFollowForMinutes() throws Exception {
     Duration time = Duration.ofMinutes(Integer.getInteger("secondaries.minutes", 10));
     int rounds = SecondaryServer.Kind.values().length;

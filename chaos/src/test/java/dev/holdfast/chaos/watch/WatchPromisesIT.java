@@ -39,7 +39,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// continued after the leader was killed.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("part-4")
 class WatchPromisesIT {
 
   private static final Duration LONG = Duration.ofSeconds(60);

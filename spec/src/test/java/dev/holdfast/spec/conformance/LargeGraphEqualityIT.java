@@ -14,21 +14,18 @@ class LargeGraphEqualityIT {
 
   @Test
   @Tag("long")
-  @Tag("part-10")
   void specAndMachineAgreeInLargerBounds() throws IOException {
     compare(50_000, "Commands_guards", "Commands_claims", "Commands_history");
   }
 
   @Test
   @Tag("long")
-  @Tag("part-4")
   void specAndMachineAgreeOnFreezesOfTwoEndpoints() throws IOException {
     compare(30_000, "Commands_freeze");
   }
 
   @Test
   @Tag("long")
-  @Tag("part-7")
   void specAndMachineAgreeOnOverridesInThreeGenerations() throws IOException {
     compare(30_000, "Commands_overrides");
   }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the comparison itself: it must find a missing or changed rule in the state machine, and
 /// accept one that only looks different.
 @Tag("long")
-@Tag("part-6")
 class MutationIT {
 
   private static final Path REPORT = Path.of("target", "mutations.txt");

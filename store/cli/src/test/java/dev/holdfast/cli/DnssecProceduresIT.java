@@ -43,7 +43,6 @@ import org.xbill.DNS.Type;
 ///
 /// Knot is the registry of `test.`, and the other signer of the zones that move.
 @Tag("long")
-@Tag("part-5")
 class DnssecProceduresIT {
 
   private static final String SIGN = "holdfast zone sign eu.example.";

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A primary that signs its zone wrongly for a while. It needs BIND's tools on the PATH.
 @Tag("long")
-@Tag("part-4")
 class FollowedSignaturesIT {
 
   private static final String ZONE = "signed.test.";

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A plan that the nodes, with 128 MiB each, have no memory for.
 @Tag("long")
-@Tag("part-9")
 class FullNodesIT {
 
   private static final int ENDPOINTS = 600_000;

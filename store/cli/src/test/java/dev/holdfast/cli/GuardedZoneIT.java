@@ -67,7 +67,6 @@ class GuardedZoneIT {
 
   @Test
   @Tag("long")
-  @Tag("part-2")
   void doesTheSameInALargeZone() throws Exception {
     run(
         ClusterOptions.asDistributed("guarded"),

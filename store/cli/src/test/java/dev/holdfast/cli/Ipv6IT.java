@@ -33,7 +33,6 @@ import org.xbill.DNS.Update;
 
 /// Goal: all that a network of only IPv6 needs works there. It needs `named` on the PATH.
 @Tag("long")
-@Tag("part-12")
 class Ipv6IT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

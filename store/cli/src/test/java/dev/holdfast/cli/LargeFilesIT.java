@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The command, with a heap of 256 MiB, refuses files of 200 MiB with a clear message and sends
 /// nothing.
 @Tag("long")
-@Tag("part-7")
 class LargeFilesIT {
 
   /// The options with which the distribution starts a command.

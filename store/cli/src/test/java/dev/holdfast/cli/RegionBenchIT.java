@@ -15,7 +15,6 @@ class RegionBenchIT {
 
   @Test
   @Tag("long")
-  @Tag("part-7")
   void everyChangeReachesAllNodes() {
     Cli run =
         Cli.run(

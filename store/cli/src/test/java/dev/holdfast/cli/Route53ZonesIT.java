@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// `--route53` with processes of their own, which take the credentials and the address of a local
 /// server from the variables of the AWS SDK.
 @Tag("long")
-@Tag("part-3")
 class Route53ZonesIT {
 
   private static final String ZONE = "hosted.test.";

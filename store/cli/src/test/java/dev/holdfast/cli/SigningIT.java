@@ -43,7 +43,6 @@ import org.xbill.DNS.Type;
 /// fail. One unbound in front of a node and one in front of each secondary keep their caches
 /// throughout, and `delv` validates from the top. None may ever reject an answer.
 @Tag("long")
-@Tag("part-1")
 class SigningIT {
 
   private static final String PARENT = "example.";

@@ -44,7 +44,6 @@ import org.xbill.DNS.Type;
 
 /// Keys come from BIND and Knot and go there, and are stored only encrypted. Needs their tools.
 @Tag("long")
-@Tag("part-4")
 class SigningKeysIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

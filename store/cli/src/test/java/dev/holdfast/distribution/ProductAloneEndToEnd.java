@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A distribution without the jars of the commands that check and compare.
 @Tag("long")
-@Tag("part-2")
 class ProductAloneEndToEnd {
 
   @TempDir Path folder;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `up` in a folder that holds the data of an earlier `up`.
 @Tag("long")
-@Tag("part-2")
 class RestartEndToEnd {
 
   @TempDir Path folder;

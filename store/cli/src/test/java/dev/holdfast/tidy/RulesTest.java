@@ -134,24 +134,19 @@ class RulesTest {
 
   @Test
   void testsThatNoBuildRunsAreFound() throws IOException {
-    String table = "| part 1 | `A` |\n| part 2 | `B` |\n";
-    write("CONTRIBUTING.md", table);
-    write("x/src/test/java/A.java", "@Tag(\"long\")\n@Tag(\"part-1\")\nclass A {}\n");
-    write("x/src/test/java/B.java", "  @Tag(\"long\")\n  @Tag(\"part-2\")\n  void b() {}\n");
-    write("x/src/test/java/C.java", "@Tag(\"thorough\")\nclass C {}\n");
+    String sized = "import dev.holdfast.testing.TestSize;\n";
+    write("CONTRIBUTING.md", "\n### What runs when\n| `BIT` | why |\n### Other\n| `EIT` |\n");
+    write("x/src/test/java/AIT.java", sized + "@Tag(\"long\")\nclass AIT {}\n");
+    write("x/src/test/java/BIT.java", "  @Tag(\"full-only\")\n  void b() {}\n");
+    write("x/src/test/java/CTest.java", "@Tag(\"thorough\")\nclass CTest {}\n");
     assertThat(breaches(new ScheduledTest())).isEmpty();
 
-    write("x/src/test/java/C.java", "@Tag(\"by-hand\")\nclass C {}\n");
+    write("x/src/test/java/DIT.java", "@Tag(\"by-hand\")\nclass DIT {}\n");
+    write("x/src/test/java/EIT.java", "@Tag(\"full-only\")\nclass EIT {}\n");
+    write("x/src/test/java/FIT.java", sized + "@Tag(\"thorough\")\nclass FIT {}\n");
     assertThat(breaches(new ScheduledTest()))
-        .singleElement()
-        .asString()
-        .startsWith("x/src/test/java/C.java:1");
-
-    write("x/src/test/java/C.java", "@Tag(\"long\")\n@Tag(\"part-1\")\nclass C {}\n");
-    assertThat(breaches(new ScheduledTest()))
-        .singleElement()
-        .asString()
-        .startsWith("CONTRIBUTING.md:1");
+        .extracting(finding -> finding.substring("x/src/test/java/".length(), finding.indexOf(':')))
+        .containsExactly("DIT.java", "EIT.java", "FIT.java");
   }
 
   @Test

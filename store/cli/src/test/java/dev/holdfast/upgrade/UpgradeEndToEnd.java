@@ -44,8 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A rolling upgrade from the real last release to this build.
 @Tag("long")
-@Tag("part-2")
-@Tag("upgrade")
 class UpgradeEndToEnd {
 
   private static final Path NEW = Path.of("target/holdfast/bin/holdfast").toAbsolutePath();

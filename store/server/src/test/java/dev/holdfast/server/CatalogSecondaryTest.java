@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Secondaries that read the catalog zone add and remove zones by themselves.
 @Tag("long")
-@Tag("part-1")
 class CatalogSecondaryTest {
 
   private static final int SECONDARY = FreePorts.next();

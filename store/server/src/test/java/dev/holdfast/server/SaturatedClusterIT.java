@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /// and override of an operator succeeds, at the leader and through a follower. The test counts
 /// calls and measures no times.
 @Tag("long")
-@Tag("part-9")
 class SaturatedClusterIT {
 
   private static final String ZONE = "busy.";

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Secondaries that accept NOTIFY only with their key. Their zone has a refresh time of two hours.
 @Tag("long")
-@Tag("part-1")
 class SignedNotifyTest {
 
   private static final int SECONDARY = FreePorts.next();

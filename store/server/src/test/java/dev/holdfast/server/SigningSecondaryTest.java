@@ -27,7 +27,6 @@ import org.xbill.DNS.Type;
 
 /// Knot signs a zone that it copies from a node, and a validating resolver accepts its answers.
 @Tag("long")
-@Tag("part-1")
 class SigningSecondaryTest {
 
   private static final int KNOT = FreePorts.next();

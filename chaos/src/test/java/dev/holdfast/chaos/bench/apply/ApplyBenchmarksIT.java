@@ -18,7 +18,6 @@ import org.openjdk.jmh.runner.options.Options;
 /// The benchmarks run and reach the outcomes they measure. Times are not checked; the heap per
 /// endpoint does not depend on the machine, and is.
 @Tag("long")
-@Tag("part-4")
 class ApplyBenchmarksIT {
 
   static Stream<ApplyRates.Row> rows() {

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /// One planner's checks of 10 000 backends, which are web servers in another process, so that the
 /// printed processor time is that of the checks alone.
 @Tag("long")
-@Tag("part-9")
 class ManyBackendsTest {
 
   private static final int BACKENDS = 10_000;

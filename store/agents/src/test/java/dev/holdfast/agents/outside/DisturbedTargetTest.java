@@ -26,7 +26,6 @@ import org.xbill.DNS.Update;
 /// Three enactors of one target whose markers, processes and clocks are disturbed, against real
 /// servers. The newest plan arrives, and no answer is empty or goes back.
 @Tag("long")
-@Tag("part-12")
 class DisturbedTargetTest {
 
   @TempDir Path folder;

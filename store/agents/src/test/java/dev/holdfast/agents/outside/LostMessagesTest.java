@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Three enactors of one target that are killed or stopped at each of their messages, against real
 /// servers. The newest plan arrives, and no answer is empty or goes back.
 @Tag("long")
-@Tag("part-12")
 class LostMessagesTest {
 
   @TempDir Path folder;

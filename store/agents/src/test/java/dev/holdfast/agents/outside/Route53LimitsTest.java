@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /// The limits of the service: what exceeds one costs only its own endpoint, and few requests.
 @Tag("long")
-@Tag("part-3")
 class Route53LimitsTest {
 
   private final SimulatedClock clock = new SimulatedClock();

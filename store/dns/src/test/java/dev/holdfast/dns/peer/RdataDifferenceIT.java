@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// Needs BIND's `named-compilezone` on the PATH; run it with `./mvnw verify -Dtests.excluded=none`.
 @Tag("long")
-@Tag("part-8")
 class RdataDifferenceIT {
 
   private static final int ROUNDS = 30;
