@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.judge;
 
 import dev.holdfast.chaos.history.Refusal;
-import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.state.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -64,8 +64,8 @@ final class ExpectedResponse {
     };
   }
 
-  private static long endpoints(List<dev.holdfast.protocol.Refusal> refused) {
-    return refused.stream().map(dev.holdfast.protocol.Refusal::subject).distinct().count();
+  private static long endpoints(List<dev.holdfast.protocol.state.Refusal> refused) {
+    return refused.stream().map(dev.holdfast.protocol.state.Refusal::subject).distinct().count();
   }
 
   /// The refusals of the whole request, or of single endpoints.

@@ -4,9 +4,9 @@ import dev.holdfast.chaos.history.Change;
 import dev.holdfast.chaos.history.Outcome;
 import dev.holdfast.chaos.history.Refusal;
 import dev.holdfast.chaos.history.RequestedChange;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ record Response(
         request.key().map(Request.Key::id).orElse(""),
         call(request.command()),
         HistoryText.wishes(request.command()),
-        !(reply.outcome() instanceof dev.holdfast.protocol.Outcome.Refused),
+        !(reply.outcome() instanceof dev.holdfast.protocol.state.Outcome.Refused),
         reply.revision(),
         reply.repeat(),
         ExpectedResponse.figures(reply.outcome()),

@@ -4,7 +4,7 @@ import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.history.StateSum;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import dev.holdfast.chaos.judge.log.Replay;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.region;
 
 import dev.holdfast.chaos.answer.PlanAddresses;
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import java.time.Duration;
 
 /// The size of a region and of its load.

@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.protocol.Limit;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Rules;
 
 /// The limits of one run. Some are so low that callers reach them often.
 ///

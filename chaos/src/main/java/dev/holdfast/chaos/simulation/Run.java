@@ -23,7 +23,7 @@ import dev.holdfast.chaos.simulation.fault.Schedule;
 import dev.holdfast.chaos.simulation.judge.AsWantedOrListed;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.judge.ReferenceReplica;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

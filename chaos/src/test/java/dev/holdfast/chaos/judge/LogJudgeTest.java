@@ -20,7 +20,7 @@ import dev.holdfast.chaos.history.Read;
 import dev.holdfast.chaos.judge.log.CommittedLog;
 import dev.holdfast.chaos.judge.log.NodeLog;
 import dev.holdfast.chaos.judge.log.RaftEntry;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,10 +10,10 @@ import dev.holdfast.chaos.history.Refusal;
 import dev.holdfast.chaos.history.Span;
 import dev.holdfast.chaos.history.StagedChunk;
 import dev.holdfast.chaos.history.StateSum;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.time.Duration;
@@ -303,7 +303,7 @@ final class RandomRun {
 
   private static Outcome outcome(Position at, Reply reply) {
     List<Refusal> refusals = ExpectedResponse.refusals(reply.outcome());
-    return reply.outcome() instanceof dev.holdfast.protocol.Outcome.Refused
+    return reply.outcome() instanceof dev.holdfast.protocol.state.Outcome.Refused
         ? new Outcome.Refused(at, reply.revision(), reply.repeat(), refusals, refusals.size())
         : new Outcome.Acknowledged(
             at, reply.revision(), reply.repeat(), new TreeMap<>(figures(reply)), refusals);

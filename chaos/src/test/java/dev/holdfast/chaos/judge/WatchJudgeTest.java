@@ -8,7 +8,7 @@ import dev.holdfast.chaos.history.Entry;
 import dev.holdfast.chaos.history.WatchMessage;
 import dev.holdfast.chaos.history.WatchOpened;
 import dev.holdfast.chaos.judge.watch.WatchedStream;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;

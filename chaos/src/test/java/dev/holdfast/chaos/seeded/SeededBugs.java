@@ -58,7 +58,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/LiveWriter.java",
+                    PROTOCOL + "protocol/write/LiveWriter.java",
                     "if (generation <= found.generation()) {",
                     "if (generation == found.generation()) {"),
                 edit(
@@ -86,7 +86,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "cleaned.add(plan.generation());",
                     """
                     cleaned.add(plan.generation());
@@ -138,7 +138,7 @@ final class SeededBugs {
             Means.NONE,
             List.of(
                 edit(
-                    PROTOCOL + "protocol/CountedRemovals.java",
+                    PROTOCOL + "protocol/write/CountedRemovals.java",
                     "within(limit.window(), state.clock())",
                     "within(limit.window(), java.time.Instant.now())"))),
         new SeededBug(
@@ -196,7 +196,7 @@ final class SeededBugs {
                 List.of(ClusterScenarios.STRAY),
                 List.of(
                     edit(
-                        PROTOCOL + "protocol/DirectWrites.java",
+                        PROTOCOL + "protocol/zones/DirectWrites.java",
                         "wanted.put(endpoint,"
                             + " before.with(before.contents().with(put.recordSet())));",
                         """

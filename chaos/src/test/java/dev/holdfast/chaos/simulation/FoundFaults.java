@@ -21,7 +21,7 @@ final class FoundFaults {
                 "plans that are live or in a history are never cleaned",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "if (state.isBounded()) {",
                     "if (plan == null) {"))
             .from(4),
@@ -67,18 +67,18 @@ final class FoundFaults {
             "a change that changes nothing is an entry in the history",
             List.of("a roll-back undoes"),
             edit(
-                PROTOCOL + "protocol/LiveWriter.java",
+                PROTOCOL + "protocol/write/LiveWriter.java",
                 "if (contents.equals(found.contents())) {",
                 "if (contents.equals(found.contents()) && owner.isRoot()) {"),
             edit(
-                PROTOCOL + "protocol/RollBackTransition.java",
+                PROTOCOL + "protocol/plans/RollBackTransition.java",
                 "state.isBounded() ? Endpoint::previousOther : Endpoint::previous",
                 "Endpoint::previous")),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),
                 edit(
-                    PROTOCOL + "protocol/ZoneTransitions.java",
+                    PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "if (!state.isBounded()) {",
                     "if (last > 0) {"))
             .from(9),
@@ -86,7 +86,7 @@ final class FoundFaults {
                 "open plans are never given up",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/PlanRoom.java",
+                    PROTOCOL + "protocol/plans/PlanRoom.java",
                     "return plan.isIdle(state.clock(), Limits.IDLE_PLAN);",
                     "return plan.generation() < 0;"))
             .from(5),
@@ -94,7 +94,7 @@ final class FoundFaults {
             "a name grows without a limit",
             List.of("limits hold"),
             edit(
-                PROTOCOL + "protocol/LiveWriter.java",
+                PROTOCOL + "protocol/write/LiveWriter.java",
                 "if (refusal.isPresent()) {",
                 "if (refusal.isPresent() && owner.isRoot()) {")),
         Mutation.of(

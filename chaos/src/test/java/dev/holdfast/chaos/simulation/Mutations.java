@@ -15,7 +15,7 @@ final class Mutations {
           "no fence",
           List.of("forward only"),
           edit(
-              PROTOCOL + "protocol/LiveWriter.java",
+              PROTOCOL + "protocol/write/LiveWriter.java",
               "if (generation <= found.generation()) {",
               "if (generation == found.generation()) {"),
           edit(
@@ -33,11 +33,11 @@ final class Mutations {
                 "no floor under a zone that is made again",
                 List.of("forward only"),
                 edit(
-                    PROTOCOL + "protocol/ZoneTransitions.java",
+                    PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "DeletedZones deleted = state.zones().deleted().with(name, last);",
                     "DeletedZones deleted = state.zones().deleted();"),
                 edit(
-                    PROTOCOL + "protocol/ZoneTransitions.java",
+                    PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "deleted = deleted.with(name, state.zones().find(name).orElseThrow().serial());",
                     ""))
             .from(9),
@@ -59,7 +59,7 @@ final class Mutations {
                 "clean-up takes plans that are wanted",
                 List.of("clean-up cannot hurt"),
                 edit(
-                    PROTOCOL + "protocol/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "if (place++ % SAMPLED == 0 == isSample",
                     "if (place < 0"))
             .from(4),
@@ -67,7 +67,7 @@ final class Mutations {
                 "clean-up takes plans that are claimed",
                 List.of("clean-up cannot hurt"),
                 edit(
-                    PROTOCOL + "protocol/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "return state.targets().claim(plan.generation(), state.clock())",
                     "return state.targets().claim(-1, state.clock())"))
             .from(6),
@@ -75,14 +75,14 @@ final class Mutations {
             "a freeze holds against atomic changes only",
             List.of("freezes hold"),
             edit(
-                PROTOCOL + "protocol/LiveWriter.java",
+                PROTOCOL + "protocol/write/LiveWriter.java",
                 "if (freeze.isPresent()) {",
                 "if (freeze.isPresent() && mode == Command.Mode.ATOMIC) {")),
         Mutation.of(
             "velocity counts each change by itself",
             List.of("velocity holds"),
             edit(
-                PROTOCOL + "protocol/CountedRemovals.java",
+                PROTOCOL + "protocol/write/CountedRemovals.java",
                 "of(name).within(limit.window(), state.clock())",
                 "0")),
         Mutation.of(
@@ -96,25 +96,25 @@ final class Mutations {
             "deleted names forgotten although late plans have them",
             List.of("forward only"),
             edit(
-                PROTOCOL + "protocol/DeletedNames.java",
+                PROTOCOL + "protocol/write/DeletedNames.java",
                 "!isNeeded(zone, it.getKey(), it.getValue())",
                 "it != null")),
         Mutation.of(
             "an atomic change carried out in part",
             List.of("whole plans", "never empty"),
             edit(
-                PROTOCOL + "protocol/LiveWriter.java",
+                PROTOCOL + "protocol/write/LiveWriter.java",
                 "(mode == Command.Mode.ATOMIC && !refusals.isEmpty())",
                 "(mode == Command.Mode.ATOMIC && written.isEmpty() && !refusals.isEmpty())")),
         Mutation.of(
                 "plans that nobody finishes stay open, and only few may be",
                 List.of("no wedge"),
                 edit(
-                    PROTOCOL + "protocol/CleanUpTransitions.java",
+                    PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                     "open.generation() < 0;"),
                 edit(
-                    PROTOCOL + "protocol/PlanRoom.java",
+                    PROTOCOL + "protocol/plans/PlanRoom.java",
                     "if (open >= state.most(Limit.OPEN_PLANS)) {",
                     "if (open >= 2) {"))
             .from(4),

@@ -2,7 +2,7 @@ package dev.holdfast.spec.trace;
 
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,7 +5,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.rollout.RollOutPolicy;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.holdfast.spec.trace;
 
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.holdfast.spec.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import org.junit.jupiter.api.Test;
 
 /// Every step of `Access.tla` is one of the state machine, and the state machine has no others.

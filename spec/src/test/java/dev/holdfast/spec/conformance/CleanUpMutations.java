@@ -15,56 +15,56 @@ final class CleanUpMutations {
             "a name forgotten while an older sealed plan has it",
             "CleanUpDeleted",
             edit(
-                "protocol/DeletedNames.java",
+                "protocol/write/DeletedNames.java",
                 "plan.generation() <= generation && plan.contents().covers(name)",
                 "plan.generation() == generation && plan.contents().covers(name)")),
         Mutation.of(
             "a name forgotten while an older plan is open",
             "CleanUpDeleted",
             edit(
-                "protocol/DeletedNames.java",
+                "protocol/write/DeletedNames.java",
                 "return oldestUnknown < generation",
                 "return oldestUnknown < 0")),
         Mutation.ofHistory(
             "clean-up that spares what is live or in a history",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "if (state.isBounded()) {",
                 "if (plan == null) {")),
         Mutation.of(
             "clean-up that does not spare what is wanted",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "if (place++ % SAMPLED == 0 == isSample",
                 "if (place < 0")),
         Mutation.of(
             "clean-up that takes every late plan for wanted",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "live < plan.generation() && !coverage.coveredAfter(plan.generation(), owner)",
                 "live < plan.generation()")),
         Mutation.ofHistory(
             "clean-up that keeps one plan too few",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "case Plan.Sealed old -> old.generation() < keptFrom;",
                 "case Plan.Sealed old -> old.generation() <= keptFrom;")),
         Mutation.of(
             "clean-up of plans that are still being written",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                 "!open.opened().at().isAfter(state.clock());")),
         Mutation.of(
             "clean-up that keeps open plans for ever",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "!open.opened().at().plus(command.openOlderThan()).isAfter(state.clock());",
                 "open == null;")),
         Mutation.in(
@@ -72,7 +72,7 @@ final class CleanUpMutations {
             "clean-up that does not spare what is claimed",
             "AbandonPlan",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "state.targets().claim(plan.generation(), state.clock())",
                 "state.targets().claim(-1, state.clock())")),
         Mutation.in(
@@ -88,7 +88,7 @@ final class CleanUpMutations {
             "clean-up that does not spare what a target holds",
             "AbandonPlan",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "state.targets().hold(plan.generation())",
                 "state.targets().hold(-1)")),
         Mutation.in(
@@ -96,7 +96,7 @@ final class CleanUpMutations {
             "clean-up that keeps overrides that have run out",
             "CleanUp",
             edit(
-                "protocol/CleanUpTransitions.java",
+                "protocol/plans/CleanUpTransitions.java",
                 "left = override.isExpired(state.clock()) ? left.minus(override.id()) : left;",
                 "left = left.isEmpty() ? left.minus(override.id()) : left;")));
   }

@@ -12,7 +12,7 @@ final class FenceMutations {
           "no fence",
           "EnactPlan",
           edit(
-              "protocol/LiveWriter.java",
+              "protocol/write/LiveWriter.java",
               "if (generation <= found.generation()) {",
               "if (generation == found.generation()) {"),
           edit(
@@ -30,14 +30,14 @@ final class FenceMutations {
             "no fence but the one in the write",
             "EnactPlan",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "if (generation <= found.generation()) {",
                 "if (generation == found.generation()) {")),
         Mutation.of(
             "the live generation accepted again",
             "EnactPlan",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "if (generation <= found.generation()) {",
                 "if (generation < found.generation()) {"),
             edit(
@@ -60,14 +60,14 @@ final class FenceMutations {
             "a put under the generation drawn last",
             "PutRecordSets",
             edit(
-                "protocol/DirectWrites.java",
+                "protocol/zones/DirectWrites.java",
                 "State drawn = state.drawingGeneration();",
                 "State drawn = state;")),
         Mutation.of(
             "a roll-back under the generation drawn last",
             "RollBack",
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "State drawn = state.drawingGeneration();",
                 "State drawn = state;")));
   }

@@ -16,7 +16,7 @@ final class FreezeMutations {
             "a freeze that the write does not ask about",
             "PutRecordSets",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "if (freeze.isPresent()) {",
                 "if (freeze.isPresent() && generation < 0) {")),
         Mutation.in(
@@ -34,7 +34,7 @@ final class FreezeMutations {
             "a zone deleted with what is frozen in it",
             "Delete",
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 ".or(() -> state.freezes().firstWithin(zone))",
                 "")),
         Mutation.in(
@@ -42,7 +42,7 @@ final class FreezeMutations {
             "an import into a frozen zone",
             "ImportZone",
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 "freezes.ofZone(command.zone()).or(freezes::ofStore);",
                 "freezes.ofZone(command.zone()).filter(_ -> false);")),
         Mutation.in(
@@ -50,7 +50,7 @@ final class FreezeMutations {
             "a roll-back that does not freeze",
             "RollBack",
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "command.freeze() ? frozen(",
                 "command.freeze() && change == null ? frozen(")),
         Mutation.in(
@@ -58,7 +58,7 @@ final class FreezeMutations {
             "a roll-back that freezes against the request",
             "RollBack",
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "command.freeze() ? frozen(",
                 "change != null ? frozen(")),
         Mutation.in(
@@ -66,7 +66,7 @@ final class FreezeMutations {
             "what is frozen frozen again",
             "Freeze",
             edit(
-                "protocol/FreezeTransitions.java",
+                "protocol/controls/FreezeTransitions.java",
                 "    found(freezes, command.held())\n",
                 "    List.<Freeze>of()\n")),
         Mutation.in(
@@ -74,7 +74,7 @@ final class FreezeMutations {
             "what is not frozen unfrozen",
             "Unfreeze",
             edit(
-                "protocol/FreezeTransitions.java",
+                "protocol/controls/FreezeTransitions.java",
                 "if (freezes.ofEndpoint(owner).isEmpty()) {",
                 "if (owner == null) {")),
         Mutation.in(

@@ -22,7 +22,7 @@ final class GuardMutations {
             "only the first endpoint of an atomic change judged",
             "",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "check.refusals(written)",
                 "check.refusals(written.isEmpty() ? written :"
                     + " ChangesByOwner.of(written.all().iterator().next()))")),
@@ -70,7 +70,7 @@ final class GuardMutations {
             "preconditions not heeded",
             "PutRecordSets",
             edit(
-                "protocol/DirectWrites.java",
+                "protocol/zones/DirectWrites.java",
                 "unmet(state, expectation).ifPresent(refusals::add);",
                 "unmet(state, expectation);")));
   }

@@ -22,14 +22,14 @@ final class HistoryMutations {
             "a roll-back of a plan that takes what the plan restated",
             "RollBackPlan",
             edit(
-                "protocol/PlanChanges.java",
+                "protocol/plans/PlanChanges.java",
                 "if (author(state, endpoint) == generation) {",
                 "if (author(state, endpoint) == generation || endpoint.live().generation() == generation) {")),
         Mutation.ofHistory(
             "a roll-back of a plan that misses what was restated later",
             "RollBackPlan",
             edit(
-                "protocol/PlanChanges.java",
+                "protocol/plans/PlanChanges.java",
                 "if (author(state, endpoint) == generation) {",
                 "if (author(state, endpoint) == generation && endpoint.live().generation() == generation) {")),
         Mutation.of(
@@ -41,21 +41,21 @@ final class HistoryMutations {
             "a change that changes nothing remembered",
             "",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "if (contents.equals(found.contents())) {",
                 "if (contents == null) {")),
         Mutation.of(
             "a transaction that takes the other branch",
             "Transact",
             edit(
-                "protocol/DirectWrites.java",
+                "protocol/zones/DirectWrites.java",
                 "held ? command.then() : command.otherwise()",
                 "held ? command.otherwise() : command.then()")),
         Mutation.of(
             "a transaction that asks whether anything is live, not what",
             "Transact",
             edit(
-                "protocol/DirectWrites.java",
+                "protocol/zones/DirectWrites.java",
                 "found.live().generation() == generation).isPresent()",
                 "found.live().generation() > 0).isPresent()")),
         Mutation.ofHistory(
@@ -69,7 +69,7 @@ final class HistoryMutations {
             "a roll-back that cannot find what is live",
             "RollBack",
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "endpoint.flatMap(there -> there.at(generation));",
                 "endpoint.flatMap(there -> there.at(generation)"
                     + ".filter(past -> past.generation() != there.live().generation()));")),
@@ -77,11 +77,11 @@ final class HistoryMutations {
             "a roll-back of some endpoints and not of others",
             "RollBackAll",
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "                Command.Mode.ATOMIC)",
                 "                Command.Mode.INDEPENDENT)"),
             edit(
-                "protocol/RollBackTransition.java",
+                "protocol/plans/RollBackTransition.java",
                 "if (written.refused()) {",
                 "if (written.enacted() == 0) {")),
         Mutation.in(
@@ -99,7 +99,7 @@ final class HistoryMutations {
             "a limit that is never set",
             "SetHistoryLimit",
             edit(
-                "protocol/GuardTransitions.java",
+                "protocol/controls/GuardTransitions.java",
                 "zone.settings().withHistoryLimit(contents)",
                 "zone.settings()")));
   }

@@ -15,7 +15,7 @@ final class ModuleMutations {
             "a plan judged by its slice",
             "Enact",
             edit(
-                "protocol/ChangeLimit.java",
+                "protocol/write/ChangeLimit.java",
                 "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
                 "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))")),
         Mutation.in(
@@ -23,20 +23,20 @@ final class ModuleMutations {
             "names that a fail-over overtakes not counted",
             "Enact",
             edit(
-                "protocol/PlanEffects.java",
+                "protocol/write/PlanEffects.java",
                 "return new PlanEffect(waited, -waited, 0);",
                 "return new PlanEffect(0, -waited, 0);")),
         Mutation.in(
             "ZoneGuard",
             "a fail-over counted",
             "Enact",
-            edit("protocol/ChangeKind.java", "return FAIL_OVER;", "return COUNTED;")),
+            edit("protocol/write/ChangeKind.java", "return FAIL_OVER;", "return COUNTED;")),
         Mutation.in(
             "ZoneGuard_shrinking",
             "a share that moves with the plan's own changes",
             "Enact",
             edit(
-                "protocol/ChangeLimit.java",
+                "protocol/write/ChangeLimit.java",
                 "zone.answering() - effect.added();",
                 "zone.answering();")),
         Mutation.in(
@@ -44,7 +44,7 @@ final class ModuleMutations {
             "every health plan taken for a fail-over",
             "Enact",
             edit(
-                "protocol/ChangeKind.java",
+                "protocol/write/ChangeKind.java",
                 "isHealthPlan && endpoint.pools().allows(live, next)",
                 "isHealthPlan")),
         Mutation.in(
@@ -52,7 +52,7 @@ final class ModuleMutations {
             "wider pools not counted",
             "Enact",
             edit(
-                "protocol/ChangeKind.java",
+                "protocol/write/ChangeKind.java",
                 "live.isEmpty() || !widens(endpoint, pools) ? RESTATED : COUNTED;",
                 "RESTATED;")),
         Mutation.in(
@@ -68,7 +68,7 @@ final class ModuleMutations {
             "a roll-back judged like any other change",
             "RollBack",
             edit(
-                "protocol/LiveWriter.java",
+                "protocol/write/LiveWriter.java",
                 "boolean isExempt =",
                 "boolean isExempt = !(writer instanceof Provenances.Writer.RollBack) &&")),
         Mutation.in(
@@ -76,7 +76,7 @@ final class ModuleMutations {
             "an alias that forgets earlier removals",
             "(FailOver|Put)",
             edit(
-                "protocol/CountedRemovals.java",
+                "protocol/write/CountedRemovals.java",
                 "state.isReconciling() ? lately(alias) : 0;",
                 "0;")),
         Mutation.in(
@@ -108,7 +108,7 @@ final class ModuleMutations {
             "a drain that leaves only the address of an earlier drain",
             "Drain",
             edit(
-                "protocol/DrainedNames.java",
+                "protocol/controls/DrainedNames.java",
                 "for (Drain any : inForce) {",
                 "for (Drain any : List.of(drain)) {")),
         Mutation.in(
@@ -116,7 +116,7 @@ final class ModuleMutations {
             "a drain that overtakes a sealed plan",
             "Drain",
             edit(
-                "protocol/DrainedNames.java",
+                "protocol/controls/DrainedNames.java",
                 "return !sealed.coveredAfter(name.generation(), name.owner());",
                 "return true;")));
   }

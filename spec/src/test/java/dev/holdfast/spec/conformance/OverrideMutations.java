@@ -29,21 +29,21 @@ final class OverrideMutations {
             "an override that has run out still lifts",
             "DeleteZone",
             edit(
-                "protocol/OverrideUse.java",
+                "protocol/write/OverrideUse.java",
                 "if (override.isExpired(state.clock())) {",
                 "if (override.usesLeft() < 0) {")),
         Mutation.in(
             Mutation.OVERRIDES,
             "an override not consumed",
             "",
-            edit("protocol/OverrideUse.java", "if (used.isEmpty()) {", "if (used != null) {")),
+            edit("protocol/write/OverrideUse.java", "if (used.isEmpty()) {", "if (used != null) {")),
         Mutation.in(
             Mutation.OVERRIDES,
             "an override consumed where nothing needs it",
             "PutRecordSets",
-            edit("protocol/OverrideUse.java", "if (used.isEmpty()) {", "if (brought.isEmpty()) {"),
+            edit("protocol/write/OverrideUse.java", "if (used.isEmpty()) {", "if (brought.isEmpty()) {"),
             edit(
-                "protocol/OverrideUse.java",
+                "protocol/write/OverrideUse.java",
                 "for (long id : used) {",
                 "for (long id : brought.stream().map(one -> one.id()).filter(one -> one > 2).toList()) {")),
         Mutation.in(
@@ -72,7 +72,7 @@ final class OverrideMutations {
             "an override that is used up and still lifts",
             "",
             edit(
-                "protocol/OverrideUse.java",
+                "protocol/write/OverrideUse.java",
                 "if (override.usesLeft() == 0) {",
                 "if (override.usesLeft() < 0) {")),
         Mutation.in(
@@ -80,7 +80,7 @@ final class OverrideMutations {
             "an override that outlives its revocation",
             "RevokeOverride",
             edit(
-                "protocol/OverrideTransitions.java",
+                "protocol/controls/OverrideTransitions.java",
                 "state.withOverrides(state.overrides().minus(command.override())),",
                 "state,")),
         Mutation.in(
@@ -88,7 +88,7 @@ final class OverrideMutations {
             "an override of a guard that does not exist",
             "GrantOverride",
             edit(
-                "protocol/OverrideTransitions.java",
+                "protocol/controls/OverrideTransitions.java",
                 "if (unknown.isPresent()) {",
                 "if (unknown.isPresent() && change == null) {")));
   }

@@ -15,7 +15,7 @@ final class PlanMutations {
             "an open plan enacted",
             "EnactPlan",
             edit(
-                "protocol/Enactment.java",
+                "protocol/plans/Enactment.java",
                 "return switch (PlanLookup.sealed(state, command.generation())) {",
                 """
                 if (state.plans().find(command.generation()).orElse(null)
@@ -32,7 +32,7 @@ final class PlanMutations {
             "record sets staged into a sealed plan",
             "StageRecordSets",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 """
                     return switch (PlanLookup.open(state, command.generation())) {
                       case PlanLookup.Found<Plan.Open>(Plan.Open plan) -> stage(state, plan, command, change);
@@ -54,62 +54,62 @@ final class PlanMutations {
             "an empty plan sealed",
             "SealPlan",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (plan.contents().endpoints().isEmpty()) {",
                 "if (plan.contents().endpoints() == null) {")),
         Mutation.of(
             "an endpoint staged twice, the later contents winning",
             "StageRecordSets",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (twice || plan.contents().covers(desired.owner())) {",
                 "if (staged == null) {")),
         Mutation.of(
             "a chunk lost on the way not noticed",
             "StageRecordSets",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (command.chunk() > plan.chunks()) {",
                 "if (command.chunk() > plan.chunks() + 1) {")),
         Mutation.of(
             "a repeated chunk not known again",
             "StageRecordSets",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (command.chunk() < plan.chunks()) {",
                 "if (command.chunk() < 0) {")),
         Mutation.of(
             "a plan sealed whatever its digest",
             "SealPlan",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (!plan.digest().equals(command.digest())) {",
                 "if (plan.digest() == null) {")),
         Mutation.of(
             "a plan sealed whatever its counts",
             "SealPlan",
             edit(
-                "protocol/PlanTransitions.java",
+                "protocol/plans/PlanTransitions.java",
                 "if (command.endpoints() != endpoints || command.recordSets() != recordSets) {",
                 "if (command.endpoints() != endpoints) {")),
         Mutation.of(
             "an atomic plan enacted in part",
             "EnactPlan",
             edit(
-                "protocol/Enactment.java",
+                "protocol/plans/Enactment.java",
                 "                command.mode())",
                 "                Command.Mode.INDEPENDENT)")),
         Mutation.of(
             "an independent plan held up by one endpoint",
             "EnactPlan",
             edit(
-                "protocol/Enactment.java",
+                "protocol/plans/Enactment.java",
                 "                command.mode())",
                 "                Command.Mode.ATOMIC)")),
         Mutation.of(
             "a plan enacted whatever was reviewed",
             "EnactPlan",
-            edit("protocol/Enactment.java", "return now.equals(reviewed)", "return now != null")),
+            edit("protocol/plans/Enactment.java", "return now.equals(reviewed)", "return now != null")),
         Mutation.of(
             "a request that arrives twice carried out twice",
             "OpenPlan",

@@ -2,7 +2,7 @@ package dev.holdfast.spec.conformance;
 
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.holdfast.spec.conformance;
 
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.spec.Check;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Expectation;

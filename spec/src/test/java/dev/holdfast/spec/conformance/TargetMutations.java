@@ -16,7 +16,7 @@ final class TargetMutations {
             "a report that is late believed",
             "ReportEnactment",
             edit(
-                "protocol/TargetTransitions.java",
+                "protocol/plans/TargetTransitions.java",
                 "return plan.generation() >= held",
                 "return held >= 0"),
             edit(
@@ -28,7 +28,7 @@ final class TargetMutations {
             "a report of endpoints that the plan does not name",
             "ReportEnactment",
             edit(
-                "protocol/TargetTransitions.java",
+                "protocol/plans/TargetTransitions.java",
                 "if (!plan.contents().covers(owner)) {",
                 "if (plan == null) {")),
         Mutation.in(
@@ -36,7 +36,7 @@ final class TargetMutations {
             "a claim of a plan that is not sealed",
             "ClaimEnactment",
             edit(
-                "protocol/TargetTransitions.java",
+                "protocol/plans/TargetTransitions.java",
                 """
                     return switch (PlanLookup.sealed(state, command.generation())) {
                       case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
@@ -61,7 +61,7 @@ final class TargetMutations {
             "a target that is not forgotten",
             "ForgetTarget",
             edit(
-                "protocol/TargetTransitions.java",
+                "protocol/plans/TargetTransitions.java",
                 "state.with(state.targets().without(command.target())),",
                 "state,")));
   }

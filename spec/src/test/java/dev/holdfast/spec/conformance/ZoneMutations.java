@@ -20,29 +20,29 @@ final class ZoneMutations {
             "a deleted zone leaves no floor behind",
             "DeleteZone",
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 "DeletedZones deleted = state.zones().deleted().with(name, last);",
                 "DeletedZones deleted = state.zones().deleted();")),
         Mutation.of(
             "a zone that answers deleted without an override",
             "DeleteEmptyZone",
-            edit("protocol/ZoneTransitions.java", "if (answering > 0 &&", "if (answering > 1 &&")),
+            edit("protocol/zones/ZoneTransitions.java", "if (answering > 0 &&", "if (answering > 1 &&")),
         Mutation.of(
             "a zone made over one that exists",
             "CreateZone",
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 "if (state.zones().find(name).isPresent()) {",
                 "if (state.zones().all().size() > 1) {")),
         Mutation.of(
             "a zone imported in part",
             "ImportZone",
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 "Command.Mode.ATOMIC)\n            .importing(",
                 "Command.Mode.INDEPENDENT)\n            .importing("),
             edit(
-                "protocol/ZoneTransitions.java",
+                "protocol/zones/ZoneTransitions.java",
                 """
                     if (written.refused()) {
                       return Transition.of(state, new Outcome.Refused(written.refusals()));

@@ -2,7 +2,7 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

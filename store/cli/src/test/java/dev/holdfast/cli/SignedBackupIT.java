@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.Program;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.KeyConfig;
 import dev.holdfast.server.config.NodeConfig;

@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.FreezeRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -6,7 +6,7 @@ import com.google.protobuf.Duration;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.process.Program;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.FreezeInForce;

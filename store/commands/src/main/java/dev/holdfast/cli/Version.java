@@ -3,7 +3,7 @@ package dev.holdfast.cli;
 import static dev.holdfast.server.Version.COMMIT;
 import static dev.holdfast.server.Version.TEXT;
 
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import picocli.CommandLine.IVersionProvider;
 
 /// The line that `--version` prints: the release, its commit, and the newest format that it reads.

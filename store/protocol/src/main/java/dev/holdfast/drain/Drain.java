@@ -2,8 +2,8 @@ package dev.holdfast.drain;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.holdfast.drain;
 
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 
 /// Reads the networks of drains and variants as operators write them.
 public final class NetworkText {

@@ -7,7 +7,7 @@ import java.util.Optional;
 ///
 /// An endpoint whose contents are empty has been retired. It stays in its zone, because its
 /// generation must outlive its records: a late plan is older than the retirement too. See
-/// [dev.holdfast.protocol.DeletedNames] for when it is forgotten.
+/// [dev.holdfast.protocol.write.DeletedNames] for when it is forgotten.
 ///
 /// @param removals see [Removals]
 public record Endpoint(

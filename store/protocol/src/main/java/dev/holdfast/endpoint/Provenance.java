@@ -1,6 +1,5 @@
 package dev.holdfast.endpoint;
 
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;

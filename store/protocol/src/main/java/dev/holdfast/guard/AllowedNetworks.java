@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import java.util.List;
 import java.util.Optional;

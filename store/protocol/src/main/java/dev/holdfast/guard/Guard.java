@@ -1,6 +1,7 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.RollOutPolicy;

@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.record.Network;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.holdfast.plan;
 
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -1,6 +1,7 @@
 package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.FilesVersion;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;

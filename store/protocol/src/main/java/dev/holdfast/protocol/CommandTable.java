@@ -11,6 +11,30 @@ import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.controls.AccessTransitions;
+import dev.holdfast.protocol.controls.DrainTransitions;
+import dev.holdfast.protocol.controls.FreezeTransitions;
+import dev.holdfast.protocol.controls.GuardTransitions;
+import dev.holdfast.protocol.controls.OverrideTransitions;
+import dev.holdfast.protocol.controls.RollOutTransitions;
+import dev.holdfast.protocol.plans.CleanUpTransitions;
+import dev.holdfast.protocol.plans.Enactment;
+import dev.holdfast.protocol.plans.PlanTransitions;
+import dev.holdfast.protocol.plans.RollBackTransition;
+import dev.holdfast.protocol.plans.TargetTransitions;
+import dev.holdfast.protocol.reports.BackendTransitions;
+import dev.holdfast.protocol.reports.PlannerTransitions;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.VariantRules;
+import dev.holdfast.protocol.zones.DirectWrites;
+import dev.holdfast.protocol.zones.SigningTransitions;
+import dev.holdfast.protocol.zones.ZoneTransitions;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.RollOutPolicy;
@@ -22,11 +46,11 @@ import java.util.stream.Stream;
 
 /// The state machine's table of contents. For each command it has the method that carries it out,
 /// the roles that it needs, its subjects for the audit log, and its format version.
-final class CommandTable {
+public final class CommandTable {
 
   private CommandTable() {}
 
-  /// Carries out a command whose caller has passed the check of [Permissions].
+  /// Carries out a command whose caller has passed the check of `Permissions`.
   static Transition carryOut(State state, Command command, Change change) {
     return switch (command) {
       case Command.OpenPlan open -> PlanTransitions.openPlan(state, open, change);
@@ -74,7 +98,7 @@ final class CommandTable {
   }
 
   /// The first format version that has a command with its arguments, see [Formats].
-  static int format(Command command) {
+  public static int format(Command command) {
     boolean namesOuterSide = false;
     for (Need need : needs(State.EMPTY, command)) {
       namesOuterSide |=
@@ -116,7 +140,7 @@ final class CommandTable {
   }
 
   /// The caller of a command must have `role` over every one of `areas`.
-  record Need(Role role, Stream<Area> areas) {
+  public record Need(Role role, Stream<Area> areas) {
 
     static Need of(Role role, Area area) {
       return new Need(role, Stream.of(area));
@@ -132,7 +156,7 @@ final class CommandTable {
   }
 
   /// The roles that a command needs, and where. `docs/access.md` describes this table.
-  static List<Need> needs(State state, Command command) {
+  public static List<Need> needs(State state, Command command) {
     return switch (command) {
       case Command.OpenPlan _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
       case Command.StageRecordSets stage ->

@@ -1,6 +1,20 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.RequestTable;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.PlanEffects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

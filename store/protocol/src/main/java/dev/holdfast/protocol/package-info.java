@@ -3,9 +3,9 @@
 ///
 /// [dev.holdfast.protocol.Protocol#apply] has no clock, no I/O, no randomness and no logging, and
 /// never iterates over an unordered collection, so every node that applies the same log has the
-/// same state. Commands ([dev.holdfast.protocol.Command]) have the names and the order of the
+/// same state. Commands ([dev.holdfast.protocol.state.Command]) have the names and the order of the
 /// actions in `Store.tla`; one file per family carries them out. A refused command returns a
-/// [dev.holdfast.protocol.Refusal].
+/// [dev.holdfast.protocol.state.Refusal].
 ///
 /// Invariants, kept by every step: live generations only grow; live contents are held by value; a
 /// refused command changes neither zones nor plans; the revision grows by one with each accepted

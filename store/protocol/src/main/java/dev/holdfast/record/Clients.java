@@ -1,6 +1,5 @@
 package dev.holdfast.record;
 
-import dev.holdfast.guard.Network;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

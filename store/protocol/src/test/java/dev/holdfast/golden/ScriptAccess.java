@@ -4,7 +4,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import java.nio.charset.StandardCharsets;

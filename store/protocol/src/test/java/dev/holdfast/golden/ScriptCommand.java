@@ -1,9 +1,9 @@
 package dev.holdfast.golden;
 
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Backend;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -3,7 +3,7 @@ package dev.holdfast.golden;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.Planners;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.ArrayList;

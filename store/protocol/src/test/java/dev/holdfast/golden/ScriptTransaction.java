@@ -1,7 +1,7 @@
 package dev.holdfast.golden;
 
 import dev.holdfast.plan.PlanDigest;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;

@@ -1,10 +1,10 @@
 package dev.holdfast.golden;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.Event;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

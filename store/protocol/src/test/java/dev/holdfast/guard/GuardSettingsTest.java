@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import java.time.Duration;
 import java.util.Collections;

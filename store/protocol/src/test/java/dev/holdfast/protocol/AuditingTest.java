@@ -7,6 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Serial;

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.backend.Votes;
+import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -3,6 +3,9 @@ package dev.holdfast.protocol;
 import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

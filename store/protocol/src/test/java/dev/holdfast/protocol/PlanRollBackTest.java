@@ -4,6 +4,9 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;

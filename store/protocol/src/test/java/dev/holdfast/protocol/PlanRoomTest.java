@@ -5,6 +5,9 @@ import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;

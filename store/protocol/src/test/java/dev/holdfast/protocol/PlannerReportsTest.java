@@ -8,6 +8,8 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,10 +5,14 @@ import static dev.holdfast.protocol.StoreFixture.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.Plans;
+import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -2,6 +2,9 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

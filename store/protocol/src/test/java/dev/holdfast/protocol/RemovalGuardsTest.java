@@ -9,6 +9,7 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import java.time.Duration;

@@ -2,6 +2,14 @@ package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.DatedId;
+import dev.holdfast.protocol.state.ForgottenRequestIds;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Zone;

@@ -3,6 +3,8 @@ package dev.holdfast.protocol;
 import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.DeletedZones;

@@ -3,6 +3,8 @@ package dev.holdfast.protocol;
 import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

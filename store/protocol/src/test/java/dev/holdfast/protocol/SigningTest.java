@@ -4,6 +4,9 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Rdata;

@@ -1,9 +1,17 @@
 package dev.holdfast.protocol;
 
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -2,6 +2,16 @@ package dev.holdfast.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import java.time.Instant;
 import java.util.List;

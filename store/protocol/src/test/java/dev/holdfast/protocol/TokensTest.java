@@ -10,6 +10,8 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.Digest;
 import java.time.Duration;
 import java.time.Instant;

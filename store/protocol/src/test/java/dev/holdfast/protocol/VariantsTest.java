@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.Network;
 import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -1,6 +1,6 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Reply;
 import java.time.Duration;
 
 /// A reply and the position of its request in the log.

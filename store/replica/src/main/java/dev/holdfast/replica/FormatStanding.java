@@ -1,6 +1,6 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 
 /// The format versions of the log and the snapshots, as far as this node has applied them.
 ///

@@ -1,8 +1,8 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Event;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.clock.StoreClock;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.membership.MembershipChange;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.snapshot.SnapshotLeases;
 import dev.holdfast.replica.snapshot.SnapshotService;

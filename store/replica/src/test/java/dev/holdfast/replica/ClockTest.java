@@ -3,7 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.replica.clock.StoreClock;
 import java.nio.file.Path;
 import java.time.Duration;

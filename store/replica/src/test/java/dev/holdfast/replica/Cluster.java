@@ -2,8 +2,8 @@ package dev.holdfast.replica;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;

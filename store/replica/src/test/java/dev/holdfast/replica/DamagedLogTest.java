@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;

@@ -2,9 +2,9 @@ package dev.holdfast.replica;
 
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.TsigAlgorithm;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.KeyChange;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;

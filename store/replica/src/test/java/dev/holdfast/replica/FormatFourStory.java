@@ -1,10 +1,10 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Command.Held;
-import dev.holdfast.protocol.Limits;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Command.Held;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;

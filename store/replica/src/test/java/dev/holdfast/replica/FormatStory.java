@@ -1,13 +1,13 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Command.Destination;
-import dev.holdfast.protocol.Command.Held;
-import dev.holdfast.protocol.Command.Precondition;
-import dev.holdfast.protocol.Command.Selection;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Command.Destination;
+import dev.holdfast.protocol.state.Command.Held;
+import dev.holdfast.protocol.state.Command.Precondition;
+import dev.holdfast.protocol.state.Command.Selection;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -3,12 +3,12 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.Rules;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.KeptFolder.Entry;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;

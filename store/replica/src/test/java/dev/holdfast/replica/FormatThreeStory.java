@@ -2,11 +2,11 @@ package dev.holdfast.replica;
 
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.TsigAlgorithm;
-import dev.holdfast.protocol.Backend;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Command.Held;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Command.Held;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.RecordSets;
 import java.util.List;

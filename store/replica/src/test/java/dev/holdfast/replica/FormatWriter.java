@@ -1,7 +1,7 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;

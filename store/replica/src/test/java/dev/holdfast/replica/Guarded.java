@@ -1,9 +1,9 @@
 package dev.holdfast.replica;
 
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.Network;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.record.Network;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.node.RatisReplica;
 import java.nio.file.Path;
 import java.util.Map;

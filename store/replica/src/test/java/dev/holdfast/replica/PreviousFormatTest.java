@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupManifest;

@@ -3,8 +3,8 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.node.RatisReplica;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupManifest;

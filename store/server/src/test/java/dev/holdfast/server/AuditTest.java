@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Timestamp;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.AuditEntry.Facts;
-import dev.holdfast.protocol.AuditLog;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Refusal.RequestIdReused;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.Rules;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.AuditEntry.Facts;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal.RequestIdReused;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -202,7 +202,7 @@ class AuditTest {
     // No calendar has this time.
     var facts = new Facts(List.of(new RequestIdReused("r-1", Instant.MAX)), 1, false, 0);
     var broken =
-        new dev.holdfast.protocol.AuditEntry(
+        new dev.holdfast.protocol.state.AuditEntry(
             1,
             Instant.EPOCH,
             0,

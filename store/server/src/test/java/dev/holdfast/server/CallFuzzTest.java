@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.MessageLite;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.StateReader;
 import dev.holdfast.replica.codec.StateWriter;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.ClusterServiceGrpc;

@@ -8,7 +8,7 @@ import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Limit;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.v1.Refusal;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -1,8 +1,8 @@
 package dev.holdfast.server;
 
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.FormatStanding;

@@ -3,9 +3,9 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limits;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetOutcomeResponse;

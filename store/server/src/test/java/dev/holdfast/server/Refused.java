@@ -3,7 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.Refusal;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

@@ -1,7 +1,7 @@
 package dev.holdfast.server;
 
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.server.config.DnsLimits;
 import dev.holdfast.server.config.ForZone;
 import dev.holdfast.server.config.HostPort;

@@ -1,8 +1,8 @@
 package dev.holdfast.server;
 
 import com.google.protobuf.Duration;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -4,7 +4,7 @@ import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.v1.Refusal;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;

@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.judge.log;
 
 import dev.holdfast.chaos.history.Position;
-import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.codec.LogEntry;
 
 /// Applies the committed log to a new state.

@@ -8,7 +8,7 @@ import dev.holdfast.chaos.history.Read;
 import dev.holdfast.chaos.history.Refusal;
 import dev.holdfast.chaos.history.RequestedChange;
 import dev.holdfast.chaos.history.StagedChunk;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

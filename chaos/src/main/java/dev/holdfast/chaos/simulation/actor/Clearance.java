@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 
 /// Removes what holds the planners back at the end of a run: freezes, guards, and open plans that
 /// take up the limits.

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

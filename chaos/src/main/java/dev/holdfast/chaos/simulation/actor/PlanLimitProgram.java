@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limit;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.record.DomainName;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limits;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;

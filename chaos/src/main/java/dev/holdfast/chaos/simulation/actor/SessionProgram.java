@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.chaos.simulation.judge.BreachException;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import java.util.Optional;
 
 /// Reads continuously, from the leader or from any node, and must never receive an older state than

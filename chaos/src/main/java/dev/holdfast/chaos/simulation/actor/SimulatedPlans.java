@@ -5,13 +5,13 @@ import dev.holdfast.agents.enactor.PlanGoneException;
 import dev.holdfast.agents.enactor.SealedPlans;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
@@ -74,7 +74,7 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
         Protocol.apply(state, Request.of("somebody", command), state.clock()).reply().outcome();
     Set<String> refused =
         outcome.refusals().stream()
-            .map(dev.holdfast.protocol.Refusal::subject)
+            .map(dev.holdfast.protocol.state.Refusal::subject)
             .collect(Collectors.toSet());
     List<String> due =
         plan.contents().endpoints().keySet().stream()

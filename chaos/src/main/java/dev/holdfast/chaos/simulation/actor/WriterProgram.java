@@ -2,8 +2,8 @@ package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;

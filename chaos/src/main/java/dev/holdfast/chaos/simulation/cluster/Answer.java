@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.cluster;
 
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.State;
 import java.util.OptionalInt;
 
 /// A node's response to a [Call].

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.cluster;
 
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Request;
 
 /// A call of a client to a node.
 public sealed interface Call {

@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.chaos.simulation.disk.LogRecord;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

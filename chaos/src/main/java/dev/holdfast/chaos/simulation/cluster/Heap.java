@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.chaos.simulation.disk.LogRecord;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.heap.StateHeap;

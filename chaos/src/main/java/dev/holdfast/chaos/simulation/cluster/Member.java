@@ -6,7 +6,7 @@ import dev.holdfast.chaos.simulation.disk.LogRecord;
 import dev.holdfast.chaos.simulation.disk.SnapshotRecord;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.storage.FolderState;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.cluster;
 
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.protocol.AuditEntry;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.util.Set;
 
 /// The revision counts changes; a refusal changes nothing; every command is in the audit log once,

@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 
 /// Receives each applied command before it is checked.
 @FunctionalInterface

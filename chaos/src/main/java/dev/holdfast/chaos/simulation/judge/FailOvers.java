@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;

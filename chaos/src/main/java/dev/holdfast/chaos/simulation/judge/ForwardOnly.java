@@ -1,9 +1,9 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.util.HashMap;

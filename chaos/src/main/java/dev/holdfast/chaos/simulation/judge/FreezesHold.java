@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.freeze.Freezes;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.zone.Zone;
 
 /// Frozen names and zones do not change. The store may forget a deleted name, which changes no

@@ -2,11 +2,11 @@ package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.Plans;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limit;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;

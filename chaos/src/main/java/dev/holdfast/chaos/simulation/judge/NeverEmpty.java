@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.guard.GuardOverride;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zones;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 
 /// A rule that every command keeps.
 interface Promise {

@@ -1,6 +1,6 @@
 package dev.holdfast.chaos.simulation.judge;
 
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 
 /// Recognises the commands of roll-outs.
 final class RollOuts {

@@ -1,10 +1,10 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.guard.VelocityLimit;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

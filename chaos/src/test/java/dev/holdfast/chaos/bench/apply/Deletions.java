@@ -2,9 +2,9 @@ package dev.holdfast.chaos.bench.apply;
 
 import dev.holdfast.chaos.measure.Table;
 import dev.holdfast.dns.lookup.Lookup;
-import dev.holdfast.protocol.AuditLog;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

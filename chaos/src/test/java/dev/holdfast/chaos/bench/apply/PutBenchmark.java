@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.bench.apply;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.RecordType;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.bench.apply;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.util.List;
 import java.util.function.Predicate;
 

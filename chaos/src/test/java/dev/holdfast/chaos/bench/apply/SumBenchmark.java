@@ -1,8 +1,8 @@
 package dev.holdfast.chaos.bench.apply;
 
-import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.codec.StateSum;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,12 @@ public class SumBenchmark {
   @Param({"1000", "100000", "1000000"})
   int endpoints;
 
-  private final List<dev.holdfast.protocol.State> states = new ArrayList<>();
+  private final List<dev.holdfast.protocol.state.State> states = new ArrayList<>();
   private int next;
 
   @Setup
   public void fill() {
-    dev.holdfast.protocol.State state = LoadedStore.shared(endpoints).state();
+    dev.holdfast.protocol.state.State state = LoadedStore.shared(endpoints).state();
     states.add(state);
     int[] drawn = Endpoints.drawn(endpoints);
     for (int i = 0; i < PUTS; i++) {

@@ -7,7 +7,7 @@ import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.spec.conformance.MachineState.Unrepresentable;

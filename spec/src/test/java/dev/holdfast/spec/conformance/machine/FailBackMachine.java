@@ -4,7 +4,7 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin.Source;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -1,7 +1,7 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.spec.conformance.Flaw;
 import java.util.ArrayList;

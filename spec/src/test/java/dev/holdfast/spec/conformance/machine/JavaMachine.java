@@ -1,12 +1,12 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.Digest;
 import dev.holdfast.spec.conformance.Bounds;
 import dev.holdfast.spec.conformance.Flaw;

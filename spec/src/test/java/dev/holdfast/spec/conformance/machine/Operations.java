@@ -1,7 +1,7 @@
 package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.spec.conformance.Bounds;
 import dev.holdfast.spec.conformance.SpecCommand;

@@ -1,8 +1,8 @@
 package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.Command.Precondition;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command.Precondition;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.holdfast.spec.conformance.machine;
 
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.PlanOrigin.Source;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;

@@ -2,7 +2,7 @@ package dev.holdfast.spec.conformance.machine;
 
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.spec.conformance.MachineState.Unrepresentable;
 import dev.holdfast.spec.conformance.SpecState;

@@ -1,15 +1,15 @@
 package dev.holdfast.spec.conformance.machine;
 
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

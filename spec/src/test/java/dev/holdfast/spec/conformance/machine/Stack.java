@@ -1,8 +1,8 @@
 package dev.holdfast.spec.conformance.machine;
 
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.time.Instant;
 
 /// The path of a request to the state machine.

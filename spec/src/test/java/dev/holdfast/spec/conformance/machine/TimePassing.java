@@ -4,7 +4,7 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Targets;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.spec.conformance.SpecCommand;
 import java.util.Optional;
 import org.pcollections.TreePMap;

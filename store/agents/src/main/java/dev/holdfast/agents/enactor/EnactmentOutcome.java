@@ -1,6 +1,6 @@
 package dev.holdfast.agents.enactor;
 
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;

@@ -6,7 +6,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.RepeatedWork;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;

@@ -2,7 +2,7 @@ package dev.holdfast.agents.health;
 
 import dev.holdfast.agents.health.HealthChecks.Result;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.v1.AgreedBackend;

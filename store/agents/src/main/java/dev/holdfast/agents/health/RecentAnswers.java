@@ -1,6 +1,6 @@
 package dev.holdfast.agents.health;
 
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Rdata;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.health;
 
-import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -2,9 +2,9 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;

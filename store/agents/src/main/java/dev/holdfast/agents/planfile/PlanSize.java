@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.plan.PlanContents;
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.text.ConditionText;
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;

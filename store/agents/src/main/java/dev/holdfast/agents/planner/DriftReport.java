@@ -4,7 +4,7 @@ import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;

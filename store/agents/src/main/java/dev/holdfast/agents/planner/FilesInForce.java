@@ -3,7 +3,7 @@ package dev.holdfast.agents.planner;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.plan.FilesVersion;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.record.DomainName;
 import java.util.Optional;
 

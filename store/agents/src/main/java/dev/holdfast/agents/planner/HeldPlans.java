@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.holdfast.agents.health.HealthResults;
 import dev.holdfast.agents.health.Pool;
 import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.endpoint.Pools;
-import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

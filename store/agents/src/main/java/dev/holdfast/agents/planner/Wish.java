@@ -10,7 +10,7 @@ import dev.holdfast.agents.health.PooledRecordSet.Change;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.ReachableAddresses;
-import dev.holdfast.protocol.EndpointStatus;
+import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

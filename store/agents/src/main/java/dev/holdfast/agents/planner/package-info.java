@@ -26,7 +26,7 @@
 /// planners had asked for at the time ([dev.holdfast.endpoint.Provenance]).
 ///
 /// **Several planners** need no lock. They follow the same majority of health reports, and a name
-/// belongs to the planner that took in its files last ([dev.holdfast.plan.FilesVersion]).
+/// belongs to the planner that took in its files last ([dev.holdfast.endpoint.FilesVersion]).
 ///
 /// Invariant: the contents of a plan are decided after its generation was drawn, so the fence
 /// refuses the plan wherever something newer has happened. `Reconcile.tla` is the model.

@@ -7,7 +7,7 @@ import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;

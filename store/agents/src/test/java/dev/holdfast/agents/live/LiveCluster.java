@@ -3,7 +3,7 @@ package dev.holdfast.agents.live;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;

@@ -2,7 +2,7 @@ package dev.holdfast.agents.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;

@@ -10,7 +10,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.plan.PlanFileOptions;
 import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Limits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

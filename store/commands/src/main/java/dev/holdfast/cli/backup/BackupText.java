@@ -6,7 +6,7 @@ import com.google.protobuf.Value;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupManifest;
 import dev.holdfast.zone.Zone;

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.backup;
 
 import dev.holdfast.cli.console.CommandException;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.config.KeyConfig;
 import java.util.ArrayList;
 import java.util.List;

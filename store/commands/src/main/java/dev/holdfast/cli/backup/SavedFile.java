@@ -4,7 +4,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Progress;
 import dev.holdfast.client.BackupDownload;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupReader;
 import dev.holdfast.replica.backup.InvalidBackupException;

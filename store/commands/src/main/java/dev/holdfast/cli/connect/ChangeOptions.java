@@ -1,6 +1,6 @@
 package dev.holdfast.cli.connect;
 
-import dev.holdfast.protocol.DatedId;
+import dev.holdfast.protocol.state.DatedId;
 import dev.holdfast.v1.RequestHeader;
 import java.time.Duration;
 import java.time.Instant;

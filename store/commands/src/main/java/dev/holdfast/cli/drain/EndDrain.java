@@ -7,7 +7,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.ListDrainsResponse;

@@ -9,7 +9,7 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drain.NetworkText;
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainInForce;
 import dev.holdfast.v1.DrainRequest;

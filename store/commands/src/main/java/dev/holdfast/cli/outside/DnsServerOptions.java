@@ -7,7 +7,7 @@ import dev.holdfast.agents.outside.Target;
 import dev.holdfast.agents.outside.TsigKey;
 import dev.holdfast.cli.console.Addresses;
 import dev.holdfast.cli.console.CommandException;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.config.HostPort;
 import java.io.IOException;

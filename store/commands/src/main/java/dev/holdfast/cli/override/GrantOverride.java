@@ -9,7 +9,7 @@ import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.GrantedOverride;

@@ -1,6 +1,6 @@
 package dev.holdfast.dns.subnet;
 
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 
 /// The network for which a query is answered.
 ///

@@ -1,6 +1,6 @@
 package dev.holdfast.dns.subnet;
 
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;

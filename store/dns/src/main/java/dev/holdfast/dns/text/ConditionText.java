@@ -1,8 +1,8 @@
 package dev.holdfast.dns.text;
 
 import dev.holdfast.drain.NetworkText;
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import java.util.Locale;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.holdfast.dns.subnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.dns.PlaceDatabaseFile;
 import java.io.IOException;

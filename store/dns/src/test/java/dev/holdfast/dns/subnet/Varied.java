@@ -2,8 +2,8 @@ package dev.holdfast.dns.subnet;
 
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.Clients;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Place;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;

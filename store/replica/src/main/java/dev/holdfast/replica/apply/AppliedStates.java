@@ -1,6 +1,6 @@
 package dev.holdfast.replica.apply;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import java.util.Comparator;

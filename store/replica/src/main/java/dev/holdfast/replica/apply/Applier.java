@@ -1,10 +1,10 @@
 package dev.holdfast.replica.apply;
 
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.checkup.StateSums;

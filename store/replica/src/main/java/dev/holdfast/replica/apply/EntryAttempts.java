@@ -1,6 +1,6 @@
 package dev.holdfast.replica.apply;
 
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.storage.AttemptFile;
 import dev.holdfast.replica.storage.AttemptFile.Attempt;

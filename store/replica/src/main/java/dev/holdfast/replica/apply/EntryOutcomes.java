@@ -1,6 +1,6 @@
 package dev.holdfast.replica.apply;
 
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Reply;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.protocol.Message;

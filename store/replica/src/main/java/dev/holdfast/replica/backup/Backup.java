@@ -1,6 +1,6 @@
 package dev.holdfast.replica.backup;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 
 /// A backup that was read completely and whose digests are right.

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.backup;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.PreviousFormat;
 import dev.holdfast.replica.codec.StateWriter;

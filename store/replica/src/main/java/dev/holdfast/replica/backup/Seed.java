@@ -1,7 +1,7 @@
 package dev.holdfast.replica.backup;
 
 import dev.holdfast.protocol.Restoration;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.codec.StateHash;

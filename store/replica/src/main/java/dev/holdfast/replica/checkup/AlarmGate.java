@@ -2,9 +2,9 @@ package dev.holdfast.replica.checkup;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.holdfast.replica.checkup;
 
 import dev.holdfast.contract.RepeatedWork;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.LowPriority;
 import dev.holdfast.replica.codec.StateSum;

@@ -1,9 +1,9 @@
 package dev.holdfast.replica.codec;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 
 /// A request and its stored form, on its way into the log.
 public final class EncodedRequest {

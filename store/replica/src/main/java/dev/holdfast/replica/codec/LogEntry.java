@@ -2,8 +2,8 @@ package dev.holdfast.replica.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;

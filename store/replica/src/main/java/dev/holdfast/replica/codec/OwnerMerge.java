@@ -4,7 +4,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.Zone;

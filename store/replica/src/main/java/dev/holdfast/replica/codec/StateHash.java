@@ -1,6 +1,6 @@
 package dev.holdfast.replica.codec;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

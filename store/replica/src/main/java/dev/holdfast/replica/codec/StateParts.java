@@ -6,7 +6,7 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.codec.ItemCodec.Item;
 import dev.holdfast.rollout.RollOut;

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.codec;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.LongConsumer;

@@ -8,6 +8,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.freeze.ZoneFreeze;
@@ -16,14 +17,13 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Spending;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.AuditEntry;
-import dev.holdfast.protocol.RequestTable;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.RequestTable;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -304,7 +304,7 @@ sealed interface StateRecord {
   @Stored(value = 15, since = 3)
   record Floor(DomainName apex, long floor, Optional<Fixed32> serial) implements StateRecord {}
 
-  /// See [dev.holdfast.protocol.ForgottenRequestIds].
+  /// See [dev.holdfast.protocol.state.ForgottenRequestIds].
   @Stored(value = 16, since = 3)
   record SpentIds(List<Fixed64> hashes, long next) implements StateRecord {}
 

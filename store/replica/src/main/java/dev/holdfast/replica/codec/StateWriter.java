@@ -1,11 +1,11 @@
 package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.plan.FilesVersion;
-import dev.holdfast.protocol.ForgottenRequestIds;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.ForgottenRequestIds;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;

@@ -1,9 +1,9 @@
 package dev.holdfast.replica.format;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.replica.FormatStanding;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.storage.StorageException;

@@ -1,7 +1,7 @@
 package dev.holdfast.replica.format;
 
 import dev.holdfast.contract.RepeatedWork;
-import dev.holdfast.protocol.Formats;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.codec.SnapshotFormat.KnownFormats;
 import dev.holdfast.replica.codec.SnapshotFormat.KnownFormatsRequest;

@@ -1,8 +1,8 @@
 package dev.holdfast.replica.heap;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

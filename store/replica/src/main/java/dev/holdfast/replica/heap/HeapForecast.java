@@ -1,7 +1,7 @@
 package dev.holdfast.replica.heap;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,8 +2,8 @@ package dev.holdfast.replica.heap;
 
 import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.util.List;

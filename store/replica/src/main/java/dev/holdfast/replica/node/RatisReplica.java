@@ -1,7 +1,7 @@
 package dev.holdfast.replica.node;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.AlarmException;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Committed;

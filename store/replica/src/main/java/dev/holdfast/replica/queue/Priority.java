@@ -1,6 +1,6 @@
 package dev.holdfast.replica.queue;
 
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 
 /// The priority of a request for the log. Repairs go first, because an operator's roll-back must
 /// not wait behind the plan that made it necessary. A small change does not wait behind all parts

@@ -1,6 +1,6 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.storage.FileSync;
 import dev.holdfast.replica.storage.FolderOwner;

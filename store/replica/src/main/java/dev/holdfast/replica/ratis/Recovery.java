@@ -1,7 +1,7 @@
 package dev.holdfast.replica.ratis;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.storage.DamagedSnapshotException;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.NodeFolder;

@@ -1,8 +1,8 @@
 package dev.holdfast.replica.storage;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Rules;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.CodecException;
 import dev.holdfast.replica.codec.SnapshotFormat;

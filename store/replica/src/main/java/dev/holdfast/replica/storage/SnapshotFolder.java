@@ -1,6 +1,6 @@
 package dev.holdfast.replica.storage;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

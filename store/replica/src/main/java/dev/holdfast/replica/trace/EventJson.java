@@ -1,12 +1,12 @@
 package dev.holdfast.replica.trace;
 
 import com.google.gson.stream.JsonWriter;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.io.IOException;
 
 /// Writes one applied command: its arguments, its outcome, and the state after it of all that it

@@ -1,8 +1,8 @@
 package dev.holdfast.replica.trace;
 
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.holdfast.replica.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.ratis.Replay;
 import dev.holdfast.replica.storage.LogPosition;

@@ -3,8 +3,8 @@ package dev.holdfast.replica.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.protocol.Rules;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.codec.StateHash;

@@ -2,10 +2,10 @@ package dev.holdfast.replica.checkup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.holdfast.replica.checkup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.codec.StateSum;
 import java.time.Duration;

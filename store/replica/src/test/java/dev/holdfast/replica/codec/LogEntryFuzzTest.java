@@ -3,11 +3,11 @@ package dev.holdfast.replica.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,9 +3,9 @@ package dev.holdfast.replica.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.collection.RecentValues;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.Rules;
+import dev.holdfast.protocol.state.Rules;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;

@@ -2,8 +2,8 @@ package dev.holdfast.replica.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Reply;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DynamicTest;

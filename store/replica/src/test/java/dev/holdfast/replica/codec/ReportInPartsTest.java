@@ -2,9 +2,9 @@ package dev.holdfast.replica.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Backend;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.heap.StateHeap;
 import java.io.ByteArrayInputStream;

@@ -2,13 +2,13 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.Network;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;

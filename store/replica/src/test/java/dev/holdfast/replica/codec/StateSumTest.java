@@ -2,8 +2,8 @@ package dev.holdfast.replica.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,8 +2,8 @@ package dev.holdfast.replica.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Reply;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Stored;
 import dev.holdfast.replica.backup.BackupManifest;
 import java.io.IOException;

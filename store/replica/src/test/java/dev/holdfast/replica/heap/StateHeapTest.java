@@ -3,8 +3,8 @@ package dev.holdfast.replica.heap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Pools;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;

@@ -1,7 +1,7 @@
 package dev.holdfast.replica.partition;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.ReplicaConfig;

@@ -2,7 +2,7 @@ package dev.holdfast.replica.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import java.util.List;
 import java.util.stream.Stream;

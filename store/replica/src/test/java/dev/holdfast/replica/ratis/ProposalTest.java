@@ -2,9 +2,9 @@ package dev.holdfast.replica.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Cluster;

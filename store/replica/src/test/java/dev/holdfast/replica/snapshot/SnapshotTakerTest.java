@@ -2,8 +2,8 @@ package dev.holdfast.replica.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.SnapshotFolder;

@@ -3,7 +3,7 @@ package dev.holdfast.replica.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.checkup.MemoryUse;
 import dev.holdfast.replica.checkup.OwnAlarms;

@@ -3,7 +3,7 @@ package dev.holdfast.replica.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.Story;
 import java.io.IOException;

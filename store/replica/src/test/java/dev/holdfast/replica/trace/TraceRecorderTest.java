@@ -2,11 +2,11 @@ package dev.holdfast.replica.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
-import dev.holdfast.protocol.Step;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.replica.Story;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;

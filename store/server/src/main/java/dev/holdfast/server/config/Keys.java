@@ -1,7 +1,7 @@
 package dev.holdfast.server.config;
 
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

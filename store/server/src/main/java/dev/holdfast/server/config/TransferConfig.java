@@ -1,7 +1,7 @@
 package dev.holdfast.server.config;
 
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import java.util.List;
 import java.util.Optional;
 

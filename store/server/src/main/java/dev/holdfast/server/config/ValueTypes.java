@@ -1,8 +1,8 @@
 package dev.holdfast.server.config;
 
-import dev.holdfast.guard.Network;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

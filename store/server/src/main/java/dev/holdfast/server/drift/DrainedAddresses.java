@@ -1,6 +1,6 @@
 package dev.holdfast.server.drift;
 
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import java.util.List;
 

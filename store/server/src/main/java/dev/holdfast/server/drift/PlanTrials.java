@@ -2,11 +2,11 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.protocol.Command;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Request;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.zone.NameState;

@@ -1,9 +1,9 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.backend.BackendReports;
-import dev.holdfast.protocol.BackendHealth;
-import dev.holdfast.protocol.BackendHealth.Voters;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth.Voters;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.drift.PlannerStatus;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;

@@ -1,6 +1,6 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.AuditLog;
+import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.AuditServiceGrpc;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.AuditEntry;
-import dev.holdfast.protocol.AuditLog;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.server.translation.AuditRequests;
 import dev.holdfast.v1.StreamAuditRequest;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.AuditEntry;
-import dev.holdfast.protocol.AuditLog;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.server.translation.AuditMessages;
 import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.v1.StreamAuditResponse;

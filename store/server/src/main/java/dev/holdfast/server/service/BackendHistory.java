@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.backend.BackendReports;
-import dev.holdfast.protocol.BackendHealth;
+import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.replica.Replica;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.server.call.CallLogContext;
 import dev.holdfast.server.translation.RefusalText;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.FormatStanding;
 import dev.holdfast.replica.NodeStanding;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.server.call.LogLimit;
 import java.util.function.LongSupplier;
 

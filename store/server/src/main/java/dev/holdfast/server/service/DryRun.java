@@ -1,9 +1,9 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
 import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.server.call.CallerInterceptor;
 
 /// Applies a command to the state of a read, and discards the new state. A preview thus follows

@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.util.Comparator;

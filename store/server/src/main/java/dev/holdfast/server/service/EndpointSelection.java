@@ -1,8 +1,8 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;

@@ -2,8 +2,8 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.GuardMessages;

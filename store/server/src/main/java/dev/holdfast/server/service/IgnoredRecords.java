@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.NameState;

@@ -2,9 +2,9 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.PrivateKey;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Formats;
-import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.signing.MemberReports;

@@ -6,7 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.translation.Field;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.RequestTable;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RequestKeys;
 import dev.holdfast.server.translation.Times;

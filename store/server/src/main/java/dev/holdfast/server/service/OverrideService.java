@@ -5,9 +5,9 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
 import dev.holdfast.server.config.NearestKey;
@@ -120,7 +120,7 @@ final class OverrideService extends OverrideServiceGrpc.OverrideServiceImplBase 
         rules(request.getRulesList()),
         Names.readDistinct(Field.of("endpoints"), request.getEndpointsList(), 1),
         request.getWithoutEnd()
-            ? dev.holdfast.protocol.Limits.WITHOUT_END
+            ? dev.holdfast.protocol.state.Limits.WITHOUT_END
             : Times.duration(
                 Field.of("expires_in"),
                 request.getExpiresIn(),

@@ -2,10 +2,10 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.Refusals;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.watch.Change;
 import dev.holdfast.server.watch.WatchTarget;

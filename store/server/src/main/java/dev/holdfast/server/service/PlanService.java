@@ -1,8 +1,8 @@
 package dev.holdfast.server.service;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;

@@ -1,6 +1,6 @@
 package dev.holdfast.server.service;
 
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Permissions;
-import dev.holdfast.protocol.PlanChanges;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.PlanRequests;

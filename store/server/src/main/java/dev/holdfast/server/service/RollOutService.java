@@ -1,10 +1,10 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Permissions;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.call.CallerInterceptor;

@@ -1,8 +1,8 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.dns.transfer.Secondary;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Zone;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
-import dev.holdfast.protocol.AuditEntry;
-import dev.holdfast.protocol.AuditLog;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Permissions;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.RequestTable;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.AuditLog;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.RequestTable;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Identity;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.translation.Field;

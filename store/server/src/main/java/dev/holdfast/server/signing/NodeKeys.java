@@ -4,7 +4,7 @@ import dev.holdfast.access.Token;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.signer.SigningProblem;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.replica.Replica;

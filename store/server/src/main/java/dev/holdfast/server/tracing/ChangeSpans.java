@@ -1,7 +1,7 @@
 package dev.holdfast.server.tracing;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.Committed;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;

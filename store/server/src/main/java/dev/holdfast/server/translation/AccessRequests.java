@@ -7,7 +7,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
@@ -93,7 +93,7 @@ public final class AccessRequests {
                     Field.of("expires_in"),
                     request.getExpiresIn(),
                     Duration.ofSeconds(1),
-                    dev.holdfast.protocol.Limits.LONGEST))
+                    dev.holdfast.protocol.state.Limits.LONGEST))
             : Optional.empty(),
         Optional.empty());
   }

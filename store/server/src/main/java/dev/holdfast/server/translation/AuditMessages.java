@@ -1,8 +1,8 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.protocol.AuditEntry.Facts;
-import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.state.AuditEntry.Facts;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.v1.AuditEntry;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ public final class AuditMessages {
 
   /// An entry that cannot be put into words is sent as it is stored, with a note, because a failure
   /// would end every stream that covers the entry.
-  public static AuditEntry entry(dev.holdfast.protocol.AuditEntry entry) {
+  public static AuditEntry entry(dev.holdfast.protocol.state.AuditEntry entry) {
     AuditEntry stored =
         AuditEntry.newBuilder()
             .setSequence(entry.sequence())

@@ -4,9 +4,9 @@ import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
-import dev.holdfast.protocol.BackendHealth;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.reports.BackendHealth;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.PlannerResult;
@@ -42,10 +42,10 @@ public final class BackendMessages {
     }
   }
 
-  private static List<dev.holdfast.protocol.Backend> backends(List<BackendReport> reports) {
+  private static List<dev.holdfast.protocol.state.Backend> backends(List<BackendReport> reports) {
     return reports.stream()
         .map(it ->
-            new dev.holdfast.protocol.Backend(
+            new dev.holdfast.protocol.state.Backend(
                 it.getCheck(), it.getProblem(), it.getWeight(), List.copyOf(it.getPoolsList())))
         .toList();
   }

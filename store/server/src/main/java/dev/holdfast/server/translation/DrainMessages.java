@@ -3,7 +3,7 @@ package dev.holdfast.server.translation;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.NetworkText;
-import dev.holdfast.guard.Network;
+import dev.holdfast.record.Network;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainInForce;
 import java.util.ArrayList;

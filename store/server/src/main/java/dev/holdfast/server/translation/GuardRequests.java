@@ -1,11 +1,11 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.Network;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.v1.SetGuardsRequest;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.holdfast.server.translation;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.endpoint.Pools;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;

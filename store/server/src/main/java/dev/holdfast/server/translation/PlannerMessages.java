@@ -5,12 +5,12 @@ import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.plan.FilesVersion;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Limits;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -85,7 +85,7 @@ public final class PlannerMessages {
     };
   }
 
-  public static EndpointStatus status(dev.holdfast.protocol.EndpointStatus status) {
+  public static EndpointStatus status(dev.holdfast.protocol.reports.EndpointStatus status) {
     EndpointStatus.Builder message =
         EndpointStatus.newBuilder()
             .setGeneration(status.generation())

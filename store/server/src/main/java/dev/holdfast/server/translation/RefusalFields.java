@@ -4,7 +4,7 @@ import dev.holdfast.access.Area;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guard;
-import dev.holdfast.protocol.Refusal;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.RecordType;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;

@@ -3,13 +3,13 @@ package dev.holdfast.server.translation;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.Permissions;
-import dev.holdfast.protocol.Refusal.GuardBroken;
-import dev.holdfast.protocol.Refusal.NoEarlierContents;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal.GuardBroken;
+import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.ResponseHeader;
@@ -61,12 +61,12 @@ public final class Refusals {
   }
 
   /// The failure of a call that is refused before it enters the log.
-  public static StatusRuntimeException denied(dev.holdfast.protocol.Refusal refusal) {
+  public static StatusRuntimeException denied(dev.holdfast.protocol.state.Refusal refusal) {
     return new Failure.NotPermitted(List.of(message(refusal)), Optional.empty()).toException();
   }
 
   public static Refusal message(
-      dev.holdfast.protocol.Refusal refusal, Command command, State after) {
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State after) {
     Refusal message = message(refusal);
     Refusal.Builder detailed =
         message.toBuilder()
@@ -80,7 +80,7 @@ public final class Refusals {
   }
 
   /// A refusal whose command is not known.
-  public static Refusal message(dev.holdfast.protocol.Refusal refusal) {
+  public static Refusal message(dev.holdfast.protocol.state.Refusal refusal) {
     var text = refusal.text();
     return Refusal.newBuilder()
         .setRule(text.rule())
@@ -103,7 +103,7 @@ public final class Refusals {
   }
 
   /// The next steps that depend on the command.
-  private static String nextSteps(dev.holdfast.protocol.Refusal refusal, Command command) {
+  private static String nextSteps(dev.holdfast.protocol.state.Refusal refusal, Command command) {
     return switch (command) {
       case Command.EnactPlan enact when refusal instanceof GuardBroken broken ->
           (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"

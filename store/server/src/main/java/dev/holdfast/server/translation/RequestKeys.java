@@ -5,8 +5,8 @@ import com.google.protobuf.Message;
 import dev.holdfast.contract.HeaderField;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.contract.RequestId;
-import dev.holdfast.protocol.DatedId;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.DatedId;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.v1.RequestHeader;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class RequestKeys {
                 Field.of("header.tried_for"),
                 header.getTriedFor(),
                 Duration.ZERO,
-                dev.holdfast.protocol.Limits.LONGEST))
+                dev.holdfast.protocol.state.Limits.LONGEST))
         : DatedId.madeAt(header.getRequestId())
             .map(made -> made.isBefore(now) ? Duration.between(made, now) : Duration.ZERO);
   }

@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation;
 
-import dev.holdfast.protocol.Outcome;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;

@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
@@ -52,7 +52,7 @@ public final class SigningMessages {
     this.zone = zone;
     this.apex = zone.name();
     this.signing = zone.signing().orElseThrow();
-    this.steps = dev.holdfast.protocol.ParentDs.steps(state, apex, signing);
+    this.steps = dev.holdfast.protocol.write.ParentDs.steps(state, apex, signing);
     this.earliest = steps.noting(new KeySteps.Observation(true, Optional.empty()), now);
   }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Rule;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Rule;
+import dev.holdfast.protocol.state.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

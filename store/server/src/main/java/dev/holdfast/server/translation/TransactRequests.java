@@ -1,7 +1,7 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.Command;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.Comparison;

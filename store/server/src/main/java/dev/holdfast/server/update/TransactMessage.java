@@ -5,7 +5,7 @@ import dev.holdfast.dns.update.UpdateResult;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
-import dev.holdfast.protocol.State;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;

@@ -1,6 +1,6 @@
 package dev.holdfast.server.watch;
 
-import dev.holdfast.protocol.AuditLog;
+import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.replica.Replica;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;

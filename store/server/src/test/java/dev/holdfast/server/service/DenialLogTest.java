@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
-import dev.holdfast.protocol.Command;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Request;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.server.call.LogLimit;
 import dev.holdfast.testing.LogLines;
 import java.time.Duration;

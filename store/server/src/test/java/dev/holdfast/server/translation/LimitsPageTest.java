@@ -3,7 +3,7 @@ package dev.holdfast.server.translation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.Limit;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.server.GeneratedPage;
 import java.io.IOException;

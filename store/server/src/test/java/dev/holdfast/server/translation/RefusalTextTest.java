@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.protocol.Refusal;
-import dev.holdfast.protocol.Rule;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
 import java.lang.reflect.Field;

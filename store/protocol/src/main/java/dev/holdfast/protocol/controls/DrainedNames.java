@@ -1,0 +1,174 @@
+package dev.holdfast.protocol.controls;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.Coverage;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Removes the addresses of a new drain from the names that have other addresses in their answers.
+/// That needs neither plan files nor health checks, so the store does it in the step that begins
+/// the drain. This is `DrainedAtOnce` in `Drains.tla`.
+///
+/// Planners drain all other names, and only they bring addresses back. So a name is changed here
+/// only if a planner runs for its zone, and has it exactly as it wants it.
+final class DrainedNames {
+  private final State state;
+  private final Drain drain;
+  private final List<Drain> inForce;
+  private final LiveWriter writer;
+
+  /// The sealed plans, which the drain must not overtake: that could cut a plan that
+  /// `max-endpoints-changed` has refused down to a rest that passes.
+  private final Coverage sealed;
+
+  private int proposed;
+
+  private DrainedNames(State state, Drain drain, Change change) {
+    State drawn = state.drawingGeneration();
+    this.state = state;
+    this.drain = drain;
+    this.inForce = state.drains().inForce(state.clock());
+    this.sealed = new Coverage(state.plans(), Drain.MOST_NAMES_AT_ONCE);
+    this.writer =
+        new LiveWriter(
+                drawn,
+                drawn.lastGeneration(),
+                change,
+                OverrideUse.of(state, List.of()),
+                Command.Mode.INDEPENDENT)
+            .by(new Provenances.Writer.Drain());
+  }
+
+  /// Changes the names under one new generation. Freezes and guards apply to each name as they do
+  /// in a fail-over, and a name that they refuse is left to the planners.
+  ///
+  /// @param state has the drain already
+  static LiveWriter.Result write(State state, Drain drain, Change change) {
+    DrainedNames names = new DrainedNames(state, drain, change);
+    for (Zone zone : state.zones().all()) {
+      if (Drain.reaches(drain.scopes(), zone.name())) {
+        names.proposeIn(zone);
+      }
+    }
+    return names.writer.conclude();
+  }
+
+  private void proposeIn(Zone zone) {
+    List<PlannerStatus> planners =
+        state.planners().byKey().values().stream()
+            .filter(it -> !it.isSilent(state.clock()) && it.zones().containsKey(zone.name()))
+            .toList();
+    if (planners.isEmpty()) {
+      return;
+    }
+    for (Map.Entry<DomainName, Endpoint> entry : zone.endpoints().entrySet()) {
+      if (proposed == Drain.MOST_NAMES_AT_ONCE) {
+        return;
+      }
+      Endpoint endpoint = entry.getValue();
+      if (isInPools(endpoint.pools()) && endpoint.provenance() instanceof Provenance.Planned) {
+        NameState name = new NameState(entry.getKey(), Optional.of(zone), Optional.of(endpoint));
+        if (covers(drain, name.owner())
+            && isAnsweredBy(zone, name.owner())
+            && isAtRest(name, planners)) {
+          propose(name);
+        }
+      }
+    }
+  }
+
+  private boolean isInPools(Pools pools) {
+    for (Pools.Pool pool : pools.inOrder()) {
+      if (pool.type().isAddress() && holdsAny(pool.values())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean holdsAny(List<Rdata> addresses) {
+    for (Rdata address : addresses) {
+      if (drain.holds(address)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean covers(Drain any, DomainName owner) {
+    for (Scope scope : any.scopes()) {
+      if (scope.covers(owner, state.zones())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// A zone keeps the endpoints that a zone within it hides.
+  private boolean isAnsweredBy(Zone zone, DomainName owner) {
+    return state.zones().enclosing(owner).orElseThrow() == zone;
+  }
+
+  /// Whether no plan waits for the name, and no planner reports it as drift. Such a name may still
+  /// have a dead address, which must not become its only one.
+  private boolean isAtRest(NameState name, List<PlannerStatus> planners) {
+    for (PlannerStatus planner : planners) {
+      if (planner.names().containsKey(name.owner())) {
+        return false;
+      }
+    }
+    return !sealed.coveredAfter(name.generation(), name.owner());
+  }
+
+  private void propose(NameState name) {
+    RecordSets live = name.contents();
+    RecordSets next = live;
+    for (RecordSet set : live) {
+      if (set.type().isAddress() && holdsAny(set.answered()) && name.pools().holds(set)) {
+        next = next.with(without(set, address -> isDrained(name.owner(), address)));
+      }
+    }
+    if (!next.equals(live)) {
+      proposed++;
+      writer.propose(name, next);
+    }
+  }
+
+  /// Each variant keeps its values unless one remains that no drain covers.
+  private static RecordSet without(RecordSet set, Predicate<Rdata> isDrained) {
+    List<RecordSet> parts = new ArrayList<>();
+    for (RecordSet part : set.split()) {
+      parts.add(part.without(isDrained).orElse(part));
+    }
+    return RecordSet.joined(parts, set.conditions());
+  }
+
+  private boolean isDrained(DomainName owner, Rdata address) {
+    for (Drain any : inForce) {
+      if (any.holds(address) && covers(any, owner)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,83 @@
+package dev.holdfast.protocol.controls;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.guard.Guards;
+import dev.holdfast.protocol.plans.CleanUpTransitions;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.rollout.RollOutPolicy;
+import java.util.List;
+import java.util.Optional;
+import org.pcollections.TreePMap;
+
+/// GrantOverride, RevokeOverride.
+public final class OverrideTransitions {
+
+  private static final List<String> OF_FORMAT_6 = List.of(Guards.KEEP_VARIANTS, RollOutPolicy.RULE);
+
+  private OverrideTransitions() {}
+
+  public static Transition grantOverride(State state, Command.GrantOverride command, Change change) {
+    // A refusal lists these rules, and members of earlier releases must store the same refusal.
+    List<String> liftable =
+        Guards.LIFTABLE.stream()
+            .filter(rule -> state.isReconciling() || !OF_FORMAT_6.contains(rule))
+            .toList();
+    Optional<String> unknown =
+        command.rules().stream().filter(rule -> !liftable.contains(rule)).findFirst();
+    if (unknown.isPresent()) {
+      return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), liftable));
+    }
+    TreePMap<Long, GuardOverride> granted = state.overrides();
+    if (state.isBounded() && granted.size() >= state.most(Limit.OVERRIDES)) {
+      granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
+      if (granted.size() >= state.most(Limit.OVERRIDES)) {
+        return Transition.refused(
+            state, new Refusal.TooManyOverrides(state.most(Limit.OVERRIDES), granted.size()));
+      }
+    }
+    long names = command.forEnactors() ? namesForEnactors(state) + command.endpoints().size() : 0;
+    if (names > state.most(Limit.NAMES_FOR_ENACTORS)) {
+      return Transition.refused(
+          state, new Refusal.TooManyNamesForEnactors(state.most(Limit.NAMES_FOR_ENACTORS), names));
+    }
+    long id = state.lastOverride() + 1;
+    GuardOverride override =
+        new GuardOverride(
+            id,
+            command.rules(),
+            command.endpoints(),
+            command.validFor().equals(Limits.WITHOUT_END)
+                ? GuardOverride.NO_END
+                : state.clock().plus(command.validFor()),
+            command.uses(),
+            change,
+            command.forEnactors(),
+            List.of());
+    return Transition.of(
+        state.with(state.counters().drawingOverride()).withOverrides(granted.plus(id, override)),
+        new Outcome.OverrideGranted(id));
+  }
+
+  private static long namesForEnactors(State state) {
+    return state.overrides().values().stream()
+        .filter(override -> override.forEnactors() && !override.isExpired(state.clock()))
+        .mapToLong(override -> override.endpoints().size())
+        .sum();
+  }
+
+  public static Transition revokeOverride(State state, Command.RevokeOverride command) {
+    if (!state.overrides().containsKey(command.override())) {
+      return Transition.refused(state, new Refusal.OverrideUnknown(command.override()));
+    }
+    return Transition.of(
+        state.withOverrides(state.overrides().minus(command.override())),
+        new Outcome.OverrideRevoked(command.override()));
+  }
+}

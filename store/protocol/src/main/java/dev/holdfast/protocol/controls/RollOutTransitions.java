@@ -1,0 +1,234 @@
+package dev.holdfast.protocol.controls;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// SetRollOutPolicy, ReportGate, ApproveStage, AbortRollOut and ResumeRollOut, as in `RollOut.tla`.
+/// `StageLimit` has the part of a roll-out that happens in a write.
+public final class RollOutTransitions {
+
+  /// An alias can be restored only after its target. Each round restores one more link of a chain.
+  private static final int RESTORE_ROUNDS = 10;
+
+  private RollOutTransitions() {}
+
+  public static Transition setPolicy(State state, Command.SetRollOutPolicy command, Change change) {
+    Optional<Zone> found = state.zones().find(command.zone());
+    if (found.isEmpty()) {
+      return Transition.refused(state, new Refusal.NoSuchZone(command.zone()));
+    }
+    Zone zone = found.get();
+    Outcome set = new Outcome.RollOutPolicySet(zone.name(), command.policy());
+    if (command.policy().equals(zone.settings().rollOutPolicy())) {
+      return Transition.of(state, set);
+    }
+    Optional<RollOut> aborted = zone.rollOut().filter(RollOut::isAborted);
+    if (command.policy().isEmpty() && aborted.isPresent()) {
+      return Transition.refused(state, new Refusal.NotResumed(zone.name(), aborted.get().id()));
+    }
+    Optional<RollOut> kept =
+        zone.rollOut()
+            .filter(it -> command.policy().isPresent() && (it.isRunning() || it.isAborted()))
+            .map(it -> it.restarted(change));
+    Zone changed = zone.with(zone.settings().withRollOutPolicy(command.policy())).with(kept);
+    return Transition.of(state.with(state.zones().with(changed)), set);
+  }
+
+  /// A pass must be about the present step, because the gate has not seen later changes. A failure
+  /// need only be about the present stage, or a stream of changes would keep it from counting.
+  public static Transition reportGate(State state, Command.ReportGate command, Change change) {
+    Optional<Zone> found = inPhase(state, command.zone(), RollOut.Phase.RUNNING);
+    if (found.isEmpty()) {
+      return notIn(state, command.zone(), RollOut.Phase.RUNNING);
+    }
+    Zone zone = found.get();
+    RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
+    GateAnswer answer = command.answer();
+    RollOut rollOut = zone.rollOut().orElseThrow().with(answer);
+    RollOut.Stage stage = rollOut.stage();
+    long oldest = answer.verdict() == GateAnswer.Verdict.PASSED ? stage.step() : stage.opened();
+    if (policy.gate().kind() == Gate.Kind.APPROVAL) {
+      return Transition.refused(state, new Refusal.NeedsApproval(zone.name()));
+    }
+    if (command.step() < oldest || command.step() > stage.step()) {
+      return Transition.refused(
+          state, new Refusal.StaleVerdict(zone.name(), command.step(), stage.step()));
+    }
+    Instant dueAt = rollOut.dueAt(policy);
+    boolean isDue = !answer.askedAt().isBefore(dueAt) && !state.clock().isBefore(dueAt);
+    return switch (answer.verdict()) {
+      case FAILED -> abort(state, zone, rollOut, change);
+      case PASSED ->
+          isDue ? pass(state, zone, rollOut, change) : moved(state, zone, rollOut, false);
+      case UNCLEAR -> moved(state, zone, rollOut, false);
+    };
+  }
+
+  public static Transition approveStage(State state, Command.ApproveStage command, Change change) {
+    Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
+    if (problem.isPresent()) {
+      return Transition.refused(state, problem.get());
+    }
+    Optional<Zone> found = inPhase(state, command.zone(), RollOut.Phase.RUNNING);
+    if (found.isEmpty()) {
+      return notIn(state, command.zone(), RollOut.Phase.RUNNING);
+    }
+    Zone zone = found.get();
+    RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
+    RollOut rollOut = zone.rollOut().orElseThrow();
+    if (command.step() != rollOut.stage().step()) {
+      return Transition.refused(
+          state, new Refusal.StaleVerdict(zone.name(), command.step(), rollOut.stage().step()));
+    }
+    OverrideUse overrides = OverrideUse.of(state, command.overrides());
+    if (policy.gate().kind() != Gate.Kind.APPROVAL
+        && !overrides.lift(RollOutPolicy.RULE, zone.name())) {
+      return Transition.refused(state, new Refusal.GateDecides(zone.name()));
+    }
+    Instant dueAt = rollOut.dueAt(policy);
+    if (state.clock().isBefore(dueAt) && !overrides.lift(RollOutPolicy.RULE, zone.name())) {
+      return Transition.refused(state, new Refusal.StageNotDue(zone.name(), dueAt));
+    }
+    return pass(overrides.consumed(state), zone, rollOut, change);
+  }
+
+  private static Transition pass(State state, Zone zone, RollOut rollOut, Change change) {
+    RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
+    return moved(state, zone, rollOut.passed(policy, change), true);
+  }
+
+  /// An abort can be repeated while some endpoints are not restored, for example after an unfreeze.
+  public static Transition abortRollOut(State state, Command.AbortRollOut command, Change change) {
+    Optional<Zone> found = state.zones().find(command.zone());
+    Optional<RollOut> rollOut =
+        found
+            .flatMap(Zone::rollOut)
+            .filter(it -> it.id() == command.rollOut())
+            .filter(it -> it.isRunning() || it.isAborted() && !it.copies().isEmpty());
+    return rollOut.isPresent()
+        ? abort(state, found.orElseThrow(), rollOut.get(), change)
+        : notIn(state, command.zone(), RollOut.Phase.RUNNING);
+  }
+
+  /// Restores the copies under a new generation, so that no late enactor can undo that. Each
+  /// endpoint is restored by itself: a frozen one must not keep the others wrong.
+  private static Transition abort(State state, Zone zone, RollOut rollOut, Change change) {
+    State restored = state.drawingGeneration();
+    long generation = restored.lastGeneration();
+    List<Event> events = new ArrayList<>();
+    SortedTable<DomainName, RollOut.Copy> left = rollOut.copies();
+    for (int round = 0; round < RESTORE_ROUNDS && !left.isEmpty(); round++) {
+      LiveWriter.Result written = restore(restored, zone.name(), left, change);
+      if (written.enacted() == 0) {
+        break;
+      }
+      restored = written.state();
+      events.addAll(written.events());
+      left = notRestored(restored.zones().find(zone.name()).orElseThrow(), left, generation);
+    }
+    int count = rollOut.copies().size() - left.size();
+    Optional<RollOut.End> earlier = rollOut.progress().end();
+    RollOut.End end =
+        new RollOut.End(
+            earlier.map(RollOut.End::by).orElse(change),
+            earlier.map(RollOut.End::endpoints).orElse(0) + count,
+            count > 0 ? generation : earlier.map(RollOut.End::generation).orElse(0L));
+    State after = count > 0 ? restored : state;
+    Transition aborted =
+        moved(
+            after,
+            after.zones().find(zone.name()).orElseThrow(),
+            rollOut.ended(RollOut.Phase.ABORTED, end).with(left),
+            false);
+    return new Transition(aborted.state(), aborted.outcome(), events);
+  }
+
+  private static LiveWriter.Result restore(
+      State state, DomainName apex, Map<DomainName, RollOut.Copy> copies, Change change) {
+    LiveWriter writer =
+        new LiveWriter(
+                state,
+                state.lastGeneration(),
+                change,
+                OverrideUse.ofAbort(),
+                Command.Mode.INDEPENDENT)
+            .by(new Provenances.Writer.Abort());
+    Zones zones = state.zones();
+    copies.forEach((owner, copy) ->
+        writer.propose(zones.at(zones.nameIn(apex, owner)), copy.contents(), copy.pools()));
+    return writer.conclude();
+  }
+
+  private static SortedTable<DomainName, RollOut.Copy> notRestored(
+      Zone zone, Map<DomainName, RollOut.Copy> copies, long generation) {
+    SortedMap<DomainName, RollOut.Copy> left = new TreeMap<>();
+    copies.forEach((owner, copy) -> {
+      if (zone.generationAt(owner) != generation) {
+        left.put(owner, copy);
+      }
+    });
+    return SortedTable.copyOf(left);
+  }
+
+  public static Transition resumeRollOut(State state, Command.ResumeRollOut command) {
+    return inPhase(state, command.zone(), RollOut.Phase.ABORTED)
+        .filter(zone -> zone.rollOut().orElseThrow().id() == command.rollOut())
+        .map(zone -> moved(state, zone, zone.rollOut().orElseThrow().resumed(), false))
+        .orElseGet(() -> notIn(state, command.zone(), RollOut.Phase.ABORTED));
+  }
+
+  private static Optional<Zone> inPhase(State state, DomainName apex, RollOut.Phase phase) {
+    return state
+        .zones()
+        .find(apex)
+        .filter(zone -> zone.rollOut().filter(it -> it.phase() == phase).isPresent());
+  }
+
+  private static Transition notIn(State state, DomainName apex, RollOut.Phase phase) {
+    if (state.zones().find(apex).isEmpty()) {
+      return Transition.refused(state, new Refusal.NoSuchZone(apex));
+    }
+    return Transition.refused(
+        state,
+        phase == RollOut.Phase.RUNNING
+            ? new Refusal.NoRunningRollOut(apex)
+            : new Refusal.NoAbortedRollOut(apex));
+  }
+
+  private static Transition moved(State state, Zone zone, RollOut next, boolean hasPassed) {
+    Optional<RollOut.End> end = next.progress().end();
+    return Transition.of(
+        state.with(state.zones().with(zone.with(Optional.of(next)))),
+        new Outcome.RollOutMoved(
+            next.id(),
+            next.phase(),
+            next.stage().index() + 1,
+            hasPassed,
+            end.map(RollOut.End::endpoints).orElse(next.copies().size()),
+            end.map(RollOut.End::generation).orElse(0L),
+            next.isAborted() ? next.copies().size() : 0));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.holdfast.protocol.plans;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.Zone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/// The endpoints that a plan has changed, as far as their histories show it. A plan does not change
+/// an endpoint that it only restates, although the endpoint takes its generation.
+///
+/// @param current those that nothing has changed since. A roll-back of the plan restores these
+/// @param replaced those that something else has changed since
+/// @param unknown those that the plan may have changed before format version 6, and that a later
+///   plan has restated
+public record PlanChanges(
+    List<DomainName> current, List<DomainName> replaced, List<DomainName> unknown) {
+
+  /// All lists are empty unless the plan of `generation` is sealed or cleaned.
+  public static PlanChanges of(State state, long generation) {
+    PlanChanges found = new PlanChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    state
+        .plans()
+        .find(generation)
+        .ifPresent(plan ->
+            visit(
+                state,
+                plan,
+                (owner, endpoint) -> {
+                  if (author(state, endpoint) == generation) {
+                    found.current.add(owner);
+                  } else if (wasChangedBy(endpoint, plan)) {
+                    found.replaced.add(owner);
+                  } else if (mayBeChangedBy(state, endpoint, plan)) {
+                    found.unknown.add(owner);
+                  }
+                }));
+    return found;
+  }
+
+  /// The generation that gave the endpoint its live contents; 0 if that is not known.
+  ///
+  /// Contents from before format version 6 do not record it. They count as the doing of the plan
+  /// that is live there only if they were written after that plan was sealed.
+  public static long author(State state, Endpoint endpoint) {
+    Change change = endpoint.live().change();
+    if (change.generation() > 0 || hasAlwaysBeenEmpty(endpoint)) {
+      return change.generation();
+    }
+    return state
+        .plans()
+        .find(endpoint.live().generation())
+        .filter(plan -> isAfterSealing(change, plan))
+        .map(Plan::generation)
+        .orElse(0L);
+  }
+
+  private static boolean hasAlwaysBeenEmpty(Endpoint endpoint) {
+    return endpoint.isRetired() && endpoint.history().isEmpty();
+  }
+
+  private static boolean isAfterSealing(Change change, Plan plan) {
+    return switch (plan) {
+      case Plan.Open _ -> false;
+      case Plan.Sealed sealed -> change.revision() > sealed.sealed().revision();
+      case Plan.Cleaned cleaned ->
+          change.revision() > cleaned.opened().revision()
+              && change.revision() < cleaned.cleaned().revision()
+              && cleaned.sealedAt().filter(change.at()::isBefore).isEmpty();
+    };
+  }
+
+  private static boolean wasChangedBy(Endpoint endpoint, Plan plan) {
+    return endpoint.history().stream()
+        .anyMatch(past ->
+            past.change().generation() > 0
+                ? past.change().generation() == plan.generation()
+                : past.generation() == plan.generation() && isAfterSealing(past.change(), plan));
+  }
+
+  /// Whether contents without a recorded generation came at a time when `plan` could bring them.
+  private static boolean mayBeChangedBy(State state, Endpoint endpoint, Plan plan) {
+    Optional<Live> before = endpoint.previous();
+    return author(state, endpoint) == 0
+        && before.filter(past -> past.generation() < plan.generation()).isPresent()
+        && endpoint.live().generation() > plan.generation()
+        && state.plans().find(endpoint.live().generation()).isPresent()
+        && isAfterSealing(endpoint.live().change(), plan);
+  }
+
+  /// Clean-up takes the contents of live plans too, so the zones have to be searched for those.
+  private static void visit(State state, Plan plan, BiConsumer<DomainName, Endpoint> visitor) {
+    switch (plan) {
+      case Plan.Open _ -> {}
+      case Plan.Sealed sealed -> {
+        NameLookup names = new NameLookup(state.zones());
+        for (DomainName owner : sealed.contents().endpoints().keySet()) {
+          names.at(owner).endpoint().ifPresent(endpoint -> visitor.accept(owner, endpoint));
+        }
+      }
+      case Plan.Cleaned _ -> {
+        for (Zone zone : state.zones().all()) {
+          zone.endpoints()
+              .forEach((owner, endpoint) -> {
+                if (endpoint.live().generation() >= plan.generation()
+                    && state.zones().enclosing(owner).orElseThrow() == zone) {
+                  visitor.accept(owner, endpoint);
+                }
+              });
+        }
+      }
+    }
+  }
+}

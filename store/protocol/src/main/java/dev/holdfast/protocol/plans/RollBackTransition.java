@@ -1,0 +1,169 @@
+package dev.holdfast.protocol.plans;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// RollBack.
+///
+/// The old contents get a new generation above all others, so no late enactor can undo the
+/// roll-back.
+public final class RollBackTransition {
+
+  private RollBackTransition() {}
+
+  public static Transition rollBack(State state, Command.RollBack command, Change change) {
+    Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
+    if (problem.isPresent()) {
+      return Transition.refused(state, problem.get());
+    }
+    return switch (command.selection()) {
+      case Command.Selection.Endpoints(var endpoints) ->
+          rollBack(state, endpoints, command, change);
+      case Command.Selection.LiveFrom(long generation) ->
+          isKnownCleaned(state, generation)
+              ? rollBack(state, liveFrom(state, generation), command, change)
+              : switch (PlanLookup.sealed(state, generation)) {
+                case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
+                    rollBack(state, liveFrom(state, plan.generation()), command, change);
+                case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
+                    Transition.refused(state, refusal);
+              };
+    };
+  }
+
+  /// The endpoints that the roll-back of a plan restores; none where no such plan is known. Before
+  /// format version 6 these are all at which the plan is live, whether it changed them or not.
+  public static List<DomainName> liveFrom(State state, long generation) {
+    if (state.isReconciling()) {
+      return PlanChanges.of(state, generation).current();
+    }
+    if (isKnownCleaned(state, generation)) {
+      return liveInZones(state, generation);
+    }
+    return switch (PlanLookup.sealed(state, generation)) {
+      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> liveFrom(state, plan);
+      case PlanLookup.Missing<Plan.Sealed> _ -> List.of();
+    };
+  }
+
+  private static List<DomainName> liveFrom(State state, Plan.Sealed plan) {
+    return plan.contents().endpoints().keySet().stream()
+        .filter(owner ->
+            state
+                .zones()
+                .at(owner)
+                .endpoint()
+                .filter(found -> found.live().generation() == plan.generation())
+                .isPresent())
+        .toList();
+  }
+
+  /// Clean-up takes the contents of live plans too, so the zones have to be searched for them.
+  private static boolean isKnownCleaned(State state, long generation) {
+    return state.isBounded() && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
+  }
+
+  private static List<DomainName> liveInZones(State state, long generation) {
+    List<DomainName> live = new ArrayList<>();
+    for (Zone zone : state.zones().all()) {
+      for (Map.Entry<DomainName, Endpoint> endpoint : zone.endpoints().entrySet()) {
+        if (endpoint.getValue().live().generation() == generation
+            && state.zones().enclosing(endpoint.getKey()).orElseThrow() == zone) {
+          live.add(endpoint.getKey());
+        }
+      }
+    }
+    return live;
+  }
+
+  private static Transition rollBack(
+      State state, List<DomainName> endpoints, Command.RollBack command, Change change) {
+    if (endpoints.isEmpty()) {
+      return Transition.refused(
+          state,
+          state.isReconciling() ? new Refusal.PlanChangedNothing() : new Refusal.PlanNotLive());
+    }
+    State drawn = state.drawingGeneration();
+    LiveWriter writer =
+        new LiveWriter(
+                drawn,
+                drawn.lastGeneration(),
+                change,
+                OverrideUse.ofRollBack(state, command.overrides()),
+                Command.Mode.ATOMIC)
+            .by(new Provenances.Writer.RollBack());
+    List<DomainName> distinct = endpoints.stream().distinct().toList();
+    for (DomainName owner : distinct) {
+      propose(state, owner, command.destination(), writer);
+    }
+    LiveWriter.Result written = writer.conclude();
+    if (written.refused()) {
+      return Transition.of(state, new Outcome.Refused(written.refusals()));
+    }
+    return new Transition(
+        command.freeze() ? frozen(written.state(), distinct, change) : written.state(),
+        new Outcome.RolledBack(drawn.lastGeneration(), written.enacted(), command.freeze()),
+        written.events());
+  }
+
+  /// The reason of the freeze mentions the roll-back, for operators whose changes it refuses.
+  private static State frozen(State state, List<DomainName> endpoints, Change change) {
+    String reason = change.reason().isEmpty() ? "rolled back" : "rolled back: " + change.reason();
+    Change by = new Change(change.author(), reason, change.at(), change.revision());
+    Freezes freezes = state.freezes();
+    for (DomainName owner : endpoints) {
+      freezes = freezes.withEndpoint(owner, by);
+    }
+    return state.with(freezes);
+  }
+
+  private static void propose(
+      State state, DomainName owner, Command.Destination destination, LiveWriter writer) {
+    NameState found = state.zones().at(owner);
+    Optional<Endpoint> endpoint = found.endpoint();
+    Optional<Live> content =
+        switch (destination) {
+          case Command.Destination.Previous() ->
+              endpoint.flatMap(state.isBounded() ? Endpoint::previousOther : Endpoint::previous);
+          case Command.Destination.Generation(long generation) ->
+              endpoint.flatMap(there -> there.at(generation));
+        };
+    if (content.isPresent()) {
+      writer.propose(found, content.get().contents());
+    } else {
+      writer.refuse(notInHistory(found, destination));
+    }
+  }
+
+  private static Refusal notInHistory(NameState name, Command.Destination destination) {
+    List<Long> kept =
+        name.endpoint().stream()
+            .flatMap(found -> Stream.concat(Stream.of(found.live()), found.history().stream()))
+            .map(Live::generation)
+            .toList();
+    return switch (destination) {
+      case Command.Destination.Previous() -> new Refusal.NoEarlierContents(name.owner(), kept);
+      case Command.Destination.Generation(long generation) ->
+          new Refusal.NotInHistory(name.owner(), generation, kept);
+    };
+  }
+}

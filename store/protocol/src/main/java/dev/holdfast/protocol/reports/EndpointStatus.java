@@ -1,0 +1,172 @@
+package dev.holdfast.protocol.reports;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.ParentDs;
+import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Signatures;
+import dev.holdfast.zone.Zone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Everything that a planner needs to know of one endpoint to decide about it.
+///
+/// @param generation that a plan must exceed to go live here
+/// @param revision at which the live contents last changed; 0 if there never were any
+/// @param waiting the newest plan of any planner that can still go live here
+/// @param removable how many of the live addresses `max-removal`, `velocity` and `min-addresses`
+///   allow one change to remove at this moment, beside the spares that it gives up
+/// @param ownedByNodes the types whose record sets the nodes make or drop here, whatever a plan has
+/// @param isApex whether a zone begins at this name
+/// @param pools within which a fail-over may move the endpoint
+/// @param leastAddresses the setting of `min-addresses`, or 0
+/// @param zone the apex of the zone that the name is in
+/// @param isStaged whether plans change its zone in stages
+/// @param restorablePools those that an abort of the zone's roll-out would bring back
+public record EndpointStatus(
+    DomainName owner,
+    long generation,
+    long revision,
+    RecordSets live,
+    Provenance provenance,
+    Optional<Waiting> waiting,
+    int removable,
+    List<RecordType> ownedByNodes,
+    boolean isApex,
+    Pools pools,
+    int leastAddresses,
+    Optional<DomainName> zone,
+    boolean isStaged,
+    Pools restorablePools) {
+
+  /// A sealed plan that is not live at the endpoint yet.
+  ///
+  /// @param openedAt the revision at which it was opened
+  /// @param pools those that the endpoint has once the plan is live
+  /// @param isHeld whether a guard would refuse it here at this moment. Only a plan that may keep a
+  ///   name from failing over, or that its zone's guard judges as a whole, is examined, and a
+  ///   fail-over in a staged zone. Waiting for a stage does not count
+  public record Waiting(
+      long generation,
+      long openedAt,
+      PlanOrigin origin,
+      RecordSets contents,
+      Pools pools,
+      boolean isHeld) {}
+
+  /// Reads the status of endpoints from one state.
+  public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
+    Provenances provenances = new Provenances(state);
+    return owner -> {
+      NameState name = state.zones().at(owner);
+      Pools pools = name.pools();
+      return new EndpointStatus(
+          owner,
+          name.generation(),
+          name.endpoint().map(it -> it.live().change().revision()).orElse(0L),
+          name.contents(),
+          provenances.of(name),
+          provenances
+              .waiting(name)
+              .map(plan ->
+                  new Waiting(
+                      plan.generation(),
+                      plan.opened().revision(),
+                      plan.origin(),
+                      plan.contents().endpoints().get(owner),
+                      plan.poolsAfter(owner, pools),
+                      isHeld(state, plan, name, now))),
+          name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
+          name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
+          name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
+          pools,
+          name.endpoint().isPresent() ? name.settings().minAddresses().orElse(0) : 0,
+          name.zone().map(Zone::name),
+          name.zone().filter(Zone::isStaged).isPresent(),
+          name.zone()
+              .flatMap(Zone::rollOut)
+              .map(rollOut -> rollOut.copies().get(owner.plain()))
+              .map(RollOut.Copy::pools)
+              .orElse(Pools.NONE));
+    };
+  }
+
+  private static boolean isHeld(State state, Plan.Sealed plan, NameState name, Instant now) {
+    boolean isJudgedWhole =
+        name.zone()
+            .filter(zone -> zone.settings().guards().maxEndpointsChangedPercent().isPresent())
+            .isPresent();
+    boolean isStaged = name.zone().filter(Zone::isStaged).isPresent();
+    if (plan.origin().source() == PlanOrigin.Source.HEALTH && !isStaged
+        || name.pools().isEmpty() && !isJudgedWhole) {
+      return false;
+    }
+    // Without a stored count, as for a plan from before format 6, each check would count the plan.
+    if (isJudgedWhole
+        && state.plans().effect(plan.generation(), name.zone().orElseThrow().name()).isEmpty()) {
+      return false;
+    }
+    Command enact =
+        new Command.EnactPlan(
+            plan.generation(),
+            new Command.Scope.Named(List.of(name.owner())),
+            Command.Mode.INDEPENDENT,
+            List.of());
+    List<Refusal> refusals =
+        Protocol.apply(state.withoutAccess(), Request.of("", enact), now)
+            .reply()
+            .outcome()
+            .refusals();
+    // A frozen name takes no fail-over either, so its plan is not worth replacing.
+    return refusals.stream().anyMatch(it -> !it.rule().equals(RollOutPolicy.RULE))
+        && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);
+  }
+
+  private static int removable(Endpoint endpoint, GuardSettings guards, Instant now) {
+    int addresses = ReachableAddresses.direct(endpoint.live().contents()).size();
+    int allowed = addresses - guards.minAddresses().orElse(0);
+    if (guards.maxRemovalPercent().isPresent()) {
+      allowed = Math.min(allowed, addresses * guards.maxRemovalPercent().getAsInt() / 100);
+    }
+    if (guards.velocity().isPresent()) {
+      VelocityLimit limit = guards.velocity().get();
+      int lately = endpoint.removals().within(limit.window(), now);
+      allowed = Math.min(allowed, (addresses + lately) * limit.percent() / 100 - lately);
+    }
+    return Math.max(0, allowed);
+  }
+
+  private static List<RecordType> ownedByNodes(State state, Zone zone, NameState name) {
+    List<RecordType> types = new ArrayList<>(0);
+    if (zone.signing().isPresent()) {
+      types.addAll(Signatures.types());
+      if (name.owner().equals(zone.name())) {
+        types.addAll(List.of(RecordType.DS, RecordType.DNSKEY, RecordType.CDS, RecordType.CDNSKEY));
+      }
+    }
+    if (name.owner().isOuterSide() && ParentDs.follows(state.zones(), name)) {
+      types.add(RecordType.DS);
+    }
+    return List.copyOf(types);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.holdfast.protocol.state;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// One applied command.
+///
+/// @param sequence its place among all commands ever applied, from 1
+/// @param at the leader's stamp
+/// @param revision the store's revision after it
+/// @param caller as the receiving node identified it
+/// @param reason the caller's words; may be empty
+/// @param command the command's name, e.g. `EnactPlan`
+/// @param subjects what it was about: the first few, then how many more
+/// @param accepted whether it was carried out, at least in part
+/// @param result the outcome in words
+/// @param refusals before format 6, the refusals as text: the first few, then how many more
+/// @param facts present from format 6 on
+public record AuditEntry(
+    long sequence,
+    Instant at,
+    long revision,
+    String caller,
+    String reason,
+    String command,
+    List<String> subjects,
+    boolean accepted,
+    String result,
+    List<String> refusals,
+    Optional<Facts> facts) {
+
+  /// How many subjects and refusals an entry spells out.
+  public static final int SPELLED_OUT = 10;
+
+  public AuditEntry {
+    subjects = List.copyOf(subjects);
+    refusals = List.copyOf(refusals);
+  }
+
+  /// Whether `refusal`, as a reply stores it, is among the refusals that this entry lists.
+  public boolean lists(Refusal refusal) {
+    return facts
+        .map(known -> known.refusals().contains(refusal))
+        .orElseGet(() -> refusals.contains(refusal.message()));
+  }
+
+  /// The parts of an entry that programs decide by.
+  ///
+  /// @param refusals the first few refusals of the command or of its endpoints
+  /// @param refusalCount the number of all refusals
+  /// @param changed whether the command changed the store
+  /// @param enactedPlan the plan that an enactment or an import was to make live; otherwise 0
+  public record Facts(List<Refusal> refusals, int refusalCount, boolean changed, long enactedPlan) {
+
+    public Facts {
+      refusals = List.copyOf(refusals);
+    }
+
+    public static Facts of(Command command, Outcome outcome, boolean changed) {
+      List<Refusal> all = outcome.refusals();
+      long plan =
+          switch (command) {
+            case Command.EnactPlan enact -> enact.generation();
+            case Command.ImportZone load -> load.generation();
+            case Command _ -> 0;
+          };
+      return new Facts(
+          all.subList(0, Math.min(all.size(), SPELLED_OUT)), all.size(), changed, plan);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.holdfast.protocol.state;
+
+import dev.holdfast.record.Stored;
+import java.util.List;
+
+/// The health of one backend, as a planner reports it.
+///
+/// @param check what is checked; equal for all planners that check the same
+/// @param problem why the check fails; empty while the backend is up
+/// @param weight that the backend reports of itself; 0 if it reports none
+/// @param pools the pools it belongs to, as people know them
+public record Backend(
+    String check, String problem, @Stored(4) int weight, @Stored(3) List<String> pools) {
+  public Backend(String check, String problem, List<String> pools) {
+    this(check, problem, 0, pools);
+  }
+
+  public Backend {
+    Limits.checkText("a check", check, 1, Limits.CHECK);
+    Limits.checkText("the problem of a backend", problem, 0, Limits.PROBLEM);
+    if (weight < 0 || weight > Limits.WEIGHT || pools.size() > Limits.POOLS_OF_BACKEND) {
+      throw new IllegalArgumentException(
+          "a backend has weight %d and %d pools; at most %d and %d are allowed"
+              .formatted(weight, pools.size(), Limits.WEIGHT, Limits.POOLS_OF_BACKEND));
+    }
+    pools.forEach(pool -> Limits.checkText("the name of a pool", pool, 1, Limits.POOL_NAME));
+    pools = List.copyOf(pools);
+  }
+}

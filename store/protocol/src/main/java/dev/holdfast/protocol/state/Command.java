@@ -1,0 +1,599 @@
+package dev.holdfast.protocol.state;
+
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Token;
+import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Encrypted;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Soa;
+import dev.holdfast.zone.ZoneSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Everything that can change the store. The commands stand in the order of the actions of
+/// `Store.tla` and `Access.tla`. `CommandTable` names the method that carries each of them out, and
+/// [Outcome] has their results.
+///
+/// The caller and the reason are in the [Request] around the command. Lists keep the order that the
+/// caller gave them, so that the caller can match the outcome with its request.
+public sealed interface Command {
+
+  /// Whether the leader puts this command into the log ahead of the commands that are waiting. A
+  /// roll-back, for example, must not wait behind the chunks of a large plan.
+  default boolean isUrgent() {
+    return this instanceof Urgent;
+  }
+
+  /// Whether this command adds data to the store. Commands that add none are accepted even while a
+  /// node is short of disk space or memory, or the quota is used up.
+  default boolean addsData() {
+    return !(this instanceof AddsNothing);
+  }
+
+  /// Marks a command that only changes settings or removes data.
+  interface AddsNothing {}
+
+  /// Marks a command with which an operator stops or repairs damage.
+  interface Urgent extends AddsNothing {}
+
+  /// Opens an empty plan and draws its generation. A planner does this before it reads its sources,
+  /// so a plan that takes long has an old generation and cannot overwrite a newer one.
+  @Stored(1)
+  record OpenPlan(Optional<PlanOrigin> stated) implements Command {
+
+    /// Opens a plan that states no origin.
+    public OpenPlan() {
+      this(Optional.empty());
+    }
+
+    /// The origin that the command states. See [PlanOrigin#of] for planners that state none.
+    public PlanOrigin origin() {
+      return stated.orElse(PlanOrigin.OTHER);
+    }
+  }
+
+  /// Adds a chunk of endpoints to an open plan. A chunk that was staged before changes nothing, so
+  /// it is safe to send one again. A chunk that skips an index is refused.
+  ///
+  /// @param chunk index of the chunk, from 0
+  /// @param endpoints the endpoints of this chunk. A plan may name each endpoint only once
+  @Stored(2)
+  record StageRecordSets(long generation, int chunk, List<Desired> endpoints) implements Command {}
+
+  /// Makes an open plan immutable, if its contents are those that the planner staged.
+  ///
+  /// @param digest the digest of everything staged, as the store returned it for the last chunk
+  /// @param endpoints how many endpoints the planner counted
+  /// @param recordSets how many record sets it counted
+  @Stored(3)
+  record SealPlan(long generation, Digest digest, long endpoints, long recordSets)
+      implements Command {}
+
+  /// Makes a sealed plan's contents live.
+  ///
+  /// @param overrides ids of the overrides this change uses
+  /// @param reviewed the `ReviewDigest` of what a person reviewed. The change is refused if the
+  ///   plan or the live state has changed since the review
+  /// @param wantedOnly whether to leave out the endpoints at which something newer is live, and
+  ///   those that a newer sealed plan names
+  @Stored(4)
+  record EnactPlan(
+      long generation,
+      Scope scope,
+      Mode mode,
+      List<Long> overrides,
+      Optional<Digest> reviewed,
+      boolean wantedOnly)
+      implements Command {
+
+    /// Enacts the plan at all endpoints of `scope`.
+    public EnactPlan(
+        long generation, Scope scope, Mode mode, List<Long> overrides, Optional<Digest> reviewed) {
+      this(generation, scope, mode, overrides, reviewed, false);
+    }
+
+    /// Enacts the plan without the check against a review.
+    public EnactPlan(long generation, Scope scope, Mode mode, List<Long> overrides) {
+      this(generation, scope, mode, overrides, Optional.empty());
+    }
+  }
+
+  /// Makes contents from the endpoints' histories live again, under a new generation. Either all
+  /// endpoints change or none does. A roll-back needs neither a plan nor an enactor.
+  ///
+  /// @param freeze whether to freeze the endpoints afterwards, so that the next plan cannot undo
+  ///   the roll-back unnoticed
+  @Stored(5)
+  record RollBack(
+      Selection selection, Destination destination, List<Long> overrides, boolean freeze)
+      implements Command, Urgent {}
+
+  /// Writes record sets without a plan, under a new generation. Each one replaces the record set of
+  /// its type, and the other record sets of its endpoint stay as they are.
+  @Stored(6)
+  record PutRecordSets(List<Put> puts, List<Expectation> expectations, List<Long> overrides)
+      implements Command {}
+
+  /// Deletes record sets without a plan, under a new generation.
+  @Stored(7)
+  record DeleteRecordSets(
+      List<Deletion> deletions, List<Expectation> expectations, List<Long> overrides)
+      implements Command, AddsNothing {}
+
+  /// Carries out the branch `then` if all comparisons hold, and the branch `otherwise` if not. The
+  /// branch makes one revision, and the guards check its changes together.
+  @Stored(value = 27, since = 2)
+  record Transact(List<Comparison> comparisons, Branch then, Branch otherwise, List<Long> overrides)
+      implements Command {
+    @Override
+    public boolean addsData() {
+      return !then.puts().isEmpty() || !otherwise.puts().isEmpty();
+    }
+  }
+
+  /// Deletes sealed plans that are no longer needed, and open plans that were never finished.
+  ///
+  /// @param keepNewest how many of the newest sealed plans are kept even if they are not needed; at
+  ///   least 1
+  /// @param openOlderThan open plans are deleted when opened at least this long ago
+  /// @param deletedOlderThan names that were deleted at least this long ago are forgotten; see
+  ///   `DeletedNames` for what happens without it
+  @Stored(8)
+  record CleanUp(int keepNewest, Duration openOlderThan, Optional<Duration> deletedOlderThan)
+      implements Command, AddsNothing {
+
+    public CleanUp(int keepNewest, Duration openOlderThan) {
+      this(keepNewest, openOlderThan, Optional.empty());
+    }
+
+    public CleanUp {
+      if (keepNewest < 1) {
+        throw new IllegalArgumentException("clean-up keeps at least 1 sealed plan");
+      }
+      Limits.checkDuration("the age of open plans to clean up", openOlderThan);
+      deletedOlderThan.ifPresent(
+          age -> Limits.checkDuration("the age of deleted names to forget", age));
+    }
+  }
+
+  /// Deletes the contents of one open or sealed plan. Unlike [CleanUp], it also deletes a plan that
+  /// enactors have not made live yet.
+  @Stored(value = 28, since = 3)
+  record AbandonPlan(long generation) implements Command, AddsNothing {}
+
+  /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
+  ///
+  /// @param validFor how long the claim lasts, from 1 second to [Limits#LONGEST_CLAIM]. A second
+  ///   claim of the same plan renews it
+  @Stored(14)
+  record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
+    public ClaimEnactment {
+      Limits.checkTargetName(target);
+      Limits.checkClaim(validFor);
+    }
+  }
+
+  /// Records that an outside target holds a plan's contents at some endpoints.
+  @Stored(15)
+  record ReportEnactment(String target, long generation, List<DomainName> endpoints)
+      implements Command {
+    public ReportEnactment {
+      Limits.checkTargetName(target);
+    }
+  }
+
+  /// Removes an outside target that no longer exists.
+  @Stored(16)
+  record ForgetTarget(String target) implements Command, AddsNothing {
+    public ForgetTarget {
+      Limits.checkTargetName(target);
+    }
+  }
+
+  /// Reports the health of all backends that a planner checks, in place of its last report.
+  ///
+  /// @param planner the name of the planner, which no other planner may have
+  /// @param unchanged whether the last report is still true; `backends` are ignored then
+  /// @param isPart whether `backends` are added to the last report, instead of replacing it
+  /// @param removed the checks to remove from the last report
+  @Stored(value = 29, since = 3)
+  record ReportBackends(
+      String planner,
+      List<Backend> backends,
+      boolean unchanged,
+      boolean isPart,
+      List<String> removed)
+      implements Command, AddsNothing {
+    public ReportBackends(String planner, List<Backend> backends) {
+      this(planner, backends, false);
+    }
+
+    public ReportBackends(String planner, List<Backend> backends, boolean unchanged) {
+      this(planner, backends, unchanged, false, List.of());
+    }
+
+    public ReportBackends {
+      Limits.checkReport(planner, backends);
+      Limits.checkRemoved(backends, removed);
+      backends = unchanged ? List.of() : List.copyOf(backends);
+      removed = List.copyOf(removed);
+    }
+  }
+
+  /// Reports the zones of a planner, and its drift: the names that differ from its plan files and
+  /// that it leaves as they are. A part without entries only shows that the planner is still
+  /// running.
+  ///
+  /// @param isPart whether it changes the last report, instead of replacing it
+  @Stored(value = 31, since = 6)
+  record ReportPlanner(
+      String planner,
+      PlannerStatus.Summary summary,
+      boolean isPart,
+      List<ReportedZone> zones,
+      List<DomainName> zonesGone,
+      List<ReportedDrift> drifts,
+      List<DomainName> resolved)
+      implements Command, AddsNothing {
+
+    public ReportPlanner {
+      Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
+    }
+  }
+
+  /// Removes the report of a planner that has stopped for good.
+  @Stored(value = 32, since = 6)
+  record ForgetPlanner(String planner) implements Command, AddsNothing {
+
+    public ForgetPlanner {
+      Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
+    }
+  }
+
+  /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
+  /// endpoint can be frozen before it exists.
+  ///
+  /// @param purpose is kept only with the freeze of a zone
+  @Stored(17)
+  record Freeze(Held held, Optional<ZoneFreeze.Purpose> purpose) implements Command, Urgent {
+    public Freeze(Held held) {
+      this(held, Optional.empty());
+    }
+  }
+
+  @Stored(18)
+  record Unfreeze(Held held) implements Command, Urgent {}
+
+  /// Takes the addresses of networks out of the pools of the names in `scopes`.
+  ///
+  /// @param validFor absent if the drain lasts until it is ended
+  @Stored(value = 33, since = 6)
+  record Drain(
+      List<Network> networks, List<dev.holdfast.access.Scope> scopes, Optional<Duration> validFor)
+      implements Command, Urgent {
+
+    public Drain {
+      dev.holdfast.drain.Drain.check(networks, scopes, validFor);
+    }
+  }
+
+  /// Ends a drain.
+  @Stored(value = 34, since = 6)
+  record Undrain(long drain) implements Command, Urgent {}
+
+  /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
+  ///
+  /// @param policy absent to switch the stages off, which also ends a running roll-out
+  @Stored(value = 35, since = 6)
+  record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy)
+      implements Command, AddsNothing {}
+
+  /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
+  /// the next stage, and a failure aborts the roll-out.
+  ///
+  /// @param step that the enactor read before it asked the gate
+  @Stored(value = 36, since = 6)
+  record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command, Urgent {}
+
+  /// Passes the stage of a roll-out whose gate is an operator's approval. With an override, it
+  /// passes any stage at once.
+  ///
+  /// @param step that the operator has seen
+  @Stored(value = 37, since = 6)
+  record ApproveStage(DomainName zone, long step, List<Long> overrides)
+      implements Command, Urgent {}
+
+  /// Restores what a roll-out has changed, and holds the zone's plans.
+  @Stored(value = 38, since = 6)
+  record AbortRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
+
+  /// Lets plans change the zone again after an abort, beginning with the first stage.
+  @Stored(value = 39, since = 6)
+  record ResumeRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
+
+  /// Replaces the guards set at a zone or at one of its endpoints.
+  ///
+  /// @param endpoint the endpoint whose guards are set; absent for the guards of the whole zone
+  @Stored(19)
+  record SetGuards(DomainName zone, Optional<DomainName> endpoint, GuardSettings settings)
+      implements Command, AddsNothing {
+    public SetGuards {
+      endpoint.ifPresent(_ -> settings.checkForEndpoint());
+    }
+  }
+
+  /// Sets how many earlier contents each endpoint of a zone keeps. A history is cut to the new
+  /// length when its endpoint changes next.
+  @Stored(20)
+  record SetHistoryLimit(DomainName zone, int contents) implements Command, AddsNothing {
+    public SetHistoryLimit {
+      ZoneSettings.checkHistory(contents);
+    }
+  }
+
+  /// Permits named guards to be broken at named endpoints.
+  ///
+  /// @param validFor how long the override lasts. An override that only lets DHCP leases end may
+  ///   have the value [Limits#WITHOUT_END]
+  /// @param forEnactors whether enactments use it without naming it
+  @Stored(9)
+  record GrantOverride(
+      List<String> rules,
+      List<DomainName> endpoints,
+      Duration validFor,
+      int uses,
+      boolean forEnactors)
+      implements Command, Urgent {
+
+    /// An override that only a change that names it can use.
+    public GrantOverride(
+        List<String> rules, List<DomainName> endpoints, Duration validFor, int uses) {
+      this(rules, endpoints, validFor, uses, false);
+    }
+
+    public GrantOverride {
+      Limits.checkOverride(rules, endpoints, validFor, uses);
+    }
+  }
+
+  @Stored(10)
+  record RevokeOverride(long override) implements Command, Urgent {}
+
+  /// Creates a zone that holds its apex only.
+  ///
+  /// @param serial the serial it starts with
+  /// @param apex the apex's record sets; they include at least one NS
+  @Stored(11)
+  record CreateZone(DomainName zone, Soa soa, Serial serial, RecordSets apex) implements Command {}
+
+  /// Makes a whole sealed plan live in one zone, and creates that zone if it does not exist.
+  ///
+  /// @param serial the serial in the zone's file. A new zone starts with it, and an existing zone
+  ///   takes it only if it is ahead of the zone's own
+  @Stored(12)
+  record ImportZone(DomainName zone, Soa soa, Serial serial, long generation, List<Long> overrides)
+      implements Command {}
+
+  /// Deletes a zone with all its endpoints. If any of them still answers, the command needs an
+  /// override of [Rule#ZONE_NOT_EMPTY].
+  @Stored(13)
+  record DeleteZone(DomainName zone, List<Long> overrides) implements Command, AddsNothing {}
+
+  /// Changes the DNSSEC keys of a zone, or how a key is encrypted.
+  @Stored(value = 30, since = 5)
+  record ChangeKeys(KeyChange change) implements Command, AddsNothing {}
+
+  /// Switches access control on, so that every later command needs a role. It is refused unless the
+  /// caller has the role that is needed to switch access control off again.
+  @Stored(value = 21, since = 2)
+  record EnableAccess() implements Command, Urgent {}
+
+  /// Switches access control off, so that every caller may do everything. Roles and tokens are
+  /// kept.
+  @Stored(value = 22, since = 2)
+  record DisableAccess() implements Command, Urgent {}
+
+  @Stored(value = 23, since = 2)
+  record GrantRole(Grant grant) implements Command, Urgent {}
+
+  /// Revokes one grant. Other roles of the principal stay, even if their scopes overlap this one.
+  @Stored(value = 24, since = 2)
+  record RevokeRole(Grant grant) implements Command, Urgent {}
+
+  /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig` and `key`.
+  ///
+  /// @param validFor absent if it does not expire
+  @Stored(value = 25, since = 2)
+  record AddToken(
+      String token,
+      Principal principal,
+      Digest hash,
+      @Stored(5) Optional<TsigAlgorithm> tsig,
+      @Stored(4) Optional<Duration> validFor,
+      Optional<Encrypted> key)
+      implements Command, Urgent {
+    public AddToken {
+      Token.checkId(token);
+      validFor.ifPresent(time -> Limits.checkValidity("a token", time));
+    }
+  }
+
+  @Stored(value = 26, since = 2)
+  record RevokeToken(String token) implements Command, Urgent {
+    public RevokeToken {
+      Token.checkId(token);
+    }
+  }
+
+  /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
+  ///
+  /// @param pools the values among which fail-overs may move the endpoint, if it has any
+  record Desired(DomainName owner, RecordSets contents, Optional<Pools> pools) {
+
+    public Desired {
+      pools = pools.filter(it -> !it.isEmpty());
+    }
+
+    public Desired(DomainName owner, RecordSets contents) {
+      this(owner, contents, Optional.empty());
+    }
+
+    public Desired(DomainName owner, RecordSets contents, Pools pools) {
+      this(owner, contents, Optional.of(pools));
+    }
+  }
+
+  /// @param problem why the zone's newest plan files are not in force; empty if they are
+  record ReportedZone(DomainName zone, String problem) {
+
+    public ReportedZone {
+      problem = Drift.line(problem);
+    }
+  }
+
+  record ReportedDrift(DomainName owner, Drift drift) {}
+
+  record Put(DomainName owner, RecordSet recordSet) {
+    public DomainName endpoint(State state) {
+      return state.endpointOf(owner, recordSet.type());
+    }
+  }
+
+  /// @param type the type of the record set to delete; if it is absent, all record sets of the
+  ///   owner are deleted
+  record Deletion(DomainName owner, Optional<RecordType> type) {
+    /// Before format 4, the DS of a zone within another one was stored at the inner zone's apex.
+    /// From format 6 on, it is deleted there unless the outer zone has a DS, which goes first.
+    public DomainName endpoint(State state) {
+      DomainName usual = type.map(one -> state.endpointOf(owner, one)).orElse(owner);
+      boolean isOnlyAtApex =
+          state.isReconciling()
+              && !usual.equals(owner)
+              && !state.zones().contents(usual).has(RecordType.DS)
+              && state.zones().contents(owner).has(RecordType.DS);
+      return isOnlyAtApex ? owner : usual;
+    }
+  }
+
+  /// The changes of one branch of a transaction. Deletions are applied before puts, so a deletion
+  /// of a whole owner and a put at that owner replace everything it holds.
+  record Branch(List<Put> puts, List<Deletion> deletions) {
+
+    /// The owners it names, with repetitions.
+    public Stream<DomainName> owners() {
+      return Stream.concat(deletions.stream().map(Deletion::owner), puts.stream().map(Put::owner));
+    }
+
+    /// The endpoints it changes, with repetitions.
+    public Stream<DomainName> endpoints(State state) {
+      return Stream.concat(
+          deletions.stream().map(deletion -> deletion.endpoint(state)),
+          puts.stream().map(put -> put.endpoint(state)));
+    }
+  }
+
+  /// A condition that a transaction checks at the endpoint `owner`.
+  ///
+  /// @param type the record set that [Condition.Exists] and [Condition.Contents] check; if it is
+  ///   absent, they check all record sets of the owner
+  record Comparison(DomainName owner, Optional<RecordType> type, Condition condition) {}
+
+  /// The condition of a comparison. Revisions and generations belong to the whole endpoint, and a
+  /// condition on them is false if the endpoint holds nothing.
+  sealed interface Condition {
+    /// True if the presence of the record sets equals `whether`.
+    record Exists(boolean whether) implements Condition {}
+
+    /// True if the contents of the endpoint last changed at this revision.
+    record AtRevision(long revision) implements Condition {}
+
+    /// True if this generation is live at the endpoint.
+    record AtGeneration(long generation) implements Condition {}
+
+    /// True if the record sets have this digest. It is the [dev.holdfast.plan.PlanDigest] of a plan
+    /// that has only this endpoint with these record sets.
+    record Contents(Digest digest) implements Condition {}
+  }
+
+  /// What must be true of `owner` for the command to be accepted.
+  record Expectation(DomainName owner, Precondition precondition) {}
+
+  /// A condition on an endpoint as it is when the command is applied.
+  sealed interface Precondition {
+    /// True if the endpoint holds no record set.
+    record Absent() implements Precondition {}
+
+    /// True if the endpoint holds at least one record set.
+    record Present() implements Precondition {}
+
+    /// True if this generation is live at the endpoint.
+    record AtGeneration(long generation) implements Precondition {}
+  }
+
+  /// Which of a plan's endpoints to enact.
+  sealed interface Scope {
+    record All() implements Scope {}
+
+    record Named(List<DomainName> endpoints) implements Scope {}
+  }
+
+  /// Whether the refusal of one endpoint stops the others.
+  enum Mode {
+    /// All endpoints change in this step, or none.
+    ATOMIC,
+    /// Each endpoint is accepted or refused by itself.
+    INDEPENDENT
+  }
+
+  /// The part of the store to freeze or unfreeze.
+  sealed interface Held {
+    record WholeStore() implements Held {}
+
+    record WholeZone(DomainName zone) implements Held {}
+
+    record Endpoints(List<DomainName> endpoints) implements Held {
+      public Endpoints {
+        endpoints = endpoints.stream().distinct().toList();
+        if (endpoints.isEmpty()) {
+          throw new IllegalArgumentException("a freeze names at least 1 endpoint");
+        }
+      }
+    }
+  }
+
+  /// Which endpoints to roll back.
+  sealed interface Selection {
+    record Endpoints(List<DomainName> endpoints) implements Selection {}
+
+    /// The endpoints that this plan changed, and that nothing has changed since. Before format 6,
+    /// all endpoints at which the plan is live.
+    record LiveFrom(long generation) implements Selection {}
+  }
+
+  /// What to roll back to.
+  sealed interface Destination {
+    /// The contents that each endpoint had before its present ones.
+    record Previous() implements Destination {}
+
+    /// The contents that each endpoint had under this generation.
+    record Generation(long generation) implements Destination {}
+  }
+}

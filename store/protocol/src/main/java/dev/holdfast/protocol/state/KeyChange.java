@@ -1,0 +1,167 @@
+package dev.holdfast.protocol.state;
+
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Encrypted;
+import dev.holdfast.record.Stored;
+import dev.holdfast.signing.Dnskey;
+import dev.holdfast.signing.KeySteps;
+import dev.holdfast.signing.SigningKey;
+import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.signing.SteadyTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// What a [Command.ChangeKeys] does. The leader makes and encrypts keys before they enter the log,
+/// because the state machine has neither randomness nor the cluster's secret.
+public sealed interface KeyChange {
+
+  /// The first format version that has this change with its arguments, see [Formats].
+  default int format() {
+    return Math.max(Formats.SIGNING, getClass().getAnnotation(Stored.class).since());
+  }
+
+  private static int formatFor(boolean needsSix) {
+    return needsSix ? Formats.RECONCILING : Formats.SIGNING;
+  }
+
+  /// A change of the signing of one zone.
+  interface OfZone {
+    DomainName zone();
+  }
+
+  /// Only the leader sends it, in its own name. The API has no call for it, so it takes no role.
+  interface ByLeader {}
+
+  /// Begins to sign a zone. Signatures, proofs and keys among its records are deleted.
+  ///
+  /// @param zsk equal to `ksk` where one key has both jobs
+  /// @param shared whether another signer goes on answering for the zone, with the keys that the
+  ///   zone has among its records and `otherKeys`
+  /// @param time the time of day: the store's may be ahead of it
+  @Stored(1)
+  record SignZone(
+      DomainName zone,
+      SigningPolicy policy,
+      SigningKey ksk,
+      SigningKey zsk,
+      boolean shared,
+      List<Dnskey> otherKeys,
+      Instant time,
+      List<Long> overrides)
+      implements KeyChange, OfZone {
+    @Override
+    public int format() {
+      return formatFor(policy.needsFormatSix() || ksk.dnskey().algorithm() == Dnskey.RSASHA256);
+    }
+  }
+
+  /// Changes how a zone is signed, and cancels an [UnsignZone] that has not ended.
+  ///
+  /// @param otherKeys of another signer; none once it no longer answers; absent to keep them
+  /// @param time the time of day, for the first signatures with another validity. Without it, the
+  ///   validity must stay
+  @Stored(2)
+  record SetSigning(
+      DomainName zone,
+      SigningPolicy policy,
+      Optional<List<Dnskey>> otherKeys,
+      List<Long> overrides,
+      Optional<Instant> time)
+      implements KeyChange, OfZone {
+    public SetSigning(DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys) {
+      this(zone, policy, otherKeys, List.of(), Optional.empty());
+    }
+
+    @Override
+    public int format() {
+      return formatFor(policy.needsFormatSix() || !overrides.isEmpty() || time.isPresent());
+    }
+  }
+
+  /// Begins to replace the key that has the flags of `next`.
+  ///
+  /// @param compromised whether to wait no longer than the TTLs of the zone's records require. If
+  ///   the key is being rolled already, that roll-over is shortened and `next` is not used
+  @Stored(3)
+  record RollKey(DomainName zone, SigningKey next, boolean compromised)
+      implements KeyChange, OfZone {
+    public RollKey(DomainName zone, SigningKey next) {
+      this(zone, next, false);
+    }
+
+    @Override
+    public int format() {
+      return formatFor(compromised);
+    }
+  }
+
+  /// @param atOnce without waiting until the parent's DS is gone
+  /// @param dsTtl see [SigningPolicy]
+  @Stored(4)
+  record UnsignZone(DomainName zone, boolean atOnce, Optional<Duration> dsTtl, List<Long> overrides)
+      implements KeyChange, OfZone {
+    public UnsignZone(DomainName zone, boolean atOnce) {
+      this(zone, atOnce, Optional.empty(), List.of());
+    }
+
+    @Override
+    public int format() {
+      return formatFor(dsTtl.isPresent() || !overrides.isEmpty());
+    }
+  }
+
+  /// Turns back the roll-over of a key, or that of the algorithm.
+  @Stored(value = 8, since = Formats.RECONCILING)
+  record CancelRollover(DomainName zone, boolean ksk) implements KeyChange, OfZone {}
+
+  /// An operator states what all servers of the parent publish.
+  ///
+  /// @param key the tag of the key whose DS they have; empty if they have no DS
+  /// @param dsTtl see [SigningPolicy]
+  @Stored(value = 9, since = Formats.RECONCILING)
+  record ConfirmDs(DomainName zone, OptionalInt key, Optional<Duration> dsTtl)
+      implements KeyChange, OfZone {}
+
+  /// Begins to replace all keys by keys of another algorithm, or by another number of keys.
+  ///
+  /// @param zsk equal to `ksk` where one key has both jobs
+  @Stored(value = 10, since = Formats.RECONCILING)
+  record RollAlgorithm(DomainName zone, SigningKey ksk, SigningKey zsk)
+      implements KeyChange, OfZone {}
+
+  /// Changes nothing. It puts the export of a zone's private keys into the audit log.
+  @Stored(value = 11, since = Formats.RECONCILING)
+  record ExportKeys(DomainName zone) implements KeyChange, OfZone {}
+
+  /// Renews the signatures that are due, and takes the steps whose waits have ended.
+  ///
+  /// @param version of the signing that the other components are about; they are ignored if it has
+  ///   another one
+  /// @param next keys for those whose lifetimes have ended
+  /// @param problem see [dev.holdfast.signing.Signing]
+  @Stored(5)
+  record AdvanceSigning(
+      DomainName zone,
+      Instant time,
+      SteadyTime steady,
+      long version,
+      KeySteps.Observation seen,
+      List<SigningKey> next,
+      String problem)
+      implements KeyChange, OfZone, ByLeader {}
+
+  /// Stores keys of a zone encrypted with another secret.
+  @Stored(6)
+  record EncryptKeys(DomainName zone, List<SigningKey> keys)
+      implements KeyChange, OfZone, ByLeader {}
+
+  /// Stores a TSIG key encrypted, or with another secret.
+  ///
+  /// @param hash of the key: its id may have been given to another one meanwhile
+  @Stored(7)
+  record EncryptToken(String token, Digest hash, Encrypted key) implements KeyChange, ByLeader {}
+}

@@ -1,0 +1,332 @@
+package dev.holdfast.protocol.state;
+
+import dev.holdfast.access.Grant;
+import dev.holdfast.guard.DurationText;
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Stored;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// The result of a command: one past participle per command, or [Refused].
+public sealed interface Outcome {
+
+  /// The refusals of the whole command, or of single endpoints.
+  default List<Refusal> refusals() {
+    return List.of();
+  }
+
+  /// This outcome with each of its refusals replaced.
+  default Outcome withRefusals(UnaryOperator<Refusal> replacement) {
+    if (refusals().isEmpty()) {
+      return this;
+    }
+    List<Refusal> replaced = refusals().stream().map(replacement).toList();
+    return switch (this) {
+      case PlanEnacted it ->
+          new PlanEnacted(it.generation(), it.enacted(), it.alreadyLive(), replaced);
+      case EnactmentReported it ->
+          new EnactmentReported(
+              it.target(), it.generation(), it.reported(), it.alreadyReported(), replaced);
+      case Refused _ -> new Refused(replaced);
+      case Outcome other ->
+          throw new IllegalStateException(other + " has refusals, and needs a case here");
+    };
+  }
+
+  /// What became of the command, in a few words.
+  default String summary() {
+    return switch (this) {
+      case PlanOpened opened -> "plan %d opened".formatted(opened.generation());
+      case RecordSetsStaged staged ->
+          staged.endpoints() + " endpoints staged in " + staged.chunks() + " chunks";
+      case PlanSealed sealed ->
+          "sealed with " + sealed.endpoints() + " endpoints, digest " + sealed.digest();
+      case PlanEnacted enacted ->
+          "%d endpoints enacted, %d live already, %d refused"
+              .formatted(enacted.enacted(), enacted.alreadyLive(), enacted.refused().size());
+      case RolledBack back ->
+          "%d endpoints rolled back as generation %d%s"
+              .formatted(back.endpoints(), back.generation(), back.frozen() ? " and frozen" : "");
+      case RecordSetsPut put ->
+          put.endpoints() + " endpoints written as generation " + put.generation();
+      case RecordSetsDeleted deleted ->
+          deleted.recordSets() + " record sets deleted as generation " + deleted.generation();
+      case Transacted made ->
+          (made.held() ? "all comparisons held; " : "not all comparisons held; ")
+              + made.endpoints()
+              + " endpoints written as generation "
+              + made.generation();
+      case CleanedUp cleaned ->
+          "%d plans cleaned, %d spared".formatted(cleaned.cleaned().size(), cleaned.spared().size())
+              + (cleaned.forgotten() == 0
+                  ? ""
+                  : ", %d deleted names forgotten".formatted(cleaned.forgotten()));
+      case PlanAbandoned _ -> "abandoned";
+      case EnactmentClaimed claimed -> "claimed until " + claimed.expiresAt();
+      case EnactmentReported reported ->
+          "%d endpoints reported, %d before, %d refused"
+              .formatted(
+                  reported.reported(), reported.alreadyReported(), reported.refused().size());
+      case TargetForgotten _ -> "forgotten";
+      case BackendsReported reported -> reported.changed() + " backends went up or down";
+      case PlannerReported _ -> "reported";
+      case PlannerForgotten _ -> "forgotten";
+      case Frozen frozen -> frozen.subjects() + " frozen";
+      case Unfrozen unfrozen -> unfrozen.subjects() + " unfrozen";
+      case Drained drained ->
+          "drain "
+              + drained.drain()
+              + drained.until().map(end -> ", until " + end).orElse("")
+              + (drained.changed() == 0 ? "" : ", %d changed at once".formatted(drained.changed()));
+      case Undrained _ -> "ended";
+      case RollOutPolicySet set -> set.policy().map(RollOutPolicySet::text).orElse("stages off");
+      case RollOutMoved moved -> moved.text();
+      case GuardsSet _ -> "guards set";
+      case HistoryLimitSet set -> "%d contents kept".formatted(set.contents());
+      case OverrideGranted granted -> "override %d granted".formatted(granted.override());
+      case OverrideRevoked revoked -> "override %d revoked".formatted(revoked.override());
+      case ZoneCreated created -> "created as generation " + created.generation();
+      case ZoneImported loaded -> loaded.endpoints() + " endpoints imported";
+      case ZoneDeleted _ -> "deleted";
+      case KeysChanged changed -> changed.step().isEmpty() ? "no step" : changed.step();
+      case AccessEnabled _ -> "access enabled";
+      case AccessDisabled _ -> "access disabled";
+      case RoleGranted _ -> "granted";
+      case RoleRevoked _ -> "revoked";
+      case TokenAdded added ->
+          "added" + added.expiresAt().map(end -> ", valid until " + end).orElse("");
+      case TokenRevoked _ -> "revoked";
+      case Refused _ -> "refused";
+    };
+  }
+
+  @Stored(1)
+  record PlanOpened(long generation) implements Outcome {}
+
+  /// @param chunks chunks staged so far, which is the index the next one must have
+  /// @param digest of everything staged so far, see [dev.holdfast.plan.PlanDigest]
+  @Stored(2)
+  record RecordSetsStaged(
+      long generation, int chunks, long endpoints, long recordSets, Digest digest)
+      implements Outcome {}
+
+  @Stored(3)
+  record PlanSealed(long generation, Digest digest, long endpoints, long recordSets)
+      implements Outcome {}
+
+  /// @param enacted endpoints that this command changed
+  /// @param alreadyLive endpoints at which the plan was live before
+  /// @param refused the verdicts of those that stay as they were; none in an atomic enactment
+  @Stored(4)
+  record PlanEnacted(long generation, int enacted, int alreadyLive, List<Refusal> refused)
+      implements Outcome {
+    @Override
+    public List<Refusal> refusals() {
+      return refused;
+    }
+  }
+
+  /// @param generation the new generation, under which the old contents are live
+  /// @param frozen whether the endpoints are frozen from now on
+  @Stored(5)
+  record RolledBack(long generation, int endpoints, boolean frozen) implements Outcome {}
+
+  @Stored(6)
+  record RecordSetsPut(long generation, int endpoints) implements Outcome {}
+
+  /// @param generation the new generation; 0 where there was nothing to delete
+  @Stored(7)
+  record RecordSetsDeleted(long generation, int recordSets) implements Outcome {}
+
+  /// @param held whether all comparisons did, so that the first branch was carried out
+  /// @param generation the new generation; 0 where the branch changed nothing
+  @Stored(28)
+  record Transacted(boolean held, long generation, int endpoints) implements Outcome {}
+
+  /// @param forgotten how many deleted names were forgotten
+  @Stored(8)
+  record CleanedUp(List<Long> cleaned, List<SparedPlan> spared, long forgotten) implements Outcome {
+
+    public CleanedUp(List<Long> cleaned, List<SparedPlan> spared) {
+      this(cleaned, spared, 0);
+    }
+  }
+
+  @Stored(29)
+  record PlanAbandoned(long generation) implements Outcome {}
+
+  @Stored(15)
+  record EnactmentClaimed(String target, long generation, Instant expiresAt) implements Outcome {}
+
+  /// @param reported endpoints of which this was news
+  /// @param alreadyReported endpoints that were reported to hold the plan before
+  /// @param refused the verdicts of the others
+  @Stored(16)
+  record EnactmentReported(
+      String target, long generation, int reported, int alreadyReported, List<Refusal> refused)
+      implements Outcome {
+    @Override
+    public List<Refusal> refusals() {
+      return refused;
+    }
+  }
+
+  @Stored(17)
+  record TargetForgotten(String target) implements Outcome {}
+
+  /// @param changed backends that the planner had reported otherwise
+  @Stored(30)
+  record BackendsReported(int changed) implements Outcome {}
+
+  @Stored(32)
+  record PlannerReported() implements Outcome {}
+
+  @Stored(33)
+  record PlannerForgotten() implements Outcome {}
+
+  /// @param subjects how many things were frozen: the store, a zone, or endpoints
+  @Stored(18)
+  record Frozen(int subjects) implements Outcome {}
+
+  @Stored(19)
+  record Unfrozen(int subjects) implements Outcome {}
+
+  /// @param until absent if the drain has no end
+  /// @param changed the number of names that lost addresses in the same step
+  @Stored(34)
+  record Drained(long drain, Optional<Instant> until, int changed) implements Outcome {}
+
+  @Stored(35)
+  record Undrained(long drain) implements Outcome {}
+
+  @Stored(36)
+  record RollOutPolicySet(DomainName zone, Optional<RollOutPolicy> policy) implements Outcome {
+    private static String text(RollOutPolicy policy) {
+      Gate gate = policy.gate();
+      return "stages %s, wait %s, gate %s"
+          .formatted(
+              policy.percents(),
+              DurationText.text(policy.waitingTime()),
+              gate.kind() == Gate.Kind.APPROVAL ? "approval" : gate.url());
+    }
+  }
+
+  /// A roll-out after a verdict, an abort or a resume.
+  ///
+  /// @param stage counted from 1
+  /// @param hasPassed whether this command passed a stage
+  /// @param endpoints how many the roll-out has changed or, after an abort, restored
+  /// @param generation of the restored endpoints
+  /// @param notRestored the endpoints that a freeze or `never-empty` keeps as they are
+  @Stored(37)
+  record RollOutMoved(
+      long rollOut,
+      RollOut.Phase phase,
+      int stage,
+      boolean hasPassed,
+      int endpoints,
+      long generation,
+      int notRestored)
+      implements Outcome {
+    private String text() {
+      return "roll-out %d ".formatted(rollOut)
+          + switch (phase) {
+            case RUNNING ->
+                "%s stage %d, %d endpoints changed"
+                    .formatted(hasPassed ? "goes on with" : "stays in", stage, endpoints);
+            case DONE -> "done, %d endpoints changed".formatted(endpoints);
+            case ABORTED ->
+                "aborted in stage %d, %d endpoints restored as generation %d, %d not restored"
+                    .formatted(stage, endpoints, generation, notRestored);
+            case RESUMED -> "resumed";
+          };
+    }
+  }
+
+  /// @param endpoint where they were set; absent for the zone as a whole
+  @Stored(20)
+  record GuardsSet(DomainName zone, Optional<DomainName> endpoint) implements Outcome {}
+
+  @Stored(21)
+  record HistoryLimitSet(DomainName zone, int contents) implements Outcome {}
+
+  @Stored(9)
+  record OverrideGranted(long override) implements Outcome {}
+
+  @Stored(10)
+  record OverrideRevoked(long override) implements Outcome {}
+
+  @Stored(11)
+  record ZoneCreated(DomainName zone, long generation) implements Outcome {}
+
+  @Stored(12)
+  record ZoneImported(DomainName zone, long generation, int endpoints) implements Outcome {}
+
+  @Stored(13)
+  record ZoneDeleted(DomainName zone) implements Outcome {}
+
+  /// @param step what changed, in words; empty if at most signatures were renewed
+  @Stored(31)
+  record KeysChanged(String step) implements Outcome {}
+
+  @Stored(22)
+  record AccessEnabled() implements Outcome {}
+
+  @Stored(23)
+  record AccessDisabled() implements Outcome {}
+
+  @Stored(24)
+  record RoleGranted(Grant grant) implements Outcome {}
+
+  @Stored(25)
+  record RoleRevoked(Grant grant) implements Outcome {}
+
+  @Stored(26)
+  record TokenAdded(String token, Optional<Instant> expiresAt) implements Outcome {}
+
+  @Stored(27)
+  record TokenRevoked(String token) implements Outcome {}
+
+  /// Nothing changed, for these reasons; there is at least one.
+  @Stored(14)
+  record Refused(List<Refusal> refusals) implements Outcome {
+    public Refused {
+      refusals = List.copyOf(refusals);
+      if (refusals.isEmpty()) {
+        throw new IllegalArgumentException("a refusal needs at least one reason");
+      }
+    }
+
+    public static Refused because(Refusal refusal) {
+      return new Refused(List.of(refusal));
+    }
+  }
+
+  /// An old plan that clean-up kept.
+  record SparedPlan(long generation, Spared because) {}
+
+  /// Why clean-up kept a plan.
+  enum Spared {
+    /// Some endpoint answers from it.
+    @Stored(1)
+    LIVE,
+    /// Some outside target holds it.
+    @Stored(4)
+    HELD,
+    /// An enactor is about to push it to an outside target.
+    @Stored(5)
+    CLAIMED,
+    /// Some endpoint could be rolled back to it.
+    @Stored(2)
+    IN_HISTORY,
+    /// It is the newest plan for some endpoint and not live there yet.
+    @Stored(3)
+    WANTED
+  }
+}

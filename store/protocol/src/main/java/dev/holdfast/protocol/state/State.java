@@ -1,0 +1,225 @@
+package dev.holdfast.protocol.state;
+
+import dev.holdfast.access.Access;
+import dev.holdfast.backend.BackendReports;
+import dev.holdfast.drain.Drains;
+import dev.holdfast.drift.Planners;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.outside.Targets;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.Plans;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.Zones;
+import java.time.Instant;
+import org.pcollections.TreePMap;
+
+/// The whole replicated state: an immutable value whose versions share structure.
+///
+/// @param rules the format version and the limits for the next step. They follow from the log, and
+///   are not stored
+/// @param counters the numbers that only grow
+/// @param zones what endpoints answer
+/// @param backends which backends planners report as down
+/// @param overrides granted and not yet used up or forgotten, by id
+/// @param access who may do what
+/// @param requests the replies given to requests that had an id
+/// @param audit the newest commands applied, refused ones included
+/// @param planners what planners report about their zones and drift
+/// @param drains the networks that operators have taken out of pools
+public record State(
+    Rules rules,
+    Counters counters,
+    Zones zones,
+    Plans plans,
+    Targets targets,
+    BackendReports backends,
+    Freezes freezes,
+    TreePMap<Long, GuardOverride> overrides,
+    Access access,
+    RequestTable requests,
+    AuditLog audit,
+    Planners planners,
+    Drains drains) {
+
+  /// The state of a new cluster.
+  public static final State EMPTY =
+      new State(
+          Rules.NEWEST,
+          Counters.ZERO,
+          Zones.NONE,
+          Plans.NONE,
+          Targets.NONE,
+          BackendReports.NONE,
+          Freezes.NONE,
+          TreePMap.empty(),
+          Access.NONE,
+          RequestTable.EMPTY,
+          AuditLog.EMPTY,
+          Planners.NONE,
+          Drains.NONE);
+
+  /// The empty state of a log that begins in a format version.
+  public static State begunIn(int format) {
+    return EMPTY.with(Rules.of(format));
+  }
+
+  /// Whether nothing was ever written.
+  public boolean isEmpty() {
+    return with(EMPTY.rules).equals(EMPTY);
+  }
+
+  /// This state once an entry of `format` is in the log.
+  public State reaching(int format) {
+    return format > rules.format() ? with(rules.reaching(format)) : this;
+  }
+
+  /// The most that `limit` allows.
+  public long most(Limit limit) {
+    return rules.most(limit);
+  }
+
+  /// Whether the rules of format version 3 are in force: see [Formats].
+  public boolean isBounded() {
+    return rules.format() >= Formats.BOUNDED;
+  }
+
+  /// Whether the rules of format version 4 are in force: see [Formats].
+  public boolean hasZoneRules() {
+    return rules.format() >= Formats.ZONE_RULES;
+  }
+
+  /// Whether the rules of format version 6 are in force: see [Formats].
+  public boolean isReconciling() {
+    return rules.format() >= Formats.RECONCILING;
+  }
+
+  /// The endpoint whose record set of `type` is named by `owner`: see [Zones#endpointOf].
+  public DomainName endpointOf(DomainName owner, RecordType type) {
+    return hasZoneRules() ? zones.endpointOf(owner, type) : owner;
+  }
+
+  /// Accepted commands that changed something, so far.
+  public long revision() {
+    return counters.revision();
+  }
+
+  /// The greatest stamp seen; expiry compares with it and with nothing else.
+  public Instant clock() {
+    return counters.clock();
+  }
+
+  /// The last generation drawn.
+  public long lastGeneration() {
+    return counters.lastGeneration();
+  }
+
+  /// The floor of all zones created from here on: see [dev.holdfast.zone.Zone#floor].
+  public long floor() {
+    return counters.floor();
+  }
+
+  /// The floor of a zone created at `apex`, where no zone was around it.
+  public long floorAt(DomainName apex) {
+    return Math.max(floor(), zones.deleted().at(apex));
+  }
+
+  /// The last override id drawn.
+  public long lastOverride() {
+    return counters.lastOverride();
+  }
+
+  /// This state with one more generation drawn.
+  public State drawingGeneration() {
+    return with(counters.drawingGeneration());
+  }
+
+  /// This state under other rules.
+  public State with(Rules changed) {
+    return new State(
+        changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(Counters changed) {
+    return new State(
+        rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(Zones changed) {
+    return new State(
+        rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(Plans changed) {
+    return new State(
+        rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(Plan changed) {
+    return with(plans.with(changed));
+  }
+
+  public State with(Targets changed) {
+    return new State(
+        rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(BackendReports changed) {
+    return new State(
+        rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State with(Planners changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, changed, drains);
+  }
+
+  public State with(Drains changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        audit, planners, changed);
+  }
+
+  public State with(Freezes changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
+        audit, planners, drains);
+  }
+
+  public State withOverrides(TreePMap<Long, GuardOverride> changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
+        planners, drains);
+  }
+
+  /// This state with access control switched off, for trying a change regardless of its caller.
+  public State withoutAccess() {
+    return access.enabled() ? with(access.enabled(false)) : this;
+  }
+
+  public State with(Access changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
+        audit, planners, drains);
+  }
+
+  public State with(RequestTable changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
+        audit, planners, drains);
+  }
+
+  public State with(AuditLog changed) {
+    return new State(
+        rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+        changed, planners, drains);
+  }
+}

@@ -1,0 +1,296 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.endpoint.Removals;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.GuardedChange;
+import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.ZoneSettings;
+import dev.holdfast.zone.Zones;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks changes against all guards: at the endpoints they write, and at the aliases whose answers
+/// change with them. Returns every refusal that no override lifts, not only the first.
+final class GuardCheck {
+
+  private final Zones live;
+  private final Zones after;
+  private final OverrideUse overrides;
+  private final CountedRemovals removals;
+  private final Predicate<EndpointUpdate> isFailOver;
+
+  /// The removals of the names that `velocity` guards, as they are after the checked changes.
+  private final Map<DomainName, Removals> counted = new TreeMap<>();
+
+  /// The addresses that fail-overs bring back, and the spares that they give up for those.
+  private record Return(Set<Rdata> back, Set<Rdata> spares) {
+
+    static final Return NONE = new Return(Set.of(), Set.of());
+  }
+
+  /// @param live the zones before the change
+  /// @param after the zones with the change
+  GuardCheck(
+      Zones live,
+      Zones after,
+      OverrideUse overrides,
+      CountedRemovals removals,
+      Predicate<EndpointUpdate> isFailOver) {
+    this.live = live;
+    this.after = after;
+    this.overrides = overrides;
+    this.removals = removals;
+    this.isFailOver = isFailOver;
+  }
+
+  /// The refusals of `changes`, which are made together.
+  List<Refusal.GuardBroken> refusals(ChangesByOwner changes) {
+    List<Refusal.GuardBroken> refusals = new ArrayList<>();
+    for (EndpointUpdate change : changes.all()) {
+      judge(change, refusals);
+    }
+    Set<DomainName> aliases = new AffectedAliases(live, after).to(changes.all());
+    Return behindAliases = aliases.isEmpty() ? Return.NONE : returnOf(changes.all());
+    for (DomainName alias : aliases) {
+      if (!changes.contains(alias)) {
+        judgeAlias(live.at(alias), behindAliases, refusals);
+      }
+    }
+    return refusals;
+  }
+
+  /// Records the removed addresses for `velocity`, once the changes have passed.
+  void keepRemovals() {
+    counted.forEach(removals::put);
+  }
+
+  private Return returnOf(Collection<EndpointUpdate> changes) {
+    List<EndpointUpdate> failOvers = changes.stream().filter(isFailOver).toList();
+    if (failOvers.isEmpty()) {
+      return Return.NONE;
+    }
+    Return all = new Return(new HashSet<>(), new HashSet<>());
+    for (EndpointUpdate change : failOvers) {
+      NameState before = change.before();
+      all.back().addAll(before.pools().returned(before.contents(), change.contents()));
+      all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
+    }
+    return all;
+  }
+
+  private void judge(EndpointUpdate change, List<Refusal.GuardBroken> refusals) {
+    NameState before = change.before();
+    if (before.settings().guardsEndpoints()
+        || NeverEmpty.mayRefuse(before.contents(), change.contents())) {
+      Return returning = isFailOver.test(change) ? returnOf(List.of(change)) : Return.NONE;
+      judge(
+          before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
+    }
+    if (Occlusion.begins(change)) {
+      Occlusion.hidden(change, live, after)
+          .filter(hidden -> !overrides.lift(NeverEmpty.RULE, hidden))
+          .limit(Occlusion.MOST_LISTED)
+          .map(hidden -> Occlusion.refusal(hidden, change.owner()))
+          .forEach(refusals::add);
+    }
+  }
+
+  /// The alias itself does not change, so it is checked only if it would lead to other addresses
+  /// than before.
+  private void judgeAlias(NameState alias, Return returning, List<Refusal.GuardBroken> refusals) {
+    GuardedChange change = guarded(alias, alias.contents(), removals.latelyAtAlias(alias));
+    if (!change.reached().equals(change.reachable())) {
+      judge(alias, change, returning, refusals);
+    }
+  }
+
+  private GuardedChange guarded(NameState before, RecordSets next, int lostLately) {
+    RecordSets contents = before.contents();
+    return new GuardedChange(
+        before.settings(),
+        overrides.answersOf(contents),
+        overrides.answersOf(next),
+        AliasResolver.of(live, contents),
+        reachable(contents, next),
+        lostLately);
+  }
+
+  /// An alias may be changed to lead out of the store, where its addresses cannot be counted. But
+  /// if the alias stays as it is, and a new delegation or DNAME hides its target, it counts as
+  /// reaching nothing.
+  private ReachableAddresses reachable(RecordSets contents, RecordSets next) {
+    ReachableAddresses reach = AliasResolver.of(after, next);
+    boolean isHidden =
+        reach.outside()
+            && next.aliasTarget().equals(contents.aliasTarget())
+            && AliasResolver.isHidden(live, after, next);
+    return isHidden ? ReachableAddresses.NOTHING : reach;
+  }
+
+  private void judge(
+      NameState name, GuardedChange change, Return returning, List<Refusal.GuardBroken> refusals) {
+    List<Rdata> back =
+        returning.back().isEmpty()
+            ? List.of()
+            : change.reachable().addresses().stream()
+                .filter(it ->
+                    returning.back().contains(it) && !change.reached().addresses().contains(it))
+                .toList();
+    GuardedChange rest =
+        returning == Return.NONE ? change : change.afterReturn(back, returning.spares());
+    removals.after(name, back.size(), rest).ifPresent(it -> counted.put(name.owner(), it));
+    for (Guard guard : Guards.OF_ENDPOINTS) {
+      Optional<Guard.Violation> found =
+          guard.judge(Guards.OF_REMOVALS.contains(guard.rule()) ? rest : change);
+      if (found.isPresent() && !overrides.lift(guard.rule(), name.owner(), change)) {
+        refusals.add(
+            new Refusal.GuardBroken(
+                name.owner(), found.get(), setBy(guard, name), Optional.empty()));
+      }
+    }
+  }
+
+  private static Refusal.SetBy setBy(Guard guard, NameState name) {
+    ZoneSettings zone = name.zone().orElseThrow().settings();
+    if (guard.isSetIn(zone.guardsAt().getOrDefault(name.owner(), GuardSettings.NONE))) {
+      return Refusal.SetBy.ENDPOINT;
+    }
+    return guard.isSetIn(zone.guards()) ? Refusal.SetBy.ZONE : Refusal.SetBy.DEFAULT;
+  }
+
+  /// Before format 6: returns a second update for the endpoint of `change`, which records the
+  /// addresses that `change` removes. There is none if `velocity` is not set, or if the record
+  /// stays the same.
+  static Optional<EndpointUpdate> counted(
+      Zones live, Zones after, EndpointUpdate change, Instant now) {
+    Optional<VelocityLimit> limit = change.before().settings().velocity();
+    if (limit.isEmpty()) {
+      return Optional.empty();
+    }
+    ReachableAddresses reached = AliasResolver.of(live, change.before().contents());
+    int lost = reached.lost(AliasResolver.of(after, change.contents()));
+    Endpoint endpoint = change.after();
+    Endpoint counted = endpoint.with(endpoint.removals().with(lost, limit.get().window(), now));
+    return counted == endpoint
+        ? Optional.empty()
+        : Optional.of(new EndpointUpdate(change.written(), counted));
+  }
+
+  /// Checks the guard `max-endpoints-changed` as formats before 6 do: for one command alone. Later
+  /// formats use [ChangeLimit].
+  ///
+  /// @param written all endpoints that the change writes
+  static List<Refusal> ofWholeZones(
+      Zones live, Collection<EndpointUpdate> written, OverrideUse overrides) {
+    SortedMap<DomainName, Integer> changed = new TreeMap<>();
+    for (EndpointUpdate one : written) {
+      if (one.zone().limitsChanges() && isTouched(one)) {
+        changed.merge(one.zone().name(), 1, Integer::sum);
+      }
+    }
+    List<Refusal> refusals = new ArrayList<>();
+    changed.forEach((apex, count) -> {
+      Zone zone = live.find(apex).orElseThrow();
+      MaxEndpointsChanged.judge(zone.settings().guards(), count, zone.answering())
+          .filter(_ -> !overrides.lift(MaxEndpointsChanged.RULE, apex))
+          .ifPresent(violation ->
+              refusals.add(
+                  new Refusal.GuardBroken(apex, violation, Refusal.SetBy.ZONE, Optional.empty())));
+    });
+    return refusals;
+  }
+
+  private static boolean isTouched(EndpointUpdate change) {
+    RecordSets before = change.before().contents();
+    return !before.isEmpty() && !before.equals(change.contents());
+  }
+
+  /// The part of `never-empty` that concerns other names: a new delegation (NS below the apex)
+  /// hides its own name and every name below it, and a new DNAME every name below it, whatever
+  /// those endpoints hold.
+  private static final class Occlusion {
+
+    /// How many hidden names a refusal lists: a small command may hide a million, and its reply is
+    /// stored.
+    static final int MOST_LISTED = 100;
+
+    private Occlusion() {}
+
+    /// Whether `change` makes a delegation or a DNAME. Where a zone within this one answers for the
+    /// name, it hides nothing.
+    static boolean begins(EndpointUpdate change) {
+      return !change.owner().isOuterSide()
+          && (delegates(change) || appears(RecordType.DNAME, change));
+    }
+
+    /// The names that answer now and that the delegation or DNAME of `change` would hide. The
+    /// delegation's own name servers are not included: their addresses are its glue.
+    ///
+    /// @param live before the change
+    /// @param after with the change
+    static Stream<DomainName> hidden(EndpointUpdate change, Zones live, Zones after) {
+      DomainName owner = change.owner();
+      Stream<DomainName> below =
+          after.find(change.zone().name()).orElseThrow().answeringBelow(owner);
+      Stream<DomainName> hidden =
+          delegates(change)
+              ? Stream.concat(Stream.of(owner), below).filter(isGlue(change.contents()).negate())
+              : below;
+      return hidden.filter(name -> answers(live.contents(name)));
+    }
+
+    /// @param by the owner of the delegation or DNAME
+    static Refusal.GuardBroken refusal(DomainName hidden, DomainName by) {
+      return new Refusal.GuardBroken(
+          hidden, new Guard.Violation.Hidden(by), Refusal.SetBy.DEFAULT, Optional.empty());
+    }
+
+    private static boolean delegates(EndpointUpdate change) {
+      return appears(RecordType.NS, change) && !change.owner().equals(change.zone().name());
+    }
+
+    private static boolean appears(RecordType type, EndpointUpdate change) {
+      return change.contents().has(type) && !change.before().contents().has(type);
+    }
+
+    /// A DS does not count, because the zone still answers it at a delegation.
+    private static boolean answers(RecordSets contents) {
+      return NeverEmpty.answers(contents.without(RecordType.DS)) > 0;
+    }
+
+    private static Predicate<DomainName> isGlue(RecordSets delegation) {
+      Set<DomainName> nameServers =
+          delegation.find(RecordType.NS).map(RecordSet::rdata).stream()
+              .flatMap(values -> values.stream().map(Rdata::toBytes))
+              .map(DomainName::fromWire)
+              .collect(Collectors.toSet());
+      return nameServers::contains;
+    }
+  }
+}
