@@ -89,7 +89,22 @@ public final class HistoryText {
                     new RequestedChange.Enact(
                         enact.generation(), endpoints.stream().map(DomainName::toString).toList());
               });
-      default -> List.of();
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.SealPlan _,
+          Command.RollBack _,
+          Command.Transact _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          List.of();
     };
   }
 

@@ -59,8 +59,8 @@ final class SeededBugs {
             List.of(
                 edit(
                     PROTOCOL + "protocol/write/LiveWriter.java",
-                    "if (generation <= found.generation()) {",
-                    "if (generation == found.generation()) {"),
+                    "if (!Fence.admits(generation, name)) {",
+                    "if (generation == name.generation()) {"),
                 edit(
                     PROTOCOL + "endpoint/Endpoint.java",
                     "if (generation <= live.generation()) {",

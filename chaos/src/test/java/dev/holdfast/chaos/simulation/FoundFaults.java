@@ -22,7 +22,7 @@ final class FoundFaults {
                 List.of("no wedge"),
                 edit(
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
-                    "if (state.isBounded()) {",
+                    "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                     "if (plan == null) {"))
             .from(4),
         Mutation.of(
@@ -68,18 +68,18 @@ final class FoundFaults {
             List.of("a roll-back undoes"),
             edit(
                 PROTOCOL + "protocol/write/LiveWriter.java",
-                "if (contents.equals(found.contents())) {",
-                "if (contents.equals(found.contents()) && owner.isRoot()) {"),
+                "contents.equals(name.contents());",
+                "contents.equals(name.contents()) && name.owner().isRoot();"),
             edit(
                 PROTOCOL + "protocol/plans/RollBackTransition.java",
-                "state.isBounded() ? Endpoint::previousOther : Endpoint::previous",
+                "state.has(Feature.ONLY_REAL_CHANGES) ? Endpoint::previousOther : Endpoint::previous",
                 "Endpoint::previous")),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),
                 edit(
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
-                    "if (!state.isBounded()) {",
+                    "if (!state.has(Feature.FLOORS_BY_ZONE)) {",
                     "if (last > 0) {"))
             .from(9),
         Mutation.of(
@@ -94,9 +94,9 @@ final class FoundFaults {
             "a name grows without a limit",
             List.of("limits hold"),
             edit(
-                PROTOCOL + "protocol/write/LiveWriter.java",
-                "if (refusal.isPresent()) {",
-                "if (refusal.isPresent() && owner.isRoot()) {")),
+                PROTOCOL + "protocol/write/ContentRules.java",
+                "state.has(Feature.SIZE_LIMITS)",
+                "name.owner().isRoot()")),
         Mutation.of(
             "a node takes part from an old copy of its folder",
             List.of(

@@ -16,8 +16,8 @@ final class Mutations {
           List.of("forward only"),
           edit(
               PROTOCOL + "protocol/write/LiveWriter.java",
-              "if (generation <= found.generation()) {",
-              "if (generation == found.generation()) {"),
+              "if (!Fence.admits(generation, name)) {",
+              "if (generation == name.generation()) {"),
           edit(
               PROTOCOL + "endpoint/Endpoint.java",
               "if (generation <= live.generation()) {",
@@ -104,8 +104,8 @@ final class Mutations {
             List.of("whole plans", "never empty"),
             edit(
                 PROTOCOL + "protocol/write/LiveWriter.java",
-                "(mode == Command.Mode.ATOMIC && !refusals.isEmpty())",
-                "(mode == Command.Mode.ATOMIC && written.isEmpty() && !refusals.isEmpty())")),
+                "(isAtomic && !refusals.isEmpty())",
+                "(isAtomic && draft.changed().size() == 0 && !refusals.isEmpty())")),
         Mutation.of(
                 "plans that nobody finishes stay open, and only few may be",
                 List.of("no wedge"),

@@ -30,7 +30,7 @@ final class CleanUpMutations {
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
-                "if (state.isBounded()) {",
+                "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                 "if (plan == null) {")),
         Mutation.of(
             "clean-up that does not spare what is wanted",

@@ -13,8 +13,8 @@ final class FenceMutations {
           "EnactPlan",
           edit(
               "protocol/write/LiveWriter.java",
-              "if (generation <= found.generation()) {",
-              "if (generation == found.generation()) {"),
+              "if (!Fence.admits(generation, name)) {",
+              "if (generation == name.generation()) {"),
           edit(
               "endpoint/Endpoint.java",
               "if (generation <= live.generation()) {",
@@ -31,15 +31,16 @@ final class FenceMutations {
             "EnactPlan",
             edit(
                 "protocol/write/LiveWriter.java",
-                "if (generation <= found.generation()) {",
-                "if (generation == found.generation()) {")),
+                "if (!Fence.admits(generation, name)) {",
+                "if (generation == name.generation()) {")),
         Mutation.of(
             "the live generation accepted again",
             "EnactPlan",
             edit(
                 "protocol/write/LiveWriter.java",
-                "if (generation <= found.generation()) {",
-                "if (generation < found.generation()) {"),
+                "if (!Fence.admits(generation, name)) {",
+                "if (generation < name.generation()) {"),
+            edit("protocol/write/LiveWriter.java", "Fence.isAlreadyLive(generation, name) || ", ""),
             edit(
                 "endpoint/Endpoint.java",
                 "if (generation <= live.generation()) {",

@@ -22,10 +22,10 @@ final class GuardMutations {
             "only the first endpoint of an atomic change judged",
             "",
             edit(
-                "protocol/write/LiveWriter.java",
-                "check.refusals(written)",
-                "check.refusals(written.isEmpty() ? written :"
-                    + " ChangesByOwner.of(written.all().iterator().next()))")),
+                "protocol/write/WriteGuards.java",
+                "check.refusals(draft.changed())",
+                "check.refusals(draft.changed().size() == 0 ? draft.changed() :"
+                    + " ChangesByOwner.of(draft.changed().all().iterator().next()))")),
         Mutation.in(
             Mutation.GUARDS,
             "no min-addresses",

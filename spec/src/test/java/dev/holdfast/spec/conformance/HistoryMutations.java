@@ -42,8 +42,8 @@ final class HistoryMutations {
             "",
             edit(
                 "protocol/write/LiveWriter.java",
-                "if (contents.equals(found.contents())) {",
-                "if (contents == null) {")),
+                "contents.equals(name.contents());",
+                "contents == null;")),
         Mutation.of(
             "a transaction that takes the other branch",
             "Transact",
@@ -78,8 +78,8 @@ final class HistoryMutations {
             "RollBackAll",
             edit(
                 "protocol/plans/RollBackTransition.java",
-                "                Command.Mode.ATOMIC)",
-                "                Command.Mode.INDEPENDENT)"),
+                "Command.Mode.ATOMIC",
+                "Command.Mode.INDEPENDENT"),
             edit(
                 "protocol/plans/RollBackTransition.java",
                 "if (written.refused()) {",

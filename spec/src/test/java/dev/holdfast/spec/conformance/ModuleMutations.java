@@ -68,16 +68,16 @@ final class ModuleMutations {
             "a roll-back judged like any other change",
             "RollBack",
             edit(
-                "protocol/write/LiveWriter.java",
-                "boolean isExempt =",
-                "boolean isExempt = !(writer instanceof Provenances.Writer.RollBack) &&")),
+                "protocol/write/Writer.java",
+                "case RollBack _ -> new Row(Counted.NO,",
+                "case RollBack _ -> new Row(Counted.YES,")),
         Mutation.in(
             "FailBack_alias",
             "an alias that forgets earlier removals",
             "(FailOver|Put)",
             edit(
                 "protocol/write/CountedRemovals.java",
-                "state.isReconciling() ? lately(alias) : 0;",
+                "state.has(Feature.NET_REMOVALS) ? lately(alias) : 0;",
                 "0;")),
         Mutation.in(
             "FailBack",
@@ -100,7 +100,7 @@ final class ModuleMutations {
             "a drain allowed by a role over only one of its scopes",
             "Drain",
             edit(
-                "protocol/CommandTable.java",
+                "protocol/controls/NeededRoles.java",
                 "drain.scopes().stream().map(Area.All::new)",
                 "drain.scopes().stream().limit(1).map(Area.All::new)")),
         Mutation.in(

@@ -16,17 +16,17 @@ final class PlanMutations {
             "EnactPlan",
             edit(
                 "protocol/plans/Enactment.java",
-                "return switch (PlanLookup.sealed(state, command.generation())) {",
+                "if (refusal.isPresent()) {",
+                "if (refusal.isPresent() && !(refusal.get() instanceof Refusal.PlanNotSealed)) {"),
+            edit(
+                "protocol/plans/Enactment.java",
+                "return (Plan.Sealed) state",
                 """
-                if (state.plans().find(command.generation()).orElse(null)
-                    instanceof Plan.Open open) {
-                  return enact(
-                      state,
-                      new Plan.Sealed(open.generation(), open.opened(), change, open.contents()),
-                      command,
-                      change);
+                if (state.plans().find(command.generation()).get() instanceof Plan.Open open) {
+                  return new Plan.Sealed(
+                      open.generation(), open.opened(), open.opened(), open.contents());
                 }
-                return switch (PlanLookup.sealed(state, command.generation())) {\
+                return (Plan.Sealed) state\
                 """)),
         Mutation.of(
             "record sets staged into a sealed plan",
@@ -95,21 +95,18 @@ final class PlanMutations {
         Mutation.of(
             "an atomic plan enacted in part",
             "EnactPlan",
-            edit(
-                "protocol/plans/Enactment.java",
-                "                command.mode())",
-                "                Command.Mode.INDEPENDENT)")),
+            edit("protocol/plans/Enactment.java", "command.mode()", "Command.Mode.INDEPENDENT")),
         Mutation.of(
             "an independent plan held up by one endpoint",
             "EnactPlan",
-            edit(
-                "protocol/plans/Enactment.java",
-                "                command.mode())",
-                "                Command.Mode.ATOMIC)")),
+            edit("protocol/plans/Enactment.java", "command.mode()", "Command.Mode.ATOMIC")),
         Mutation.of(
             "a plan enacted whatever was reviewed",
             "EnactPlan",
-            edit("protocol/plans/Enactment.java", "return now.equals(reviewed)", "return now != null")),
+            edit(
+                "protocol/plans/Enactment.java",
+                "return now.equals(reviewed)",
+                "return now != null")),
         Mutation.of(
             "a request that arrives twice carried out twice",
             "OpenPlan",

@@ -1,6 +1,8 @@
 package dev.holdfast.access;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Stored;
@@ -25,10 +27,10 @@ public record Token(
     String id,
     Principal principal,
     Digest hash,
-    @Stored(6) Optional<TsigAlgorithm> tsig,
+    @Stored(6) @Since(Feature.TSIG_KEYS) Optional<TsigAlgorithm> tsig,
     @Stored(4) Optional<Instant> expiresAt,
     @Stored(5) Change by,
-    Optional<Encrypted> key) {
+    @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key) {
 
   private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
 

@@ -1,5 +1,7 @@
 package dev.holdfast.endpoint;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Instant;
 
 /// Who changed an endpoint, when, and why. One value is shared by all the endpoints of one command.
@@ -10,7 +12,12 @@ import java.time.Instant;
 /// @param revision the store's revision after the command
 /// @param generation under which the command made new contents live. It stays when later plans
 ///   restate those contents. 0 if the command made none live, and before format version 6
-public record Change(String author, String reason, Instant at, long revision, long generation) {
+public record Change(
+    String author,
+    String reason,
+    Instant at,
+    long revision,
+    @Since(Feature.ROLL_BACK_OF_CHANGES) long generation) {
 
   public Change(String author, String reason, Instant at, long revision) {
     this(author, reason, at, revision, 0);

@@ -1,6 +1,8 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.Collections;
@@ -30,8 +32,8 @@ public record GuardOverride(
     Instant expiresAt,
     int usesLeft,
     Change granted,
-    boolean forEnactors,
-    List<Long> plans) {
+    @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors,
+    @Since(Feature.OVERRIDES_FOR_ENACTORS) List<Long> plans) {
 
   /// When an override without an end expires.
   public static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");

@@ -1,5 +1,7 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.Network;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +30,7 @@ public record GuardSettings(
     Optional<TtlRange> ttlRange,
     Optional<Boolean> bothFamilies,
     Optional<List<Network>> allowedNetworks,
-    Optional<Duration> changeWindow) {
+    @Since(Feature.CHANGE_BUDGET) Optional<Duration> changeWindow) {
 
   /// The greatest number of networks in one setting.
   public static final int MAX_NETWORKS = 256;

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
@@ -31,7 +32,7 @@ public final class Protocol {
   /// @param stamp the leader's time in the log entry. If it is earlier than the store's clock, the
   ///   clock stays where it is
   public static Step apply(State before, Request request, Instant stamp) {
-    State state = before.with(before.counters().at(stamp));
+    State state = before.at(stamp);
     Optional<RequestTable.Entry> earlier =
         request.key().flatMap(key -> state.requests().find(key.id()));
     if (earlier.isPresent()) {
@@ -91,33 +92,17 @@ public final class Protocol {
           after.with(
               after
                   .requests()
-                  .remember(request.key().get(), stored, after.clock(), after.isBounded()));
+                  .remember(
+                      request.key().get(),
+                      stored,
+                      after.clock(),
+                      after.has(Feature.FORGOTTEN_REQUEST_IDS)));
     }
     return new Step(after, reply, transition.events());
   }
 
-  /// The outcome as the format in use stores it. Before format 6, members of earlier releases must
-  /// get the same state, so only the text of each refusal is stored.
   private static Outcome storedForm(Outcome outcome, State state) {
-    return state.isReconciling()
-        ? outcome
-        : outcome.withRefusals(refusal -> storedText(refusal, state));
-  }
-
-  private static Refusal.Text storedText(Refusal refusal, State state) {
-    Refusal.Text text = refusal.text();
-    if (state.isBounded()) {
-      return text;
-    }
-    // Formats 1 and 2 have the next step in the texts of these limits.
-    String nextStep =
-        switch (refusal) {
-          case Refusal.TooManyOpenPlans _, Refusal.TooManyOctetsOfCaller _ ->
-              "; seal some, or clean up";
-          case Refusal.TooManySealedPlans _, Refusal.TooManyOctets _ -> "; clean up";
-          case Refusal _ -> "";
-        };
-    return new Refusal.Text(text.rule(), text.subject(), text.limit() + nextStep, text.figure());
+    return state.has(Feature.REFUSAL_CAUSES) ? outcome : OldRefusalTexts.inReply(outcome, state);
   }
 
   /// Adds a command and its outcome to the audit log. The regular reports of planners are left out
@@ -146,11 +131,10 @@ public final class Protocol {
             CommandTable.subjects(request.command()),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),
-            after.isReconciling()
+            after.has(Feature.REFUSAL_CAUSES)
                 ? List.of()
-                : CommandTable.few(
-                    outcome.refusals(), refusal -> storedText(refusal, after).message()),
-            after.isReconciling()
+                : OldRefusalTexts.inAuditEntry(outcome, after),
+            after.has(Feature.REFUSAL_CAUSES)
                 ? Optional.of(AuditEntry.Facts.of(request.command(), outcome, changed))
                 : Optional.empty());
     return after.with(after.audit().with(entry));

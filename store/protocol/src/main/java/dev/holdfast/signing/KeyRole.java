@@ -1,5 +1,7 @@
 package dev.holdfast.signing;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +22,10 @@ public record KeyRole(SigningKey key, Instant since, Optional<Rollover> rollover
   /// @param recordTtl if the old key is compromised, the longest TTL of the records that it has
   ///   signed. Otherwise the roll-over waits for the longest TTL that any record may have
   public record Rollover(
-      SigningKey next, boolean switched, Optional<Instant> seenAt, Optional<Duration> recordTtl) {}
+      SigningKey next,
+      boolean switched,
+      Optional<Instant> seenAt,
+      @Since(Feature.MANUAL_KEY_STEPS) Optional<Duration> recordTtl) {}
 
   public static KeyRole of(SigningKey key, Instant since) {
     return new KeyRole(key, since, Optional.empty());

@@ -1,5 +1,7 @@
 package dev.holdfast.signing;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import java.util.List;
@@ -12,7 +14,11 @@ import java.util.List;
 ///   while caches still hold the older records
 /// @param confirmed whether an operator has stated this view. It then stands in for the parent's
 ///   answers, until the parent answers or the zone asks it for something else
-public record ParentView(List<Rdata> atAll, List<Rdata> atSome, int ttlSeconds, boolean confirmed) {
+public record ParentView(
+    List<Rdata> atAll,
+    List<Rdata> atSome,
+    int ttlSeconds,
+    @Since(Feature.MANUAL_KEY_STEPS) boolean confirmed) {
 
   public ParentView {
     atAll = atAll.stream().distinct().sorted().toList();

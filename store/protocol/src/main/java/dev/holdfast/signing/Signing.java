@@ -1,5 +1,7 @@
 package dev.holdfast.signing;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -32,7 +34,7 @@ public record Signing(
     Instant countedAt,
     Optional<ParentView> parent,
     String problem,
-    Optional<AlgorithmRollover> algorithmRollover) {
+    @Since(Feature.ALGORITHM_ROLLOVERS) Optional<AlgorithmRollover> algorithmRollover) {
 
   /// The type of a zone's digest (RFC 8976), which the nodes do not compute.
   public static final RecordType ZONEMD = RecordType.of(63);

@@ -1,5 +1,7 @@
 package dev.holdfast.signing;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +26,10 @@ public record SigningPolicy(
     Duration kskLifetime,
     boolean nsec3,
     List<String> parentServers,
-    Optional<Duration> dsTtl,
-    boolean ignoresTargets,
-    boolean nxdomain,
-    Optional<Duration> longerValidity) {
+    @Since(Feature.DS_CHECKS) Optional<Duration> dsTtl,
+    @Since(Feature.SIGNING_OPTIONS) boolean ignoresTargets,
+    @Since(Feature.SIGNING_OPTIONS) boolean nxdomain,
+    @Since(Feature.SIGNING_OPTIONS) Optional<Duration> longerValidity) {
 
   public static final Duration SHORTEST_VALIDITY = Duration.ofMinutes(1);
   public static final Duration LONGEST_VALIDITY = Duration.ofDays(180);
@@ -83,11 +85,6 @@ public record SigningPolicy(
         false,
         false,
         Optional.empty());
-  }
-
-  /// Whether it has a setting that format 5 lacks.
-  public boolean needsFormatSix() {
-    return dsTtl.isPresent() || ignoresTargets || nxdomain;
   }
 
   /// This policy with the TTL that an operator states, if there is one.

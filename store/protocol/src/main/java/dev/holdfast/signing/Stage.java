@@ -1,5 +1,7 @@
 package dev.holdfast.signing;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +19,7 @@ public record Stage(
     List<Dnskey> otherKeys,
     Duration earlierTtl,
     Optional<Instant> seenAt,
-    boolean commonCds) {
+    @Since(Feature.SIGNER_MIGRATION) boolean commonCds) {
 
   public static final int MOST_OTHER_KEYS = 8;
 

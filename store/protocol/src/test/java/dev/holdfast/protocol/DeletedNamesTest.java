@@ -8,7 +8,6 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.write.DeletedNames;
 import dev.holdfast.record.DomainName;
@@ -229,7 +228,7 @@ class DeletedNamesTest {
 
   @Test
   void nothingIsForgottenBesideMembersOfTheLastRelease() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     createAndDelete(batch(0, 3));
 
     store.apply(new Command.SetHistoryLimit(ZONE, 0));

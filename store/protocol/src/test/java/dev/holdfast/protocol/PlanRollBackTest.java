@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
@@ -24,7 +23,7 @@ class PlanRollBackTest {
 
   /// Returns the last of three plans. The second moves `db`, and the third changes only `www`.
   private long threePlansInFormatFive() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     store.zone("example.");
     enact(1, 50);
     enact(1, 51);
@@ -58,7 +57,7 @@ class PlanRollBackTest {
     if (isCleaned) {
       store.apply(new Command.AbandonPlan(plan));
     }
-    store.format(Formats.RECONCILING);
+    store.format(6);
 
     store.apply(rollBack(plan));
 
@@ -71,7 +70,7 @@ class PlanRollBackTest {
   void listsAndLeavesOldContentsThatALaterPlanHasRestated() {
     long plan = threePlansInFormatFive();
     enact(66, 52);
-    store.format(Formats.RECONCILING);
+    store.format(6);
 
     assertThat(PlanChanges.of(store.state(), plan))
         .isEqualTo(new PlanChanges(List.of(), List.of(), List.of(WWW)));
@@ -81,7 +80,7 @@ class PlanRollBackTest {
   @Test
   void listsOldContentsThatWereChangedAgain() {
     long plan = threePlansInFormatFive();
-    store.format(Formats.RECONCILING);
+    store.format(6);
     enact(2, 52);
 
     assertThat(PlanChanges.of(store.state(), plan))

@@ -11,7 +11,6 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -121,21 +120,21 @@ class ProvenancesTest {
 
   @Test
   void findsAChangeByHandOfTheLastReleaseInTheHistory() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     enact(seal(new Command.OpenPlan(), RELEASED_REASON, only(a(1))));
     assertThat(provenance().files().digest()).isEqualTo(FIRST.digest());
 
     store.apply(store.put(WWW, a(2)));
     assertThat(store.state().zones().at(DomainName.of(WWW)).endpoint().orElseThrow().provenance())
         .isEqualTo(Provenance.UNKNOWN);
-    store.format(Formats.RECONCILING);
+    store.format(6);
 
     assertThat(provenance()).isEqualTo(byHand(FilesVersion.UNKNOWN, only(a(1)), RecordType.A));
   }
 
   @Test
   void doesNotTakeAForgottenPlanOfTheLastReleaseForAChangeByHand() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     enact(seal(new Command.OpenPlan(), RELEASED_REASON, only(a(1))));
     enact(seal(new Command.OpenPlan(), RELEASED_REASON, only(a(2))));
 

@@ -340,7 +340,7 @@ class SigningTest {
 
   @Test
   void formatFiveKeepsItsShortWaitAndUnsignsUnchecked() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     signWithParentElsewhere();
     change(new KeyChange.UnsignZone(APEX, false));
     advance(NO_DS);
@@ -359,8 +359,8 @@ class SigningTest {
     Optional<Duration> ttl = Optional.of(Duration.ofDays(1));
     SigningKey rsa = new SigningKey(Dnskey.of(Dnskey.KSK, 8, new byte[1]), KSK.privateKey());
 
-    assertThat(Formats.of(signing(KSK, ZSK, false))).isEqualTo(Formats.SIGNING);
-    assertThat(Formats.of(signing(rsa, rsa, false))).isEqualTo(Formats.RECONCILING);
+    assertThat(Formats.of(signing(KSK, ZSK, false))).isEqualTo(5);
+    assertThat(Formats.of(signing(rsa, rsa, false))).isEqualTo(6);
     assertThat(
             List.of(
                 new KeyChange.SetSigning(
@@ -373,7 +373,7 @@ class SigningTest {
                 new KeyChange.ConfirmDs(APEX, OptionalInt.empty(), ttl),
                 new KeyChange.RollAlgorithm(APEX, KSK, ZSK),
                 new KeyChange.ExportKeys(APEX)))
-        .allMatch(it -> Formats.of(new Command.ChangeKeys(it)) == Formats.RECONCILING);
+        .allMatch(it -> Formats.of(new Command.ChangeKeys(it)) == 6);
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.AuditLog;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -53,7 +52,7 @@ class StoredRefusalsTest {
 
       assertThat(fresh).doesNotHaveAnyElementsOfTypes(Refusal.Text.class);
       assertThat(audited.lists(stored.getFirst())).isTrue();
-      if (format >= Formats.RECONCILING) {
+      if (format >= 6) {
         assertThat(stored).isEqualTo(fresh);
         assertThat(audited.facts().orElseThrow().refusals()).isEqualTo(fresh);
         assertThat(audited.refusals()).isEmpty();

@@ -13,7 +13,6 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlanEffects;
@@ -152,9 +151,9 @@ class ZoneGuardTest {
 
   @Test
   void aPlanThatWasSealedBeforeTheUpgradeIsJudgedToo() {
-    store.format(Formats.SIGNING);
+    store.format(5);
     long plan = wrongPlan(0, 21);
-    store.format(Formats.RECONCILING);
+    store.format(6);
 
     enactOneByOne(plan, 0, 21);
 
@@ -163,7 +162,7 @@ class ZoneGuardTest {
 
   @Test
   void membersOfTheLastReleaseStillJudgeEachSlice() {
-    store.format(Formats.SIGNING);
+    store.format(5);
 
     enactOneByOne(wrongPlan(0, 21), 0, 21);
 
@@ -358,10 +357,10 @@ class ZoneGuardTest {
   @Test
   void namesFromBeforeTheUpgradeGetTheirFirstPoolsFreely() {
     store.guards("example.", GuardSettings.NONE);
-    store.format(Formats.SIGNING);
+    store.format(5);
     enact(wrongPlan(NAMES, 3 * NAMES));
     limit(Optional.empty());
-    store.format(Formats.RECONCILING);
+    store.format(6);
 
     assertThat(
             enact(

@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: the last release can save a backup of a newer state, and that backup lacks nothing.
 class PreviousFormatTest {
@@ -48,9 +50,9 @@ class PreviousFormatTest {
     return states;
   }
 
-  private static byte[] previous(State state) throws IOException {
+  private static byte[] previous(State state, int format) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PreviousFormat.write(state, out);
+    PreviousFormat.write(state, format, out);
     return out.toByteArray();
   }
 
@@ -58,11 +60,13 @@ class PreviousFormatTest {
     return StateReader.read(new ByteArrayInputStream(stream));
   }
 
-  @Test
-  void keepsEverythingOfThatFormatThatARestoreNeeds() throws IOException {
-    State state = story(PreviousFormat.VERSION).getLast();
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void keepsEverythingOfThatFormatThatARestoreNeeds(int format) throws IOException {
+    State state = story(format).getLast();
 
-    State copy = read(previous(state));
+    byte[] stream = previous(state, format);
+    State copy = read(stream);
 
     assertThat(copy.counters()).isEqualTo(state.counters());
     assertThat(copy.zones()).isEqualTo(state.zones());
@@ -71,6 +75,10 @@ class PreviousFormatTest {
     assertThat(copy.targets()).isEqualTo(state.targets());
     assertThat(copy.access()).isEqualTo(state.access());
     assertThat(copy.audit()).isEqualTo(state.audit());
+    assertThat(copy.drains()).isEqualTo(state.drains());
+    ByteArrayOutputStream again = new ByteArrayOutputStream();
+    StateWriter.write(copy, again);
+    assertThat(again.toByteArray()).isEqualTo(stream);
   }
 
   @Test
@@ -85,7 +93,7 @@ class PreviousFormatTest {
   }
 
   private static void assertIsConverted(State state) throws IOException {
-    byte[] stream = previous(state);
+    byte[] stream = previous(state, 5);
 
     State copy = read(stream);
 
@@ -143,7 +151,7 @@ class PreviousFormatTest {
 
     Backup backup = BackupReader.read("the file", new ByteArrayInputStream(file.toByteArray()));
 
-    assertThat(file.toByteArray()).containsSequence(previous(state));
+    assertThat(file.toByteArray()).containsSequence(previous(state, 5));
     assertThat(backup.manifest()).isEqualTo(manifest);
     assertThat(backup.stateHash()).isEqualTo(StateHash.of(state));
   }

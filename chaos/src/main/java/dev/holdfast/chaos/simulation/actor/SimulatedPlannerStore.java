@@ -4,6 +4,7 @@ import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.drain.Drain;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -64,7 +65,7 @@ final class SimulatedPlannerStore implements PlannerStore {
   public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
     State state = read();
     Instant now = me.environment().timeline().now();
-    storesPools |= state.isReconciling();
+    storesPools |= state.has(Feature.POOLS);
     return owners.stream()
         .collect(Collectors.toMap(owner -> owner, EndpointStatus.reader(state, now)));
   }

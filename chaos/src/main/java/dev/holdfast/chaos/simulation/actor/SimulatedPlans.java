@@ -5,11 +5,10 @@ import dev.holdfast.agents.enactor.PlanGoneException;
 import dev.holdfast.agents.enactor.SealedPlans;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
-import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -19,8 +18,6 @@ import dev.holdfast.v1.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The store of an enactor's pass, on top of the simulated cluster.
 ///
@@ -70,15 +67,10 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
     Command.EnactPlan command =
         new Command.EnactPlan(
             generation, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of());
-    Outcome outcome =
-        Protocol.apply(state, Request.of("somebody", command), state.clock()).reply().outcome();
-    Set<String> refused =
-        outcome.refusals().stream()
-            .map(dev.holdfast.protocol.state.Refusal::subject)
-            .collect(Collectors.toSet());
+    PlanPreview preview = PlanPreview.of(state, command, state.clock());
     List<String> due =
         plan.contents().endpoints().keySet().stream()
-            .filter(owner -> !refused.contains(owner.toString()))
+            .filter(owner -> preview.at(owner).refusals().isEmpty())
             .filter(owner -> !isLive(state, owner, generation))
             .map(DomainName::toString)
             .filter(endpoints::contains)

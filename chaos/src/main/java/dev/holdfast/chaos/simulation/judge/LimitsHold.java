@@ -41,7 +41,23 @@ final class LimitsHold implements Promise {
     return switch (command) {
       case Command.PutRecordSets put -> put.puts();
       case Command.Transact transact -> transact.then().puts();
-      case Command _ -> List.of();
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.SealPlan _,
+          Command.EnactPlan _,
+          Command.RollBack _,
+          Command.DeleteRecordSets _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          List.of();
     };
   }
 

@@ -63,7 +63,19 @@ final class NeverEmpty implements Promise {
       case Command.PutRecordSets put -> brings(before, after, put.overrides(), GUARD, name);
       case Command.Transact transact -> brings(before, after, transact.overrides(), GUARD, name);
       case Command.RollBack back -> brings(before, after, back.overrides(), GUARD, name);
-      case Command _ -> false;
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.SealPlan _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          false;
     };
   }
 

@@ -71,7 +71,7 @@ final class StagesHold implements Promise {
 
   private void judgeRefusal(State before, Command.EnactPlan enact, Refusal why) {
     tally.count(CoverageGoal.STAGE_REFUSED);
-    NameState name = before.zones().at(DomainName.of(why.subject()));
+    NameState name = before.zones().at(why.endpoint().orElseThrow());
     Plan.Sealed plan = (Plan.Sealed) before.plans().find(enact.generation()).orElseThrow();
     if (enact.mode() == Command.Mode.INDEPENDENT
         && FailOvers.is(before, enact, name, plan.contents().endpoints().get(name.owner()))) {

@@ -86,7 +86,7 @@ final class ZoneGuardHolds implements Promise {
       if (outcome instanceof Outcome.Refused) {
         throw new BreachException(PROMISE, "a whole slice is refused: " + why.message());
       }
-      NameState name = before.zones().at(DomainName.of(why.subject()));
+      NameState name = before.zones().at(why.endpoint().orElseThrow());
       Plan.Sealed plan = (Plan.Sealed) before.plans().find(enact.generation()).orElseThrow();
       if (FailOvers.is(before, command, name, plan.contents().endpoints().get(name.owner()))) {
         throw new BreachException(PROMISE, "a fail-over is refused: " + why.message());

@@ -1,8 +1,11 @@
 package dev.holdfast.agents.enactor;
 
+import dev.holdfast.agents.retry.Interruption;
+import dev.holdfast.client.HoldfastException;
 import dev.holdfast.client.NotPermittedException;
-import dev.holdfast.client.OverLimitException;
-import dev.holdfast.client.ThrottledException;
+import dev.holdfast.client.OutcomeUnknownException;
+import dev.holdfast.client.UnauthenticatedException;
+import dev.holdfast.client.UnreachableException;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -31,10 +35,9 @@ import org.slf4j.LoggerFactory;
 /// exception: it is always written endpoint by endpoint, so that one refused name does not keep
 /// dead backends in the answers of others.
 ///
-/// A plan that the enactor may not read, or that exceeds a limit of the store, holds up no other
-/// plan. A pass that fails half-way needs no repair, because the next one completes it. Several
-/// enactors can share a plan: each writes the slices in a different order, and skips those that are
-/// live already.
+/// A failure of one plan holds up neither other plans nor the clean-up. A pass that fails half-way
+/// needs no repair, because the next one completes it. Several enactors can share a plan: each
+/// writes the slices in a different order, and skips those that are live already.
 public final class EnactorPass {
 
   private static final Logger log = LoggerFactory.getLogger(EnactorPass.class);
@@ -111,6 +114,7 @@ public final class EnactorPass {
     }
     retain(generations);
     boolean progressed = false;
+    Optional<OutcomeUnknownException> unanswered = Optional.empty();
     for (int i = 0; i < generations.size(); i++) {
       long generation = generations.get(i);
       if (!processed.contains(generation)) {
@@ -118,10 +122,16 @@ public final class EnactorPass {
         if (progressed && isRetry && hasNewPlan.getAsBoolean()) {
           return last;
         }
-        if (!process(generations.subList(0, i), generation, hasNewPlan)) {
-          return last;
+        try {
+          if (!process(generations.subList(0, i), generation, hasNewPlan)) {
+            return last;
+          }
+          processed.add(generation);
+        } catch (OutcomeUnknownException failure) {
+          // The pass fails only at its end, because the writes of other plans may be answered.
+          Interruption.check();
+          unanswered = Optional.of(failure);
         }
-        processed.add(generation);
         progressed = true;
       }
     }
@@ -130,6 +140,9 @@ public final class EnactorPass {
     if (hasWorked && !hasNewPlan.getAsBoolean()) {
       cleanUp(newest);
       hasWorked = false;
+    }
+    if (unanswered.isPresent()) {
+      throw unanswered.get();
     }
     hook.reached(new EnactorStep.PassDone(newest));
     return Math.max(newest, last);
@@ -164,9 +177,13 @@ public final class EnactorPass {
       begun.remove(generation);
       hook.reached(new EnactorStep.Overtaken(generation));
       return true;
-    } catch (NotPermittedException | OverLimitException | ThrottledException refused) {
+    } catch (UnreachableException | UnauthenticatedException | OutcomeUnknownException passing) {
+      // These show no fault of the plan, so it keeps its endpoints and is tried again soon.
+      throw passing;
+    } catch (HoldfastException failure) {
+      Interruption.check();
       if (!failedBefore) {
-        log.warn("Plan {} has to wait; other plans go on. {}", generation, refused.getMessage());
+        log.warn("Plan {} has to wait; other plans go on. {}", generation, failure.getMessage());
       }
       begun.remove(generation);
       failed.add(generation);

@@ -12,7 +12,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
-import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -51,12 +51,12 @@ final class DrainedNames {
     this.sealed = new Coverage(state.plans(), Drain.MOST_NAMES_AT_ONCE);
     this.writer =
         new LiveWriter(
-                drawn,
-                drawn.lastGeneration(),
-                change,
-                OverrideUse.of(state, List.of()),
-                Command.Mode.INDEPENDENT)
-            .by(new Provenances.Writer.Drain());
+            drawn,
+            new Writer.Drain(),
+            drawn.lastGeneration(),
+            Command.Mode.INDEPENDENT,
+            OverrideUse.none(),
+            change);
   }
 
   /// Changes the names under one new generation. Freezes and guards apply to each name as they do
@@ -150,7 +150,7 @@ final class DrainedNames {
     }
     if (!next.equals(live)) {
       proposed++;
-      writer.propose(name, next);
+      writer.write(name, next);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.controls;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.plans.CleanUpTransitions;
@@ -19,15 +20,15 @@ import org.pcollections.TreePMap;
 /// GrantOverride, RevokeOverride.
 public final class OverrideTransitions {
 
-  private static final List<String> OF_FORMAT_6 = List.of(Guards.KEEP_VARIANTS, RollOutPolicy.RULE);
-
   private OverrideTransitions() {}
 
-  public static Transition grantOverride(State state, Command.GrantOverride command, Change change) {
+  public static Transition grantOverride(
+      State state, Command.GrantOverride command, Change change) {
     // A refusal lists these rules, and members of earlier releases must store the same refusal.
     List<String> liftable =
         Guards.LIFTABLE.stream()
-            .filter(rule -> state.isReconciling() || !OF_FORMAT_6.contains(rule))
+            .filter(rule -> state.has(Feature.VARIANTS) || !rule.equals(Guards.KEEP_VARIANTS))
+            .filter(rule -> state.has(Feature.ROLL_OUTS) || !rule.equals(RollOutPolicy.RULE))
             .toList();
     Optional<String> unknown =
         command.rules().stream().filter(rule -> !liftable.contains(rule)).findFirst();
@@ -35,7 +36,7 @@ public final class OverrideTransitions {
       return Transition.refused(state, new Refusal.UnknownGuard(unknown.get(), liftable));
     }
     TreePMap<Long, GuardOverride> granted = state.overrides();
-    if (state.isBounded() && granted.size() >= state.most(Limit.OVERRIDES)) {
+    if (state.has(Feature.SIZE_LIMITS) && granted.size() >= state.most(Limit.OVERRIDES)) {
       granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
       if (granted.size() >= state.most(Limit.OVERRIDES)) {
         return Transition.refused(

@@ -7,7 +7,6 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.CommandTable;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Checks callers against the roles that [CommandTable#needs] lists.
+/// Checks callers against the roles that [NeededRoles] lists.
 ///
 /// `Protocol#apply` checks permissions in the step that would carry a command out. Nodes also check
 /// before they append a command to the log, so that strangers cannot fill it; that earlier check
@@ -37,7 +36,7 @@ public final class Permissions {
     if (command instanceof Command.AbandonPlan abandon && isOpener(state, caller, abandon)) {
       return Optional.empty();
     }
-    for (CommandTable.Need need : CommandTable.needs(state, command)) {
+    for (NeededRoles.Need need : NeededRoles.of(state, command)) {
       Optional<Area> forbidden = forbidden(state, caller, need);
       if (forbidden.isPresent()) {
         return forbidden.map(area -> refusal(state, caller, need.role(), area));
@@ -98,8 +97,7 @@ public final class Permissions {
   /// `refusal` as the caller of `command` may read it: see [#disclosed(Refusal, Stream)].
   public static Refusal disclosed(Refusal refusal, Command command) {
     return disclosed(
-        refusal,
-        CommandTable.needs(State.EMPTY, command).stream().flatMap(CommandTable.Need::areas));
+        refusal, NeededRoles.of(State.EMPTY, command).stream().flatMap(NeededRoles.Need::areas));
   }
 
   /// A refusal for lack of a role names the area only if the request did, and not, for example, a
@@ -128,7 +126,7 @@ public final class Permissions {
 
   /// The first needed area over which `caller` lacks the role. If the command needs no area, the
   /// role is enough over any scope.
-  private static Optional<Area> forbidden(State state, String caller, CommandTable.Need need) {
+  private static Optional<Area> forbidden(State state, String caller, NeededRoles.Need need) {
     if (has(state, caller, need.role(), Area.store())) {
       return Optional.empty();
     }

@@ -10,7 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
-import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;
@@ -170,15 +170,15 @@ public final class RollOutTransitions {
       State state, DomainName apex, Map<DomainName, RollOut.Copy> copies, Change change) {
     LiveWriter writer =
         new LiveWriter(
-                state,
-                state.lastGeneration(),
-                change,
-                OverrideUse.ofAbort(),
-                Command.Mode.INDEPENDENT)
-            .by(new Provenances.Writer.Abort());
+            state,
+            new Writer.Abort(),
+            state.lastGeneration(),
+            Command.Mode.INDEPENDENT,
+            OverrideUse.none(),
+            change);
     Zones zones = state.zones();
     copies.forEach((owner, copy) ->
-        writer.propose(zones.at(zones.nameIn(apex, owner)), copy.contents(), copy.pools()));
+        writer.write(zones.at(zones.nameIn(apex, owner)), copy.contents(), copy.pools()));
     return writer.conclude();
   }
 

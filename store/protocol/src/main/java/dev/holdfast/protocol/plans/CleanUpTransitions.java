@@ -1,7 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
@@ -14,13 +14,11 @@ import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.DeletedNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;
-import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// CleanUp and AbandonPlan. A plan is checked and deleted in the same step, so the check cannot be
 /// out of date.
@@ -96,7 +94,7 @@ public final class CleanUpTransitions {
   /// The record that remains of a deleted plan. A restarted planner reads it to see what it has
   /// planned.
   static Plan.Cleaned cleaned(State state, Plan plan, Change change) {
-    return state.isBounded() && plan instanceof Plan.Sealed sealed
+    return state.has(Feature.CLEAN_UP_OF_LIVE_PLANS) && plan instanceof Plan.Sealed sealed
         ? new Plan.Cleaned(
             plan.generation(),
             plan.opened(),
@@ -132,61 +130,30 @@ public final class CleanUpTransitions {
   static Optional<Outcome.Spared> neededFor(
       State state, NameLookup names, Coverage coverage, Plan.Sealed plan) {
     Optional<Outcome.Spared> need = neededOutside(state, plan);
-    if (state.isBounded()) {
+    if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {
       return need.or(() ->
           isWanted(names, coverage, plan) ? Optional.of(Outcome.Spared.WANTED) : Optional.empty());
     }
-    for (DomainName owner : plan.contents().endpoints().keySet()) {
-      need = stronger(need, neededAt(names.at(owner), coverage, plan, owner));
-      if (need.filter(found -> found == Outcome.Spared.LIVE).isPresent()) {
-        return need;
-      }
-    }
-    return need;
+    return OldPlanRules.neededFor(names, coverage, plan, need);
   }
 
   /// Whether enactors still have to make this plan live at some endpoint. Enactors write many
   /// neighbouring names at once, so a sample of the names is checked first, and nearly always
   /// decides.
   private static boolean isWanted(NameLookup names, Coverage coverage, Plan.Sealed plan) {
-    return Stream.of(true, false)
-        .anyMatch(isSample -> {
-          int place = 0;
-          for (DomainName owner : plan.contents().endpoints().keySet()) {
-            if (place++ % SAMPLED == 0 == isSample
-                && isWanted(coverage, plan, owner, names.at(owner).generation())) {
-              return true;
-            }
-          }
-          return false;
-        });
+    return findsWanted(SAMPLED, names, coverage, plan) || findsWanted(1, names, coverage, plan);
   }
 
-  /// Of two reasons to keep a plan, the one that [Outcome.Spared] lists first.
-  private static Optional<Outcome.Spared> stronger(
-      Optional<Outcome.Spared> one, Optional<Outcome.Spared> other) {
-    if (one.isEmpty() || other.isEmpty()) {
-      return one.or(() -> other);
+  /// Checks one name in each `stride` names of the plan.
+  private static boolean findsWanted(
+      int stride, NameLookup names, Coverage coverage, Plan.Sealed plan) {
+    int place = 0;
+    for (DomainName owner : plan.contents().endpoints().keySet()) {
+      if (place++ % stride == 0 && isWanted(coverage, plan, owner, names.at(owner).generation())) {
+        return true;
+      }
     }
-    return one.get().compareTo(other.get()) <= 0 ? one : other;
-  }
-
-  private static Optional<Outcome.Spared> neededAt(
-      NameState standing, Coverage coverage, Plan.Sealed plan, DomainName owner) {
-    return shownAt(standing, plan.generation())
-        .or(() ->
-            isWanted(coverage, plan, owner, standing.generation())
-                ? Optional.of(Outcome.Spared.WANTED)
-                : Optional.empty());
-  }
-
-  /// Before format version 3, live plans and plans in a history are kept too.
-  private static Optional<Outcome.Spared> shownAt(NameState standing, long generation) {
-    Optional<Endpoint> endpoint = standing.endpoint();
-    if (endpoint.filter(e -> e.live().generation() == generation).isPresent()) {
-      return Optional.of(Outcome.Spared.LIVE);
-    }
-    return endpoint.flatMap(e -> e.at(generation)).map(_ -> Outcome.Spared.IN_HISTORY);
+    return false;
   }
 
   private static Optional<Outcome.Spared> neededOutside(State state, Plan plan) {

@@ -10,67 +10,86 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/// EnactPlan: proposes the endpoints of a sealed plan to a [LiveWriter], under the generation of
-/// the plan.
+/// EnactPlan: passes the endpoints of a sealed plan to a [LiveWriter], under the generation of the
+/// plan. This is `Install` in `Core.tla`.
 public final class Enactment {
 
   private Enactment() {}
 
   public static Transition enactPlan(State state, Command.EnactPlan command, Change change) {
-    Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
-    if (problem.isPresent()) {
-      return Transition.refused(state, problem.get());
+    Optional<Refusal> refusal = refusalOfRequest(state, command);
+    if (refusal.isPresent()) {
+      return Transition.refused(state, refusal.get());
     }
-    return switch (PlanLookup.sealed(state, command.generation())) {
-      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> enact(state, plan, command, change);
-      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
-    };
-  }
-
-  private static Transition enact(
-      State state, Plan.Sealed plan, Command.EnactPlan command, Change change) {
-    Optional<Refusal> news = notAsReviewed(state, plan, command);
-    if (news.isPresent()) {
-      return Transition.refused(state, news.get());
-    }
-    LiveWriter writer =
-        new LiveWriter(
-                state,
-                plan.generation(),
-                change,
-                OverrideUse.ofEnactment(state, command.overrides(), plan.generation()),
-                command.mode())
-            .enacting(plan);
-    Predicate<DomainName> isMeant = command.wantedOnly() ? wanted(state, plan) : _ -> true;
-    switch (command.scope()) {
-      case Command.Scope.All() ->
-          plan.contents()
-              .endpoints()
-              .forEach((owner, contents) -> {
-                if (isMeant.test(owner)) {
-                  writer.propose(owner, contents);
-                }
-              });
-      case Command.Scope.Named(var endpoints) ->
-          endpoints.stream().filter(isMeant).forEach(owner -> proposeFrom(plan, owner, writer));
-    }
-    LiveWriter.Result written = writer.conclude();
+    LiveWriter.Result written = write(state, plan(state, command), command, change);
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
     return new Transition(
         written.state(),
         new Outcome.PlanEnacted(
-            plan.generation(), written.enacted(), written.alreadyLive(), written.refusals()),
+            command.generation(), written.enacted(), written.alreadyLive(), written.refusals()),
         written.events());
+  }
+
+  /// The reason to refuse the command before any of its endpoints is judged.
+  static Optional<Refusal> refusalOfRequest(State state, Command.EnactPlan command) {
+    Optional<Refusal> problem = OverrideUse.problem(state, command.overrides());
+    if (problem.isPresent()) {
+      return problem;
+    }
+    return switch (PlanLookup.sealed(state, command.generation())) {
+      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> notAsReviewed(state, plan, command);
+      case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Optional.of(refusal);
+    };
+  }
+
+  /// The plan of a command that has no [#refusalOfRequest].
+  static Plan.Sealed plan(State state, Command.EnactPlan command) {
+    return (Plan.Sealed) state.plans().find(command.generation()).orElseThrow();
+  }
+
+  static LiveWriter.Result write(
+      State state, Plan.Sealed plan, Command.EnactPlan command, Change change) {
+    long generation = plan.generation();
+    OverrideUse overrides = OverrideUse.ofEnactment(state, command.overrides(), generation);
+    LiveWriter writer =
+        new LiveWriter(state, Writer.of(plan), generation, command.mode(), overrides, change);
+    NameLookup names = new NameLookup(state.zones());
+    Predicate<DomainName> isSelected = command.wantedOnly() ? wanted(state, plan) : _ -> true;
+    BiConsumer<DomainName, RecordSets> writeIfSelected =
+        (owner, contents) -> {
+          if (isSelected.test(owner)) {
+            NameState name = names.at(owner);
+            writer.write(name, contents, plan.poolsAfter(owner, name.pools()));
+          }
+        };
+    switch (command.scope()) {
+      case Command.Scope.All() -> plan.contents().endpoints().forEach(writeIfSelected);
+      case Command.Scope.Named(var endpoints) -> {
+        for (DomainName owner : endpoints) {
+          // e \in Covers(g)
+          RecordSets contents = plan.contents().endpoints().get(owner);
+          if (contents != null) {
+            writeIfSelected.accept(owner, contents);
+          } else if (isSelected.test(owner)) {
+            writer.refuse(new Refusal.NotInPlan(owner, generation));
+          }
+        }
+      }
+    }
+    return writer.conclude();
   }
 
   /// Selects the endpoints that wait for the plan, and that no newer plan names.
@@ -91,14 +110,5 @@ public final class Enactment {
     return now.equals(reviewed)
         ? Optional.empty()
         : Optional.of(new Refusal.NotAsReviewed(plan.generation(), reviewed, now));
-  }
-
-  private static void proposeFrom(Plan.Sealed plan, DomainName owner, LiveWriter writer) {
-    RecordSets contents = plan.contents().endpoints().get(owner);
-    if (contents == null) {
-      writer.refuse(new Refusal.NotInPlan(owner, plan.generation()));
-    } else {
-      writer.propose(owner, contents);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
@@ -62,7 +63,7 @@ final class PlanRoom {
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
     long most = state.most(Limit.OPEN_PLANS);
     int count = state.plans().totals().open();
-    if (!state.isBounded() || count < Math.min(most, mostOfCaller)) {
+    if (!state.has(Feature.ROOM_FOR_PLANS) || count < Math.min(most, mostOfCaller)) {
       return List.of();
     }
     List<Plan.Open> open = state.plans().open();
@@ -85,7 +86,7 @@ final class PlanRoom {
   boolean forSealedPlan() {
     long most = before.most(Limit.SEALED_PLANS);
     int sealed = plans.totals().sealed();
-    if (before.isBounded() && sealed >= most) {
+    if (before.has(Feature.ROOM_FOR_PLANS) && sealed >= most) {
       long left = most - Math.max(1, most / SHARE);
       cleanSealedUntil(() -> plans.totals().sealed() <= left);
       return plans.totals().sealed() < sealed;
@@ -95,7 +96,7 @@ final class PlanRoom {
 
   /// Makes room for more octets in `staged`. That plan itself is never cleaned.
   void forOctets(Plan.Open staged, long more) {
-    if (!before.isBounded()) {
+    if (!before.has(Feature.ROOM_FOR_PLANS)) {
       return;
     }
     String caller = staged.opened().author();
@@ -141,7 +142,8 @@ final class PlanRoom {
       return Optional.of(new Refusal.TooManyOpenPlans(state.most(Limit.OPEN_PLANS), open));
     }
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
-    long ofCaller = state.isBounded() && open >= mostOfCaller ? openOf(state, caller) : 0;
+    long ofCaller =
+        state.has(Feature.ROOM_FOR_PLANS) && open >= mostOfCaller ? openOf(state, caller) : 0;
     return ofCaller < mostOfCaller
         ? Optional.empty()
         : Optional.of(new Refusal.TooManyOpenPlansOfCaller(caller, mostOfCaller, ofCaller));

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
@@ -47,7 +48,8 @@ public final class PlanTransitions {
         room.eventsAnd(new Event.PlanChanged(plan)));
   }
 
-  public static Transition stageRecordSets(State state, Command.StageRecordSets command, Change change) {
+  public static Transition stageRecordSets(
+      State state, Command.StageRecordSets command, Change change) {
     return switch (PlanLookup.open(state, command.generation())) {
       case PlanLookup.Found<Plan.Open>(Plan.Open plan) -> stage(state, plan, command, change);
       case PlanLookup.Missing<Plan.Open>(Refusal refusal) -> Transition.refused(state, refusal);
@@ -87,7 +89,7 @@ public final class PlanTransitions {
     if (tooLarge.isPresent()) {
       return Transition.refused(state, tooLarge.get());
     }
-    Instant now = state.isBounded() ? state.clock() : plan.stagedAt();
+    Instant now = state.has(Feature.ROOM_FOR_PLANS) ? state.clock() : plan.stagedAt();
     Plan.Open longer =
         new Plan.Open(
             plan.generation(), plan.opened(), plan.chunks() + 1, now, contents, plan.stated());

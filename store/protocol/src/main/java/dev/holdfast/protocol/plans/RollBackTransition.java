@@ -3,6 +3,7 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
@@ -12,13 +13,10 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
-import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,49 +48,17 @@ public final class RollBackTransition {
     };
   }
 
-  /// The endpoints that the roll-back of a plan restores; none where no such plan is known. Before
-  /// format version 6 these are all at which the plan is live, whether it changed them or not.
+  /// The endpoints that the roll-back of a plan restores; none where no such plan is known.
   public static List<DomainName> liveFrom(State state, long generation) {
-    if (state.isReconciling()) {
-      return PlanChanges.of(state, generation).current();
-    }
-    if (isKnownCleaned(state, generation)) {
-      return liveInZones(state, generation);
-    }
-    return switch (PlanLookup.sealed(state, generation)) {
-      case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> liveFrom(state, plan);
-      case PlanLookup.Missing<Plan.Sealed> _ -> List.of();
-    };
-  }
-
-  private static List<DomainName> liveFrom(State state, Plan.Sealed plan) {
-    return plan.contents().endpoints().keySet().stream()
-        .filter(owner ->
-            state
-                .zones()
-                .at(owner)
-                .endpoint()
-                .filter(found -> found.live().generation() == plan.generation())
-                .isPresent())
-        .toList();
+    return state.has(Feature.ROLL_BACK_OF_CHANGES)
+        ? PlanChanges.of(state, generation).current()
+        : OldPlanRules.liveFrom(state, generation);
   }
 
   /// Clean-up takes the contents of live plans too, so the zones have to be searched for them.
-  private static boolean isKnownCleaned(State state, long generation) {
-    return state.isBounded() && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
-  }
-
-  private static List<DomainName> liveInZones(State state, long generation) {
-    List<DomainName> live = new ArrayList<>();
-    for (Zone zone : state.zones().all()) {
-      for (Map.Entry<DomainName, Endpoint> endpoint : zone.endpoints().entrySet()) {
-        if (endpoint.getValue().live().generation() == generation
-            && state.zones().enclosing(endpoint.getKey()).orElseThrow() == zone) {
-          live.add(endpoint.getKey());
-        }
-      }
-    }
-    return live;
+  static boolean isKnownCleaned(State state, long generation) {
+    return state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)
+        && state.plans().find(generation).orElse(null) instanceof Plan.Cleaned;
   }
 
   private static Transition rollBack(
@@ -100,17 +66,19 @@ public final class RollBackTransition {
     if (endpoints.isEmpty()) {
       return Transition.refused(
           state,
-          state.isReconciling() ? new Refusal.PlanChangedNothing() : new Refusal.PlanNotLive());
+          state.has(Feature.ROLL_BACK_OF_CHANGES)
+              ? new Refusal.PlanChangedNothing()
+              : new Refusal.PlanNotLive());
     }
     State drawn = state.drawingGeneration();
     LiveWriter writer =
         new LiveWriter(
-                drawn,
-                drawn.lastGeneration(),
-                change,
-                OverrideUse.ofRollBack(state, command.overrides()),
-                Command.Mode.ATOMIC)
-            .by(new Provenances.Writer.RollBack());
+            drawn,
+            new Writer.RollBack(),
+            drawn.lastGeneration(),
+            Command.Mode.ATOMIC,
+            OverrideUse.of(state, command.overrides()),
+            change);
     List<DomainName> distinct = endpoints.stream().distinct().toList();
     for (DomainName owner : distinct) {
       propose(state, owner, command.destination(), writer);
@@ -143,12 +111,15 @@ public final class RollBackTransition {
     Optional<Live> content =
         switch (destination) {
           case Command.Destination.Previous() ->
-              endpoint.flatMap(state.isBounded() ? Endpoint::previousOther : Endpoint::previous);
+              endpoint.flatMap(
+                  state.has(Feature.ONLY_REAL_CHANGES)
+                      ? Endpoint::previousOther
+                      : Endpoint::previous);
           case Command.Destination.Generation(long generation) ->
               endpoint.flatMap(there -> there.at(generation));
         };
     if (content.isPresent()) {
-      writer.propose(found, content.get().contents());
+      writer.write(found, content.get().contents());
     } else {
       writer.refuse(notInHistory(found, destination));
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
 import dev.holdfast.outside.Report;
@@ -26,7 +27,8 @@ public final class TargetTransitions {
 
   private TargetTransitions() {}
 
-  public static Transition claimEnactment(State state, Command.ClaimEnactment command, Change change) {
+  public static Transition claimEnactment(
+      State state, Command.ClaimEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed> _ -> claim(state, command, change);
       case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);
@@ -54,12 +56,13 @@ public final class TargetTransitions {
   /// are deleted, so that no clean-up is needed first.
   private static Targets counted(State state) {
     Targets targets = state.targets();
-    return state.isBounded() && targets.claims() >= state.most(Limit.CLAIMS)
+    return state.has(Feature.SIZE_LIMITS) && targets.claims() >= state.most(Limit.CLAIMS)
         ? targets.forgettingExpired(state.clock())
         : targets;
   }
 
-  public static Transition reportEnactment(State state, Command.ReportEnactment command, Change change) {
+  public static Transition reportEnactment(
+      State state, Command.ReportEnactment command, Change change) {
     return switch (PlanLookup.sealed(state, command.generation())) {
       case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) -> report(state, plan, command, change);
       case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) -> Transition.refused(state, refusal);

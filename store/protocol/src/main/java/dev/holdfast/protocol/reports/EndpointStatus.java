@@ -8,10 +8,8 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.ParentDs;
 import dev.holdfast.protocol.write.Provenances;
@@ -126,17 +124,8 @@ public record EndpointStatus(
         && state.plans().effect(plan.generation(), name.zone().orElseThrow().name()).isEmpty()) {
       return false;
     }
-    Command enact =
-        new Command.EnactPlan(
-            plan.generation(),
-            new Command.Scope.Named(List.of(name.owner())),
-            Command.Mode.INDEPENDENT,
-            List.of());
     List<Refusal> refusals =
-        Protocol.apply(state.withoutAccess(), Request.of("", enact), now)
-            .reply()
-            .outcome()
-            .refusals();
+        PlanPreview.ofSlice(state, plan, List.of(name.owner()), now).at(name.owner()).refusals();
     // A frozen name takes no fail-over either, so its plan is not worth replacing.
     return refusals.stream().anyMatch(it -> !it.rule().equals(RollOutPolicy.RULE))
         && refusals.stream().allMatch(Refusal.GuardBroken.class::isInstance);

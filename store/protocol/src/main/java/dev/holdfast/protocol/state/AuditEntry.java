@@ -1,5 +1,7 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ public record AuditEntry(
     boolean accepted,
     String result,
     List<String> refusals,
-    Optional<Facts> facts) {
+    @Since(Feature.REFUSAL_CAUSES) Optional<Facts> facts) {
 
   /// How many subjects and refusals an entry spells out.
   public static final int SPELLED_OUT = 10;
@@ -59,14 +61,11 @@ public record AuditEntry(
 
     public static Facts of(Command command, Outcome outcome, boolean changed) {
       List<Refusal> all = outcome.refusals();
-      long plan =
-          switch (command) {
-            case Command.EnactPlan enact -> enact.generation();
-            case Command.ImportZone load -> load.generation();
-            case Command _ -> 0;
-          };
       return new Facts(
-          all.subList(0, Math.min(all.size(), SPELLED_OUT)), all.size(), changed, plan);
+          all.subList(0, Math.min(all.size(), SPELLED_OUT)),
+          all.size(),
+          changed,
+          command.enactedPlan());
     }
   }
 }

@@ -7,6 +7,8 @@ import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.PlanOrigin;
@@ -48,6 +50,15 @@ public sealed interface Command {
     return !(this instanceof AddsNothing);
   }
 
+  /// The generation of the plan that this command makes live, or 0 if it enacts no plan.
+  default long enactedPlan() {
+    return 0;
+  }
+
+  /// Marks a command that changes neither a plan nor an endpoint. A switch over commands can handle
+  /// all of these in one case, and still has to name every other command.
+  interface Bookkeeping {}
+
   /// Marks a command that only changes settings or removes data.
   interface AddsNothing {}
 
@@ -57,7 +68,9 @@ public sealed interface Command {
   /// Opens an empty plan and draws its generation. A planner does this before it reads its sources,
   /// so a plan that takes long has an old generation and cannot overwrite a newer one.
   @Stored(1)
-  record OpenPlan(Optional<PlanOrigin> stated) implements Command {
+  record OpenPlan(
+      @Since(value = Feature.PROVENANCE, dispensable = true) Optional<PlanOrigin> stated)
+      implements Command {
 
     /// Opens a plan that states no origin.
     public OpenPlan() {
@@ -101,7 +114,7 @@ public sealed interface Command {
       Mode mode,
       List<Long> overrides,
       Optional<Digest> reviewed,
-      boolean wantedOnly)
+      @Since(Feature.ENACTING_THE_REST) boolean wantedOnly)
       implements Command {
 
     /// Enacts the plan at all endpoints of `scope`.
@@ -113,6 +126,11 @@ public sealed interface Command {
     /// Enacts the plan without the check against a review.
     public EnactPlan(long generation, Scope scope, Mode mode, List<Long> overrides) {
       this(generation, scope, mode, overrides, Optional.empty());
+    }
+
+    @Override
+    public long enactedPlan() {
+      return generation;
     }
   }
 
@@ -140,7 +158,8 @@ public sealed interface Command {
 
   /// Carries out the branch `then` if all comparisons hold, and the branch `otherwise` if not. The
   /// branch makes one revision, and the guards check its changes together.
-  @Stored(value = 27, since = 2)
+  @Stored(27)
+  @Since(Feature.TRANSACTIONS)
   record Transact(List<Comparison> comparisons, Branch then, Branch otherwise, List<Long> overrides)
       implements Command {
     @Override
@@ -157,7 +176,10 @@ public sealed interface Command {
   /// @param deletedOlderThan names that were deleted at least this long ago are forgotten; see
   ///   `DeletedNames` for what happens without it
   @Stored(8)
-  record CleanUp(int keepNewest, Duration openOlderThan, Optional<Duration> deletedOlderThan)
+  record CleanUp(
+      int keepNewest,
+      Duration openOlderThan,
+      @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Duration> deletedOlderThan)
       implements Command, AddsNothing {
 
     public CleanUp(int keepNewest, Duration openOlderThan) {
@@ -176,7 +198,8 @@ public sealed interface Command {
 
   /// Deletes the contents of one open or sealed plan. Unlike [CleanUp], it also deletes a plan that
   /// enactors have not made live yet.
-  @Stored(value = 28, since = 3)
+  @Stored(28)
+  @Since(Feature.ABANDONING_PLANS)
   record AbandonPlan(long generation) implements Command, AddsNothing {}
 
   /// Keeps a plan from clean-up while an enactor pushes it to an outside target.
@@ -184,7 +207,8 @@ public sealed interface Command {
   /// @param validFor how long the claim lasts, from 1 second to [Limits#LONGEST_CLAIM]. A second
   ///   claim of the same plan renews it
   @Stored(14)
-  record ClaimEnactment(String target, long generation, Duration validFor) implements Command {
+  record ClaimEnactment(String target, long generation, Duration validFor)
+      implements Command, Bookkeeping {
     public ClaimEnactment {
       Limits.checkTargetName(target);
       Limits.checkClaim(validFor);
@@ -194,7 +218,7 @@ public sealed interface Command {
   /// Records that an outside target holds a plan's contents at some endpoints.
   @Stored(15)
   record ReportEnactment(String target, long generation, List<DomainName> endpoints)
-      implements Command {
+      implements Command, Bookkeeping {
     public ReportEnactment {
       Limits.checkTargetName(target);
     }
@@ -202,7 +226,7 @@ public sealed interface Command {
 
   /// Removes an outside target that no longer exists.
   @Stored(16)
-  record ForgetTarget(String target) implements Command, AddsNothing {
+  record ForgetTarget(String target) implements Command, Bookkeeping, AddsNothing {
     public ForgetTarget {
       Limits.checkTargetName(target);
     }
@@ -214,14 +238,15 @@ public sealed interface Command {
   /// @param unchanged whether the last report is still true; `backends` are ignored then
   /// @param isPart whether `backends` are added to the last report, instead of replacing it
   /// @param removed the checks to remove from the last report
-  @Stored(value = 29, since = 3)
+  @Stored(29)
+  @Since(Feature.BACKEND_REPORTS)
   record ReportBackends(
       String planner,
       List<Backend> backends,
       boolean unchanged,
-      boolean isPart,
-      List<String> removed)
-      implements Command, AddsNothing {
+      @Since(Feature.BACKEND_REPORTS_IN_PARTS) boolean isPart,
+      @Since(Feature.BACKEND_REPORTS_IN_PARTS) List<String> removed)
+      implements Command, Bookkeeping, AddsNothing {
     public ReportBackends(String planner, List<Backend> backends) {
       this(planner, backends, false);
     }
@@ -243,7 +268,8 @@ public sealed interface Command {
   /// running.
   ///
   /// @param isPart whether it changes the last report, instead of replacing it
-  @Stored(value = 31, since = 6)
+  @Stored(31)
+  @Since(Feature.PLANNER_REPORTS)
   record ReportPlanner(
       String planner,
       PlannerStatus.Summary summary,
@@ -252,7 +278,7 @@ public sealed interface Command {
       List<DomainName> zonesGone,
       List<ReportedDrift> drifts,
       List<DomainName> resolved)
-      implements Command, AddsNothing {
+      implements Command, Bookkeeping, AddsNothing {
 
     public ReportPlanner {
       Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
@@ -260,8 +286,9 @@ public sealed interface Command {
   }
 
   /// Removes the report of a planner that has stopped for good.
-  @Stored(value = 32, since = 6)
-  record ForgetPlanner(String planner) implements Command, AddsNothing {
+  @Stored(32)
+  @Since(Feature.PLANNER_REPORTS)
+  record ForgetPlanner(String planner) implements Command, Bookkeeping, AddsNothing {
 
     public ForgetPlanner {
       Limits.checkText("the name of a planner", planner, 1, Limits.PLANNER_NAME);
@@ -273,19 +300,24 @@ public sealed interface Command {
   ///
   /// @param purpose is kept only with the freeze of a zone
   @Stored(17)
-  record Freeze(Held held, Optional<ZoneFreeze.Purpose> purpose) implements Command, Urgent {
+  record Freeze(
+      Held held,
+      @Since(value = Feature.FREEZE_PURPOSES, dispensable = true)
+          Optional<ZoneFreeze.Purpose> purpose)
+      implements Command, Bookkeeping, Urgent {
     public Freeze(Held held) {
       this(held, Optional.empty());
     }
   }
 
   @Stored(18)
-  record Unfreeze(Held held) implements Command, Urgent {}
+  record Unfreeze(Held held) implements Command, Bookkeeping, Urgent {}
 
   /// Takes the addresses of networks out of the pools of the names in `scopes`.
   ///
   /// @param validFor absent if the drain lasts until it is ended
-  @Stored(value = 33, since = 6)
+  @Stored(33)
+  @Since(Feature.DRAINS)
   record Drain(
       List<Network> networks, List<dev.holdfast.access.Scope> scopes, Optional<Duration> validFor)
       implements Command, Urgent {
@@ -296,45 +328,51 @@ public sealed interface Command {
   }
 
   /// Ends a drain.
-  @Stored(value = 34, since = 6)
-  record Undrain(long drain) implements Command, Urgent {}
+  @Stored(34)
+  @Since(Feature.DRAINS)
+  record Undrain(long drain) implements Command, Bookkeeping, Urgent {}
 
   /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
   ///
   /// @param policy absent to switch the stages off, which also ends a running roll-out
-  @Stored(value = 35, since = 6)
+  @Stored(35)
+  @Since(Feature.ROLL_OUTS)
   record SetRollOutPolicy(DomainName zone, Optional<RollOutPolicy> policy)
-      implements Command, AddsNothing {}
+      implements Command, Bookkeeping, AddsNothing {}
 
   /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
   /// the next stage, and a failure aborts the roll-out.
   ///
   /// @param step that the enactor read before it asked the gate
-  @Stored(value = 36, since = 6)
+  @Stored(36)
+  @Since(Feature.ROLL_OUTS)
   record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command, Urgent {}
 
   /// Passes the stage of a roll-out whose gate is an operator's approval. With an override, it
   /// passes any stage at once.
   ///
   /// @param step that the operator has seen
-  @Stored(value = 37, since = 6)
+  @Stored(37)
+  @Since(Feature.ROLL_OUTS)
   record ApproveStage(DomainName zone, long step, List<Long> overrides)
-      implements Command, Urgent {}
+      implements Command, Bookkeeping, Urgent {}
 
   /// Restores what a roll-out has changed, and holds the zone's plans.
-  @Stored(value = 38, since = 6)
+  @Stored(38)
+  @Since(Feature.ROLL_OUTS)
   record AbortRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
 
   /// Lets plans change the zone again after an abort, beginning with the first stage.
-  @Stored(value = 39, since = 6)
-  record ResumeRollOut(DomainName zone, long rollOut) implements Command, Urgent {}
+  @Stored(39)
+  @Since(Feature.ROLL_OUTS)
+  record ResumeRollOut(DomainName zone, long rollOut) implements Command, Bookkeeping, Urgent {}
 
   /// Replaces the guards set at a zone or at one of its endpoints.
   ///
   /// @param endpoint the endpoint whose guards are set; absent for the guards of the whole zone
   @Stored(19)
   record SetGuards(DomainName zone, Optional<DomainName> endpoint, GuardSettings settings)
-      implements Command, AddsNothing {
+      implements Command, Bookkeeping, AddsNothing {
     public SetGuards {
       endpoint.ifPresent(_ -> settings.checkForEndpoint());
     }
@@ -343,7 +381,8 @@ public sealed interface Command {
   /// Sets how many earlier contents each endpoint of a zone keeps. A history is cut to the new
   /// length when its endpoint changes next.
   @Stored(20)
-  record SetHistoryLimit(DomainName zone, int contents) implements Command, AddsNothing {
+  record SetHistoryLimit(DomainName zone, int contents)
+      implements Command, Bookkeeping, AddsNothing {
     public SetHistoryLimit {
       ZoneSettings.checkHistory(contents);
     }
@@ -360,8 +399,8 @@ public sealed interface Command {
       List<DomainName> endpoints,
       Duration validFor,
       int uses,
-      boolean forEnactors)
-      implements Command, Urgent {
+      @Since(Feature.OVERRIDES_FOR_ENACTORS) boolean forEnactors)
+      implements Command, Bookkeeping, Urgent {
 
     /// An override that only a change that names it can use.
     public GrantOverride(
@@ -375,7 +414,7 @@ public sealed interface Command {
   }
 
   @Stored(10)
-  record RevokeOverride(long override) implements Command, Urgent {}
+  record RevokeOverride(long override) implements Command, Bookkeeping, Urgent {}
 
   /// Creates a zone that holds its apex only.
   ///
@@ -390,7 +429,12 @@ public sealed interface Command {
   ///   takes it only if it is ahead of the zone's own
   @Stored(12)
   record ImportZone(DomainName zone, Soa soa, Serial serial, long generation, List<Long> overrides)
-      implements Command {}
+      implements Command {
+    @Override
+    public long enactedPlan() {
+      return generation;
+    }
+  }
 
   /// Deletes a zone with all its endpoints. If any of them still answers, the command needs an
   /// override of [Rule#ZONE_NOT_EMPTY].
@@ -398,46 +442,53 @@ public sealed interface Command {
   record DeleteZone(DomainName zone, List<Long> overrides) implements Command, AddsNothing {}
 
   /// Changes the DNSSEC keys of a zone, or how a key is encrypted.
-  @Stored(value = 30, since = 5)
+  @Stored(30)
+  @Since(Feature.SIGNING)
   record ChangeKeys(KeyChange change) implements Command, AddsNothing {}
 
   /// Switches access control on, so that every later command needs a role. It is refused unless the
   /// caller has the role that is needed to switch access control off again.
-  @Stored(value = 21, since = 2)
-  record EnableAccess() implements Command, Urgent {}
+  @Stored(21)
+  @Since(Feature.ACCESS_CONTROL)
+  record EnableAccess() implements Command, Bookkeeping, Urgent {}
 
   /// Switches access control off, so that every caller may do everything. Roles and tokens are
   /// kept.
-  @Stored(value = 22, since = 2)
-  record DisableAccess() implements Command, Urgent {}
+  @Stored(22)
+  @Since(Feature.ACCESS_CONTROL)
+  record DisableAccess() implements Command, Bookkeeping, Urgent {}
 
-  @Stored(value = 23, since = 2)
-  record GrantRole(Grant grant) implements Command, Urgent {}
+  @Stored(23)
+  @Since(Feature.ACCESS_CONTROL)
+  record GrantRole(Grant grant) implements Command, Bookkeeping, Urgent {}
 
   /// Revokes one grant. Other roles of the principal stay, even if their scopes overlap this one.
-  @Stored(value = 24, since = 2)
-  record RevokeRole(Grant grant) implements Command, Urgent {}
+  @Stored(24)
+  @Since(Feature.ACCESS_CONTROL)
+  record RevokeRole(Grant grant) implements Command, Bookkeeping, Urgent {}
 
   /// Adds a bearer token or a TSIG key; see [Token] for `hash`, `tsig` and `key`.
   ///
   /// @param validFor absent if it does not expire
-  @Stored(value = 25, since = 2)
+  @Stored(25)
+  @Since(Feature.ACCESS_CONTROL)
   record AddToken(
       String token,
       Principal principal,
       Digest hash,
-      @Stored(5) Optional<TsigAlgorithm> tsig,
+      @Stored(5) @Since(Feature.TSIG_KEYS) Optional<TsigAlgorithm> tsig,
       @Stored(4) Optional<Duration> validFor,
-      Optional<Encrypted> key)
-      implements Command, Urgent {
+      @Since(Feature.ENCRYPTED_TSIG_KEYS) Optional<Encrypted> key)
+      implements Command, Bookkeeping, Urgent {
     public AddToken {
       Token.checkId(token);
       validFor.ifPresent(time -> Limits.checkValidity("a token", time));
     }
   }
 
-  @Stored(value = 26, since = 2)
-  record RevokeToken(String token) implements Command, Urgent {
+  @Stored(26)
+  @Since(Feature.ACCESS_CONTROL)
+  record RevokeToken(String token) implements Command, Bookkeeping, Urgent {
     public RevokeToken {
       Token.checkId(token);
     }
@@ -446,7 +497,10 @@ public sealed interface Command {
   /// The complete contents that a plan gives an endpoint. Empty contents retire the endpoint.
   ///
   /// @param pools the values among which fail-overs may move the endpoint, if it has any
-  record Desired(DomainName owner, RecordSets contents, Optional<Pools> pools) {
+  record Desired(
+      DomainName owner,
+      RecordSets contents,
+      @Since(value = Feature.POOLS, dispensable = true) Optional<Pools> pools) {
 
     public Desired {
       pools = pools.filter(it -> !it.isEmpty());
@@ -485,7 +539,7 @@ public sealed interface Command {
     public DomainName endpoint(State state) {
       DomainName usual = type.map(one -> state.endpointOf(owner, one)).orElse(owner);
       boolean isOnlyAtApex =
-          state.isReconciling()
+          state.has(Feature.DELETING_DS_AT_APEX)
               && !usual.equals(owner)
               && !state.zones().contents(usual).has(RecordType.DS)
               && state.zones().contents(owner).has(RecordType.DS);

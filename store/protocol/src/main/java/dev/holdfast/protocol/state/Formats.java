@@ -1,19 +1,18 @@
 package dev.holdfast.protocol.state;
 
-import dev.holdfast.protocol.CommandTable;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.NewFields;
+import dev.holdfast.guard.Guards;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.signing.Dnskey;
+import java.util.Map;
 
-/// The versions of what is stored: which commands and outcomes the log and the snapshots may hold,
-/// and by which rules the log is applied.
-///
-/// | version | adds |
-/// |---|---|
-/// | 1 | everything until access |
-/// | 2 | access: roles and tokens; transactions |
-/// | 3 | only real changes make history, serials and events; each limit has a way on; plans can be abandoned; planners report backends; TSIG keys |
-/// | 4 | an outer zone has its own side of a zone cut; serials outlive their zones; DHCP leases may end; roll-backs and changes of an only address may remove more |
-/// | 5 | zones that the nodes sign; encrypted TSIG keys |
-/// | 6 | origins of plans and provenance of endpoints; reports of planners; reports of backends in parts; overrides for enactors; enacting what is left of a plan; the roll-back of a plan restores only what it changed; refusals are stored with their causes; `max-endpoints-changed` judges whole plans and can be a budget; pools of endpoints, and verified fail-overs; `velocity` remembers at aliases; drains; staged roll-outs; variants of record sets, and weights of CNAMEs; deleted names are forgotten; a zone that changed after it was signed elsewhere is not guarded as signed; the check of DS records; roll-overs of the algorithm, and steps of signing by hand |
-/// | 7 | the format of release 0.3.0 |
+/// The versions of what is stored. A version determines which commands and outcomes the log and the
+/// snapshots may hold, and by which rules the log is applied. [Feature] lists what each one adds.
 public final class Formats {
 
   public static final int OLDEST = 1;
@@ -21,28 +20,56 @@ public final class Formats {
   /// The newest that this software knows.
   public static final int NEWEST = 7;
 
-  /// From this version on, writing the record sets that an endpoint already has makes no history,
-  /// serial or event. The contents of the store are limited, and a caller can get past each limit
-  /// by a next step.
-  static final int BOUNDED = 3;
-
-  /// From here on an outer zone has endpoints of its own at and below a zone cut, a new zone's
-  /// serial is after that of a deleted one, overrides cover DHCP leases, and `max-removal` and
-  /// `velocity` do not judge roll-backs and the replacement of an only address.
-  public static final int ZONE_RULES = 4;
-
-  /// From here on keys can be stored encrypted.
-  public static final int SIGNING = 5;
-
-  /// From this version on, the store keeps what planners need to compare their files with it, and
-  /// what they report about the differences. It also keeps the causes of refusals instead of their
-  /// texts.
-  public static final int RECONCILING = 6;
+  /// The rules that an override can lift only since a feature has brought them.
+  private static final Map<String, Feature> NEW_RULES =
+      Map.of(
+          Guards.SIGNED_ZONE, Feature.SIGNED_IMPORTS,
+          Guards.KEEP_VARIANTS, Feature.VARIANTS,
+          RollOutPolicy.RULE, Feature.ROLL_OUTS);
 
   private Formats() {}
 
   /// The version that a reader must know to read `command`.
   public static int of(Command command) {
-    return CommandTable.format(command);
+    return NewFields.formatOf(command, Formats::ofValue);
+  }
+
+  /// `command` without the dispensable fields that `format` lacks. Planners and freezes thus keep
+  /// working during an upgrade.
+  public static Command fitted(Command command, int format) {
+    return format == NEWEST || of(command) <= format
+        ? command
+        : NewFields.without(command, since -> since.dispensable() && !since.value().isIn(format))
+            .orElseThrow();
+  }
+
+  /// The first version in which an override can lift `rule`.
+  private static int ofRule(String rule) {
+    return NEW_RULES.containsKey(rule) ? NEW_RULES.get(rule).format() : OLDEST;
+  }
+
+  /// The version that one part of a command needs because an old field has a new kind of value.
+  private static int ofValue(Object value) {
+    return switch (value) {
+      case DomainName name -> needs(Feature.ZONE_CUTS, name.isOuterSide());
+      case RecordSet set -> needs(Feature.VARIANTS, set.needsChoice());
+      case RecordSets contents -> needs(Feature.VARIANTS, needChoice(contents));
+      case KeyChange.SignZone sign ->
+          needs(Feature.SIGNER_MIGRATION, sign.ksk().dnskey().algorithm() == Dnskey.RSASHA256);
+      case Command.GrantOverride grant ->
+          Math.max(
+              needs(Feature.DHCP_LEASES, grant.validFor().equals(Limits.WITHOUT_END)),
+              grant.rules().stream().mapToInt(Formats::ofRule).max().orElse(OLDEST));
+      case Object _ -> OLDEST;
+    };
+  }
+
+  private static boolean needChoice(RecordSets contents) {
+    return contents.hasVariants()
+        || contents.find(RecordType.CNAME).filter(RecordSet::needsChoice).isPresent();
+  }
+
+  private static int needs(Feature feature, boolean isUsed) {
+    return isUsed ? feature.format() : OLDEST;
   }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
@@ -18,15 +20,6 @@ import java.util.OptionalInt;
 /// What a [Command.ChangeKeys] does. The leader makes and encrypts keys before they enter the log,
 /// because the state machine has neither randomness nor the cluster's secret.
 public sealed interface KeyChange {
-
-  /// The first format version that has this change with its arguments, see [Formats].
-  default int format() {
-    return Math.max(Formats.SIGNING, getClass().getAnnotation(Stored.class).since());
-  }
-
-  private static int formatFor(boolean needsSix) {
-    return needsSix ? Formats.RECONCILING : Formats.SIGNING;
-  }
 
   /// A change of the signing of one zone.
   interface OfZone {
@@ -52,12 +45,7 @@ public sealed interface KeyChange {
       List<Dnskey> otherKeys,
       Instant time,
       List<Long> overrides)
-      implements KeyChange, OfZone {
-    @Override
-    public int format() {
-      return formatFor(policy.needsFormatSix() || ksk.dnskey().algorithm() == Dnskey.RSASHA256);
-    }
-  }
+      implements KeyChange, OfZone {}
 
   /// Changes how a zone is signed, and cancels an [UnsignZone] that has not ended.
   ///
@@ -69,16 +57,11 @@ public sealed interface KeyChange {
       DomainName zone,
       SigningPolicy policy,
       Optional<List<Dnskey>> otherKeys,
-      List<Long> overrides,
-      Optional<Instant> time)
+      @Since(value = Feature.DS_CHECKS, dispensable = true) List<Long> overrides,
+      @Since(Feature.SIGNING_OPTIONS) Optional<Instant> time)
       implements KeyChange, OfZone {
     public SetSigning(DomainName zone, SigningPolicy policy, Optional<List<Dnskey>> otherKeys) {
       this(zone, policy, otherKeys, List.of(), Optional.empty());
-    }
-
-    @Override
-    public int format() {
-      return formatFor(policy.needsFormatSix() || !overrides.isEmpty() || time.isPresent());
     }
   }
 
@@ -87,54 +70,53 @@ public sealed interface KeyChange {
   /// @param compromised whether to wait no longer than the TTLs of the zone's records require. If
   ///   the key is being rolled already, that roll-over is shortened and `next` is not used
   @Stored(3)
-  record RollKey(DomainName zone, SigningKey next, boolean compromised)
+  record RollKey(
+      DomainName zone, SigningKey next, @Since(Feature.MANUAL_KEY_STEPS) boolean compromised)
       implements KeyChange, OfZone {
     public RollKey(DomainName zone, SigningKey next) {
       this(zone, next, false);
-    }
-
-    @Override
-    public int format() {
-      return formatFor(compromised);
     }
   }
 
   /// @param atOnce without waiting until the parent's DS is gone
   /// @param dsTtl see [SigningPolicy]
   @Stored(4)
-  record UnsignZone(DomainName zone, boolean atOnce, Optional<Duration> dsTtl, List<Long> overrides)
+  record UnsignZone(
+      DomainName zone,
+      boolean atOnce,
+      @Since(Feature.DS_CHECKS) Optional<Duration> dsTtl,
+      @Since(value = Feature.DS_CHECKS, dispensable = true) List<Long> overrides)
       implements KeyChange, OfZone {
     public UnsignZone(DomainName zone, boolean atOnce) {
       this(zone, atOnce, Optional.empty(), List.of());
     }
-
-    @Override
-    public int format() {
-      return formatFor(dsTtl.isPresent() || !overrides.isEmpty());
-    }
   }
 
   /// Turns back the roll-over of a key, or that of the algorithm.
-  @Stored(value = 8, since = Formats.RECONCILING)
+  @Stored(8)
+  @Since(Feature.MANUAL_KEY_STEPS)
   record CancelRollover(DomainName zone, boolean ksk) implements KeyChange, OfZone {}
 
   /// An operator states what all servers of the parent publish.
   ///
   /// @param key the tag of the key whose DS they have; empty if they have no DS
   /// @param dsTtl see [SigningPolicy]
-  @Stored(value = 9, since = Formats.RECONCILING)
+  @Stored(9)
+  @Since(Feature.MANUAL_KEY_STEPS)
   record ConfirmDs(DomainName zone, OptionalInt key, Optional<Duration> dsTtl)
       implements KeyChange, OfZone {}
 
   /// Begins to replace all keys by keys of another algorithm, or by another number of keys.
   ///
   /// @param zsk equal to `ksk` where one key has both jobs
-  @Stored(value = 10, since = Formats.RECONCILING)
+  @Stored(10)
+  @Since(Feature.ALGORITHM_ROLLOVERS)
   record RollAlgorithm(DomainName zone, SigningKey ksk, SigningKey zsk)
       implements KeyChange, OfZone {}
 
   /// Changes nothing. It puts the export of a zone's private keys into the audit log.
-  @Stored(value = 11, since = Formats.RECONCILING)
+  @Stored(11)
+  @Since(Feature.MANUAL_KEY_STEPS)
   record ExportKeys(DomainName zone) implements KeyChange, OfZone {}
 
   /// Renews the signatures that are due, and takes the steps whose waits have ended.

@@ -40,7 +40,19 @@ public sealed interface Refusal {
     return text().rule();
   }
 
-  /// The thing that was refused, such as an endpoint, a zone, a plan or an override.
+  /// The endpoint that was refused. It is empty if the subject is anything else, such as a plan,
+  /// and for a refusal of which only the [Text] was stored.
+  default Optional<DomainName> endpoint() {
+    return this instanceof OfEndpoint it ? Optional.of(it.name()) : Optional.empty();
+  }
+
+  /// Marks a cause whose subject is the endpoint `name`.
+  interface OfEndpoint {
+    DomainName name();
+  }
+
+  /// The thing that was refused, in words for people. Programs use [#endpoint] or the record's
+  /// fields.
   default String subject() {
     return text().subject();
   }
@@ -76,7 +88,7 @@ public sealed interface Refusal {
   // The fence and plans.
 
   @Stored(3)
-  record StaleGeneration(DomainName name, long live, long offered) implements Refusal {
+  record StaleGeneration(DomainName name, long live, long offered) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -164,7 +176,7 @@ public sealed interface Refusal {
   }
 
   @Stored(11)
-  record EndpointTwice(DomainName name, long plan, int chunk) implements Refusal {
+  record EndpointTwice(DomainName name, long plan, int chunk) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -222,7 +234,7 @@ public sealed interface Refusal {
   }
 
   @Stored(16)
-  record NotInPlan(DomainName name, long plan) implements Refusal {
+  record NotInPlan(DomainName name, long plan) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -237,7 +249,7 @@ public sealed interface Refusal {
 
   /// @param kept the generations that the endpoint has, newest first; none if it does not exist
   @Stored(17)
-  record NoEarlierContents(DomainName name, List<Long> kept) implements Refusal {
+  record NoEarlierContents(DomainName name, List<Long> kept) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -250,7 +262,8 @@ public sealed interface Refusal {
 
   /// @param kept the generations that the endpoint has, newest first; none if it does not exist
   @Stored(18)
-  record NotInHistory(DomainName name, long generation, List<Long> kept) implements Refusal {
+  record NotInHistory(DomainName name, long generation, List<Long> kept)
+      implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -288,7 +301,7 @@ public sealed interface Refusal {
 
   /// The caller expected the endpoint to hold nothing.
   @Stored(21)
-  record RecordSetsPresent(DomainName name, long live) implements Refusal {
+  record RecordSetsPresent(DomainName name, long live) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -298,7 +311,7 @@ public sealed interface Refusal {
 
   /// The caller expected the endpoint to hold something.
   @Stored(22)
-  record RecordSetsAbsent(DomainName name) implements Refusal {
+  record RecordSetsAbsent(DomainName name) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(Rule.PRECONDITION, name.toString(), "some record set here", "no record set");
@@ -307,7 +320,8 @@ public sealed interface Refusal {
 
   /// @param live absent if the endpoint holds nothing
   @Stored(23)
-  record OtherGeneration(DomainName name, long expected, Optional<Long> live) implements Refusal {
+  record OtherGeneration(DomainName name, long expected, Optional<Long> live)
+      implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -319,7 +333,7 @@ public sealed interface Refusal {
   }
 
   @Stored(24)
-  record BadRecordSet(DomainName name, String problem) implements Refusal {
+  record BadRecordSet(DomainName name, String problem) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -328,7 +342,7 @@ public sealed interface Refusal {
   }
 
   @Stored(25)
-  record CnameNotAlone(DomainName name, String problem) implements Refusal {
+  record CnameNotAlone(DomainName name, String problem) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -337,7 +351,7 @@ public sealed interface Refusal {
   }
 
   @Stored(26)
-  record CnameAtApex(DomainName name) implements Refusal {
+  record CnameAtApex(DomainName name) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(Guards.CNAME_ALONE, name.toString(), "no CNAME at a zone's apex", "a CNAME");
@@ -361,6 +375,11 @@ public sealed interface Refusal {
     @Override
     public String rule() {
       return violation.rule();
+    }
+
+    @Override
+    public Optional<DomainName> endpoint() {
+      return Optional.of(changed.orElse(name));
     }
 
     @Override
@@ -505,7 +524,7 @@ public sealed interface Refusal {
 
   /// @param name the endpoint or zone that the command would change
   @Stored(32)
-  record Frozen(DomainName name, Freeze freeze) implements Refusal {
+  record Frozen(DomainName name, Freeze freeze) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(Rule.FROZEN, name.toString(), "no freeze in force", described(freeze));
@@ -540,7 +559,7 @@ public sealed interface Refusal {
   }
 
   @Stored(36)
-  record InNoZone(DomainName name) implements Refusal {
+  record InNoZone(DomainName name) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(Rule.NO_SUCH_ZONE, name.toString(), "a zone that holds it", "none");
@@ -592,7 +611,7 @@ public sealed interface Refusal {
   /// @param foundIn the zone that holds the name instead, if there is one
   @Stored(41)
   record OutsideZone(DomainName name, DomainName zone, Optional<DomainName> foundIn)
-      implements Refusal {
+      implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -606,7 +625,7 @@ public sealed interface Refusal {
   // Zones that are signed elsewhere.
 
   @Stored(42)
-  record VoidsSignatures(DomainName name, DomainName zone) implements Refusal {
+  record VoidsSignatures(DomainName name, DomainName zone) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -618,7 +637,7 @@ public sealed interface Refusal {
   }
 
   @Stored(120)
-  record DropsVariants(DomainName name, RecordType type) implements Refusal {
+  record DropsVariants(DomainName name, RecordType type) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -642,7 +661,7 @@ public sealed interface Refusal {
   }
 
   @Stored(44)
-  record NotInSignedFile(DomainName name) implements Refusal {
+  record NotInSignedFile(DomainName name) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -757,6 +776,12 @@ public sealed interface Refusal {
   /// No DS record of the parent would fit a key that signs the zone's keys. Both lists have tags.
   @Stored(100)
   record DsWithoutKey(DomainName zone, List<Integer> ds, List<Integer> keys) implements Refusal {
+    /// The apex of the zone, or its side in the parent if a write there is refused.
+    @Override
+    public Optional<DomainName> endpoint() {
+      return Optional.of(zone);
+    }
+
     @Override
     public Text text() {
       return new Text(
@@ -829,7 +854,7 @@ public sealed interface Refusal {
   // Reports of enactors and planners.
 
   @Stored(55)
-  record StaleReport(DomainName name, long reported, long offered) implements Refusal {
+  record StaleReport(DomainName name, long reported, long offered) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -1067,7 +1092,7 @@ public sealed interface Refusal {
   }
 
   @Stored(75)
-  record TooManyRecordSets(DomainName name, long most, long found) implements Refusal {
+  record TooManyRecordSets(DomainName name, long most, long found) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(
@@ -1079,7 +1104,7 @@ public sealed interface Refusal {
   }
 
   @Stored(76)
-  record EndpointTooLarge(DomainName name, long most, long found) implements Refusal {
+  record EndpointTooLarge(DomainName name, long most, long found) implements Refusal, OfEndpoint {
     @Override
     public Text text() {
       return new Text(

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.format.Feature;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -45,7 +46,7 @@ public record Rules(int format, Map<Limit, Long> lowered) {
     if (own != null) {
       return own;
     }
-    return limit == Limit.OPEN_PLANS && format < Formats.BOUNDED
+    return limit == Limit.OPEN_PLANS && !Feature.ROOM_FOR_PLANS.isIn(format)
         ? OPEN_PLANS_BEFORE
         : limit.usual();
   }

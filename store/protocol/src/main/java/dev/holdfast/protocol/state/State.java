@@ -4,6 +4,7 @@ import dev.holdfast.access.Access;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.drift.Planners;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.outside.Targets;
@@ -80,24 +81,14 @@ public record State(
     return rules.most(limit);
   }
 
-  /// Whether the rules of format version 3 are in force: see [Formats].
-  public boolean isBounded() {
-    return rules.format() >= Formats.BOUNDED;
-  }
-
-  /// Whether the rules of format version 4 are in force: see [Formats].
-  public boolean hasZoneRules() {
-    return rules.format() >= Formats.ZONE_RULES;
-  }
-
-  /// Whether the rules of format version 6 are in force: see [Formats].
-  public boolean isReconciling() {
-    return rules.format() >= Formats.RECONCILING;
+  /// Whether the format in use has `feature`.
+  public boolean has(Feature feature) {
+    return feature.isIn(rules.format());
   }
 
   /// The endpoint whose record set of `type` is named by `owner`: see [Zones#endpointOf].
   public DomainName endpointOf(DomainName owner, RecordType type) {
-    return hasZoneRules() ? zones.endpointOf(owner, type) : owner;
+    return has(Feature.ZONE_CUTS) ? zones.endpointOf(owner, type) : owner;
   }
 
   /// Accepted commands that changed something, so far.
@@ -128,6 +119,11 @@ public record State(
   /// The last override id drawn.
   public long lastOverride() {
     return counters.lastOverride();
+  }
+
+  /// This state with its clock at `time`. The clock never goes back.
+  public State at(Instant time) {
+    return with(counters.at(time));
   }
 
   /// This state with one more generation drawn.

@@ -2,11 +2,16 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.EndpointUpdate;
 import java.util.Optional;
 
 /// What the write of one endpoint means for the guard `max-endpoints-changed`.
 enum ChangeKind {
+  /// The writer is not counted, or the zone counts nothing.
+  UNCOUNTED,
   /// The endpoint keeps its contents, and its pools gain nothing.
   RESTATED,
   /// A health plan moves the endpoint within its stored pools. The guard never refuses that.
@@ -15,6 +20,20 @@ enum ChangeKind {
   ADDED,
   /// An endpoint that answers gets other contents or wider pools.
   COUNTED;
+
+  /// The kind of one write. Nothing is compared where no rule would use the result.
+  static ChangeKind of(State state, Writer writer, EndpointUpdate update) {
+    return switch (writer.rules().counted()) {
+      case NO -> UNCOUNTED;
+      case AS_FAIL_OVER -> FAIL_OVER;
+      case YES -> {
+        boolean isOfHealth = writer instanceof Writer.OfPlan it && it.plan().isOfHealth();
+        yield state.has(Feature.WHOLE_PLAN_GUARD) && (isOfHealth || update.zone().countsPlans())
+            ? of(update.before().endpoint(), update.contents(), update.after().pools(), isOfHealth)
+            : UNCOUNTED;
+      }
+    };
+  }
 
   /// @param pools those that the endpoint has afterwards
   /// @param isHealthPlan whether a plan writes it that claims to follow health checks

@@ -31,10 +31,9 @@ final class ChangeLimit {
 
   private final Map<DomainName, Optional<Guard.Violation>> violations = new TreeMap<>();
 
-  /// @param plan the plan that the command enacts, if any
-  ChangeLimit(State state, Optional<Plan.Sealed> plan) {
+  ChangeLimit(State state, Writer writer) {
     this.state = state;
-    this.plan = plan;
+    this.plan = writer instanceof Writer.OfPlan it ? Optional.of(it.plan()) : Optional.empty();
   }
 
   /// Records a write that has passed, or that is checked later with all others.

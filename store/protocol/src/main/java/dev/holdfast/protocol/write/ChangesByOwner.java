@@ -83,11 +83,12 @@ final class ChangesByOwner {
     return Collections.unmodifiableList(changes);
   }
 
-  int size() {
-    return changes.size();
+  /// The changes after the first `skipped` ones.
+  Collection<EndpointUpdate> from(int skipped) {
+    return skipped == 0 ? all() : changes.subList(skipped, changes.size());
   }
 
-  boolean isEmpty() {
-    return changes.isEmpty();
+  int size() {
+    return changes.size();
   }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -35,14 +36,14 @@ final class CountedRemovals {
 
   /// The same for an alias whose target changes. Formats before 6 count nothing there.
   int latelyAtAlias(NameState alias) {
-    return state.isReconciling() ? lately(alias) : 0;
+    return state.has(Feature.NET_REMOVALS) ? lately(alias) : 0;
   }
 
   /// The removals of a name after a change; empty if they stay as they are.
   ///
   /// @param returned how many addresses a fail-over brings back
   Optional<Removals> after(NameState name, int returned, GuardedChange change) {
-    if (!state.isReconciling() || change.settings().velocity().isEmpty()) {
+    if (!state.has(Feature.NET_REMOVALS) || change.settings().velocity().isEmpty()) {
       return Optional.empty();
     }
     int lost = change.reached().lost(change.reachable());

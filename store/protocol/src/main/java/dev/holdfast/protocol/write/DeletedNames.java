@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -63,20 +64,23 @@ public final class DeletedNames {
   /// size.
   static Zone afterWrite(State state, Zone zone) {
     int left = zone.sweep().kept();
-    return state.isReconciling() && zone.deleted() - left >= Math.max(kept(zone), left / 2)
+    return state.has(Feature.FORGETTING_DELETED_NAMES)
+            && zone.deleted() - left >= Math.max(kept(zone), left / 2)
         ? new DeletedNames(state).routinely(zone)
         : zone;
   }
 
   /// Forgets all deleted names of a zone that nothing needs, however new they are.
   public static Zone all(State state, Zone zone) {
-    return state.isReconciling() ? new DeletedNames(state).sweep(zone, 0, state.clock()) : zone;
+    return state.has(Feature.FORGETTING_DELETED_NAMES)
+        ? new DeletedNames(state).sweep(zone, 0, state.clock())
+        : zone;
   }
 
   /// @param olderThan the age from which names are forgotten in all zones; absent for the routine
   public static Zones cleanUp(State state, Optional<Duration> olderThan) {
     Zones zones = state.zones();
-    if (!state.isReconciling()) {
+    if (!state.has(Feature.FORGETTING_DELETED_NAMES)) {
       return zones;
     }
     DeletedNames names = new DeletedNames(state);

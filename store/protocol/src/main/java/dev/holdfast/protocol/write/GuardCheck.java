@@ -1,16 +1,15 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.Guards;
-import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.NeverEmpty;
-import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -18,10 +17,9 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.ZoneSettings;
 import dev.holdfast.zone.Zones;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,11 +36,12 @@ import java.util.stream.Stream;
 /// change with them. Returns every refusal that no override lifts, not only the first.
 final class GuardCheck {
 
+  private final State state;
+  private final Writer writer;
   private final Zones live;
   private final Zones after;
   private final OverrideUse overrides;
   private final CountedRemovals removals;
-  private final Predicate<EndpointUpdate> isFailOver;
 
   /// The removals of the names that `velocity` guards, as they are after the checked changes.
   private final Map<DomainName, Removals> counted = new TreeMap<>();
@@ -57,16 +55,18 @@ final class GuardCheck {
   /// @param live the zones before the change
   /// @param after the zones with the change
   GuardCheck(
+      State state,
+      Writer writer,
       Zones live,
       Zones after,
       OverrideUse overrides,
-      CountedRemovals removals,
-      Predicate<EndpointUpdate> isFailOver) {
+      CountedRemovals removals) {
+    this.state = state;
+    this.writer = writer;
     this.live = live;
     this.after = after;
     this.overrides = overrides;
     this.removals = removals;
-    this.isFailOver = isFailOver;
   }
 
   /// The refusals of `changes`, which are made together.
@@ -90,8 +90,12 @@ final class GuardCheck {
     counted.forEach(removals::put);
   }
 
+  private boolean isFailOver(EndpointUpdate change) {
+    return ChangeKind.of(state, writer, change) == ChangeKind.FAIL_OVER;
+  }
+
   private Return returnOf(Collection<EndpointUpdate> changes) {
-    List<EndpointUpdate> failOvers = changes.stream().filter(isFailOver).toList();
+    List<EndpointUpdate> failOvers = changes.stream().filter(this::isFailOver).toList();
     if (failOvers.isEmpty()) {
       return Return.NONE;
     }
@@ -108,7 +112,7 @@ final class GuardCheck {
     NameState before = change.before();
     if (before.settings().guardsEndpoints()
         || NeverEmpty.mayRefuse(before.contents(), change.contents())) {
-      Return returning = isFailOver.test(change) ? returnOf(List.of(change)) : Return.NONE;
+      Return returning = isFailOver(change) ? returnOf(List.of(change)) : Return.NONE;
       judge(
           before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
     }
@@ -134,11 +138,17 @@ final class GuardCheck {
     RecordSets contents = before.contents();
     return new GuardedChange(
         before.settings(),
-        overrides.answersOf(contents),
-        overrides.answersOf(next),
+        answersOf(contents),
+        answersOf(next),
         AliasResolver.of(live, contents),
         reachable(contents, next),
         lostLately);
+  }
+
+  /// `contents` as the guards see them. Signatures and proofs of absence are left out, because they
+  /// appear and disappear with each signing.
+  private RecordSets answersOf(RecordSets contents) {
+    return state.has(Feature.SIGNED_IMPORTS) ? Signatures.without(contents) : contents;
   }
 
   /// An alias may be changed to lead out of the store, where its addresses cannot be counted. But
@@ -168,12 +178,25 @@ final class GuardCheck {
     for (Guard guard : Guards.OF_ENDPOINTS) {
       Optional<Guard.Violation> found =
           guard.judge(Guards.OF_REMOVALS.contains(guard.rule()) ? rest : change);
-      if (found.isPresent() && !overrides.lift(guard.rule(), name.owner(), change)) {
+      if (found.isPresent() && !isLifted(guard.rule(), name.owner(), change)) {
         refusals.add(
             new Refusal.GuardBroken(
                 name.owner(), found.get(), setBy(guard, name), Optional.empty()));
       }
     }
+  }
+
+  /// Whether the writer, the change itself or an override lets a broken rule pass. Overrides come
+  /// last, so that none is used without need.
+  private boolean isLifted(String rule, DomainName owner, GuardedChange change) {
+    boolean isReplacement =
+        state.has(Feature.EXEMPT_REMOVALS)
+            && Guards.OF_REMOVALS.contains(rule)
+            && change.replacesOnlyAddress();
+    boolean isLease = state.has(Feature.DHCP_LEASES) && change.live().has(RecordType.DHCID);
+    return !writer.rules().guarded().isBy(rule, state)
+        || isReplacement
+        || overrides.lift(rule, owner, isLease);
   }
 
   private static Refusal.SetBy setBy(Guard guard, NameState name) {
@@ -182,53 +205,6 @@ final class GuardCheck {
       return Refusal.SetBy.ENDPOINT;
     }
     return guard.isSetIn(zone.guards()) ? Refusal.SetBy.ZONE : Refusal.SetBy.DEFAULT;
-  }
-
-  /// Before format 6: returns a second update for the endpoint of `change`, which records the
-  /// addresses that `change` removes. There is none if `velocity` is not set, or if the record
-  /// stays the same.
-  static Optional<EndpointUpdate> counted(
-      Zones live, Zones after, EndpointUpdate change, Instant now) {
-    Optional<VelocityLimit> limit = change.before().settings().velocity();
-    if (limit.isEmpty()) {
-      return Optional.empty();
-    }
-    ReachableAddresses reached = AliasResolver.of(live, change.before().contents());
-    int lost = reached.lost(AliasResolver.of(after, change.contents()));
-    Endpoint endpoint = change.after();
-    Endpoint counted = endpoint.with(endpoint.removals().with(lost, limit.get().window(), now));
-    return counted == endpoint
-        ? Optional.empty()
-        : Optional.of(new EndpointUpdate(change.written(), counted));
-  }
-
-  /// Checks the guard `max-endpoints-changed` as formats before 6 do: for one command alone. Later
-  /// formats use [ChangeLimit].
-  ///
-  /// @param written all endpoints that the change writes
-  static List<Refusal> ofWholeZones(
-      Zones live, Collection<EndpointUpdate> written, OverrideUse overrides) {
-    SortedMap<DomainName, Integer> changed = new TreeMap<>();
-    for (EndpointUpdate one : written) {
-      if (one.zone().limitsChanges() && isTouched(one)) {
-        changed.merge(one.zone().name(), 1, Integer::sum);
-      }
-    }
-    List<Refusal> refusals = new ArrayList<>();
-    changed.forEach((apex, count) -> {
-      Zone zone = live.find(apex).orElseThrow();
-      MaxEndpointsChanged.judge(zone.settings().guards(), count, zone.answering())
-          .filter(_ -> !overrides.lift(MaxEndpointsChanged.RULE, apex))
-          .ifPresent(violation ->
-              refusals.add(
-                  new Refusal.GuardBroken(apex, violation, Refusal.SetBy.ZONE, Optional.empty())));
-    });
-    return refusals;
-  }
-
-  private static boolean isTouched(EndpointUpdate change) {
-    RecordSets before = change.before().contents();
-    return !before.isEmpty() && !before.equals(change.contents());
   }
 
   /// The part of `never-empty` that concerns other names: a new delegation (NS below the apex)

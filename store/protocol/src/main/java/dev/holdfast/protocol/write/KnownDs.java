@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -42,7 +43,7 @@ public final class KnownDs {
       Zones after,
       Collection<EndpointUpdate> written,
       OverrideUse overrides) {
-    if (!state.isReconciling()) {
+    if (!state.has(Feature.DS_CHECKS)) {
       return List.of();
     }
     SortedSet<DomainName> names = new TreeSet<>();
@@ -61,8 +62,9 @@ public final class KnownDs {
 
   /// Checks a zone that the nodes begin to sign, and the zones within it, whose DS records
   /// resolvers use from then on.
-  public static List<Refusal> ofSigning(State state, Zones after, DomainName apex, OverrideUse overrides) {
-    if (!state.isReconciling()) {
+  public static List<Refusal> ofSigning(
+      State state, Zones after, DomainName apex, OverrideUse overrides) {
+    if (!state.has(Feature.DS_CHECKS)) {
       return List.of();
     }
     List<Refusal> refusals = new ArrayList<>();

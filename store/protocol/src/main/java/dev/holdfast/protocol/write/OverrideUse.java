@@ -1,28 +1,18 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardOverride;
-import dev.holdfast.guard.GuardedChange;
-import dev.holdfast.guard.Guards;
-import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
-import dev.holdfast.zone.Signatures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The overrides that a command brings, and which of them it needed. A command uses an override at
@@ -35,60 +25,34 @@ public final class OverrideUse {
   private final Optional<OfferedOverrides> offered;
 
   private final SortedSet<Long> used = new TreeSet<>();
-  private final boolean hasZoneRules;
 
-  /// Rules that need no override.
-  private final Set<String> free;
-
-  private OverrideUse(
-      List<GuardOverride> brought,
-      Optional<OfferedOverrides> offered,
-      boolean hasZoneRules,
-      Set<String> free) {
+  private OverrideUse(List<GuardOverride> brought, Optional<OfferedOverrides> offered) {
     this.brought = brought;
     this.offered = offered;
-    this.hasZoneRules = hasZoneRules;
-    this.free = free;
+  }
+
+  public static OverrideUse none() {
+    return new OverrideUse(List.of(), Optional.empty());
   }
 
   /// The overrides with these ids, for a command that has checked them with [#problem].
   public static OverrideUse of(State state, List<Long> ids) {
     List<GuardOverride> brought =
         ids.isEmpty() ? List.of() : ids.stream().distinct().map(state.overrides()::get).toList();
-    return new OverrideUse(brought, Optional.empty(), state.hasZoneRules(), Set.of());
+    return new OverrideUse(brought, Optional.empty());
   }
 
-  /// The same for the enactment of a plan, which also brings the overrides for enactors.
+  /// The overrides with these ids, and those for enactors that this plan may use.
   public static OverrideUse ofEnactment(State state, List<Long> ids, long generation) {
     OverrideUse use = of(state, ids);
     Optional<OfferedOverrides> offered = Optional.of(new OfferedOverrides(state, generation));
-    return new OverrideUse(use.brought, offered, use.hasZoneRules, use.free);
-  }
-
-  /// The same for a roll-back. It only restores what was live before, so it needs no override of
-  /// the guards on removals.
-  public static OverrideUse ofRollBack(State state, List<Long> ids) {
-    OverrideUse use = of(state, ids);
-    return state.hasZoneRules()
-        ? new OverrideUse(use.brought, use.offered, true, Guards.OF_REMOVALS)
-        : use;
-  }
-
-  /// For the abort of a roll-out, which nobody is there to grant an override for. Of the guards on
-  /// endpoints, only `never-empty` can refuse it.
-  public static OverrideUse ofAbort() {
-    Set<String> free =
-        Stream.concat(
-                Guards.OF_ENDPOINTS.stream().map(Guard::rule), Stream.of(Guards.KEEP_VARIANTS))
-            .filter(rule -> !rule.equals(NeverEmpty.RULE))
-            .collect(Collectors.toSet());
-    return new OverrideUse(List.of(), Optional.empty(), true, free);
+    return new OverrideUse(use.brought, offered);
   }
 
   /// Returns the same overrides with a separate record of uses, for a check that may fail. If the
   /// check passes, [#adopt] takes its uses over.
   OverrideUse fork() {
-    return new OverrideUse(brought, offered, hasZoneRules, free);
+    return new OverrideUse(brought, offered);
   }
 
   /// Takes over the uses of a check that passed.
@@ -114,25 +78,13 @@ public final class OverrideUse {
     return Optional.empty();
   }
 
-  /// `contents` as the guards see them. Signatures and proofs of absence are left out, because they
-  /// appear and disappear with each signing.
-  RecordSets answersOf(RecordSets contents) {
-    return hasZoneRules ? Signatures.without(contents) : contents;
-  }
-
+  /// Whether an override lifts `rule` at `endpoint`. That override then counts as needed.
   public boolean lift(String rule, DomainName endpoint) {
-    return free.contains(rule) || lift(rule, endpoint, false);
+    return lift(rule, endpoint, false);
   }
 
-  /// Lets a change of the endpoint pass if an override or the change itself allows it.
-  public boolean lift(String rule, DomainName endpoint, GuardedChange change) {
-    boolean isFree =
-        free.contains(rule)
-            || hasZoneRules && change.replacesOnlyAddress() && Guards.OF_REMOVALS.contains(rule);
-    return isFree || lift(rule, endpoint, hasZoneRules && change.live().has(RecordType.DHCID));
-  }
-
-  private boolean lift(String rule, DomainName endpoint, boolean isLease) {
+  /// @param isLease whether the endpoint is a DHCP lease, which an override above it may end
+  boolean lift(String rule, DomainName endpoint, boolean isLease) {
     for (GuardOverride override : brought) {
       if (override.lifts(rule, endpoint) || isLease && override.endsLease(rule, endpoint)) {
         used.add(override.id());

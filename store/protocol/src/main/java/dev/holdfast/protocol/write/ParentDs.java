@@ -1,15 +1,10 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.ZoneFreeze;
-import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Event;
-import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -17,14 +12,10 @@ import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// The DS of a signed zone whose parent is in this store. It follows the zone's CDS, and no plan,
@@ -55,7 +46,7 @@ public final class ParentDs {
     return new KeySteps(
         apex,
         signing,
-        state.isReconciling() && !isHere ? SigningPolicy.UNKNOWN_DS_TTL : Duration.ZERO);
+        state.has(Feature.DS_CHECKS) && !isHere ? SigningPolicy.UNKNOWN_DS_TTL : Duration.ZERO);
   }
 
   /// The longest TTL that the DS of the zone at `apex` has or had in a parent of this store.
@@ -81,7 +72,7 @@ public final class ParentDs {
   }
 
   /// `contents` with the DS that the zone below the cut asks for, if `found` is such a cut.
-  static RecordSets kept(Zones zones, NameState found, RecordSets contents) {
+  public static RecordSets kept(Zones zones, NameState found, RecordSets contents) {
     if (!contents.has(RecordType.NS) || !follows(zones, found)) {
       return contents;
     }
@@ -113,72 +104,5 @@ public final class ParentDs {
   private static RecordSet ds(DomainName apex, Signing signing) {
     return RecordSet.of(
         RecordType.DS, signing.policy().keyTtlSeconds(), signing.ksk().active().dnskey().ds(apex));
-  }
-
-  /// `made` with the DS of the zone at `apex` written, and its delegation where that is missing. A
-  /// parent that is frozen or signed elsewhere stays as it is, and the zone waits for it.
-  public static Transition write(Transition made, DomainName apex, Change change) {
-    return write(
-        made, apex, change, (cut, delegation) -> kept(made.state().zones(), cut, delegation));
-  }
-
-  /// `made`, which has unsigned the zone at `apex`, without the DS records of the keys of `ended`.
-  /// Those of the next signer stay.
-  public static Transition withoutOwn(Transition made, DomainName apex, Signing ended, Change change) {
-    List<Rdata> others =
-        KnownDs.held(made.state().zones(), apex).stream()
-            .filter(ds ->
-                ended.keys().stream().noneMatch(key -> key.dnskey().isTrusted(apex, List.of(ds))))
-            .toList();
-    return write(
-        made,
-        apex,
-        change,
-        (_, delegation) ->
-            delegation
-                .find(RecordType.DS)
-                .filter(_ -> !others.isEmpty())
-                .map(set -> delegation.with(new RecordSet(RecordType.DS, set.ttlSeconds(), others)))
-                .orElseGet(() -> delegation.without(RecordType.DS)));
-  }
-
-  private static Transition write(
-      Transition made,
-      DomainName apex,
-      Change change,
-      BiFunction<NameState, RecordSets, RecordSets> wish) {
-    Zones zones = made.state().zones();
-    Optional<Zone> parent = parent(zones, apex).filter(outer -> !Signatures.areIn(outer));
-    if (parent.isEmpty()) {
-      return made;
-    }
-    NameState cut = zones.at(apex.in(parent.get().name()));
-    RecordSets delegation =
-        cut.contents().isEmpty()
-            ? RecordSets.of(zones.contents(apex).find(RecordType.NS).stream().toList())
-            : cut.contents();
-    RecordSets wanted = wish.apply(cut, delegation);
-    if (wanted.equals(delegation)) {
-      return made;
-    }
-    State drawn = made.state().drawingGeneration();
-    LiveWriter writer =
-        new LiveWriter(
-                drawn,
-                drawn.lastGeneration(),
-                change,
-                OverrideUse.of(drawn, List.of()),
-                Command.Mode.ATOMIC)
-            .by(new Provenances.Writer.Nodes());
-    writer.propose(cut, wanted);
-    LiveWriter.Result written = writer.conclude();
-    if (written.refused()) {
-      return made;
-    }
-    List<Event> events = new ArrayList<>(made.events());
-    events.addAll(written.events());
-    String step = ((Outcome.KeysChanged) made.outcome()).step();
-    String summary = (step.isEmpty() ? "" : step + "; ") + "DS changed in " + parent.get().name();
-    return new Transition(written.state(), new Outcome.KeysChanged(summary), events);
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
 import dev.holdfast.plan.Plans;
@@ -50,7 +51,7 @@ public final class PlanEffects {
 
   /// `state` with the effects of a plan that has just been sealed.
   public static State withPlan(State state, Plan.Sealed plan) {
-    if (!state.isReconciling()) {
+    if (!state.has(Feature.WHOLE_PLAN_GUARD)) {
       return state;
     }
     SortedMap<DomainName, Zone> guarded = new TreeMap<>();
@@ -72,7 +73,7 @@ public final class PlanEffects {
         !state.plans().effects().isEmpty()
             || command instanceof Command.SetGuards
             || command instanceof Command.SetRollOutPolicy;
-    if (!state.isReconciling() || !mayMatter || earlier.zones() == state.zones()) {
+    if (!state.has(Feature.WHOLE_PLAN_GUARD) || !mayMatter || earlier.zones() == state.zones()) {
       return state;
     }
     PlanEffects effects = new PlanEffects(earlier.zones(), state);
@@ -203,7 +204,7 @@ public final class PlanEffects {
 
   /// Whether the plan can still go live at the name, and would make a change that counts.
   private static boolean waits(Plan.Sealed plan, DomainName owner, NameState name) {
-    if (name.contents().isEmpty() || name.generation() >= plan.generation()) {
+    if (name.contents().isEmpty() || !Fence.admits(plan.generation(), name)) {
       return false;
     }
     Endpoint endpoint = name.endpoint().orElseThrow();

@@ -20,35 +20,6 @@ import java.util.stream.Stream;
 /// store's rules in `Reconcile.tla`.
 public final class Provenances {
 
-  /// Who writes an endpoint.
-  public sealed interface Writer {
-
-    /// A planner's plan. All its endpoints share `planned`.
-    record Planner(Provenance.Planned planned, boolean keepsHandEdits) implements Writer {}
-
-    /// A put, a deletion, an import or a person's plan.
-    record Hand() implements Writer {}
-
-    /// A roll-back, which is meant for the whole name, also for a change that still waits.
-    record RollBack() implements Writer {}
-
-    /// The nodes, when they sign zones.
-    record Nodes() implements Writer {}
-
-    /// The abort of a roll-out. It is no change by hand: planners go on asking for their files, and
-    /// the zone holds their plans until an operator resumes.
-    record Abort() implements Writer {}
-
-    /// A drain that removes addresses at once. Like a fail-over, it is no change by hand.
-    record Drain() implements Writer {}
-
-    static Writer of(PlanOrigin origin) {
-      return origin.isPlanner()
-          ? new Planner(new Provenance.Planned(origin.files()), origin.keepsHandEdits())
-          : new Hand();
-    }
-  }
-
   private final State state;
 
   /// The sealed plans of planners, newest first; empty until a write needs them.
@@ -121,14 +92,18 @@ public final class Provenances {
   /// The provenance of an endpoint after `writer` has given it these contents.
   Provenance after(NameState before, RecordSets contents, Writer writer) {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
-    RecordSets live = before.contents();
-    return switch (writer) {
-      case Writer.Nodes _, Writer.Abort _, Writer.Drain _ -> stored;
-      case Writer.Planner(var planned, boolean keepsHandEdits) ->
-          keepsHandEdits && of(before) instanceof Provenance.ByHand edit ? edit : planned;
-      case Writer.Hand() ->
-          contents.equals(live) ? stored : afterHandEdit(before, stored, contents, false);
-      case Writer.RollBack() -> afterHandEdit(before, stored, contents, true);
+    if (writer instanceof Writer.PlannerPlan plan) {
+      return plan.origin().keepsHandEdits() && of(before) instanceof Provenance.ByHand edit
+          ? edit
+          : plan.planned();
+    }
+    return switch (writer.rules().byHand()) {
+      case NO -> stored;
+      case YES ->
+          contents.equals(before.contents())
+              ? stored
+              : afterHandEdit(before, stored, contents, false);
+      case WHOLE_NAME -> afterHandEdit(before, stored, contents, true);
     };
   }
 

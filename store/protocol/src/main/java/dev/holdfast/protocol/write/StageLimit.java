@@ -23,8 +23,8 @@ import java.util.TreeMap;
 /// Checks the writes of one command against the stages of their zones, and records them in the
 /// zones' roll-outs. This is the action `EnactPlan` of `RollOut.tla`.
 ///
-/// Only plans are staged. A change by hand and a change that an override permits pass at once, and
-/// an abort does not undo them.
+/// Only plans and imports are staged. A direct write and a change that an override permits pass at
+/// once, and an abort does not undo them.
 final class StageLimit {
 
   /// The writes of the command in one zone.
@@ -38,13 +38,20 @@ final class StageLimit {
   }
 
   private final State state;
-  private final Optional<RollOut.Source> source;
+  private final long generation;
+  private final Writer writer;
   private final SortedMap<DomainName, Writes> byZone = new TreeMap<>();
 
-  /// @param source absent if the command makes no plan live
-  StageLimit(State state, Optional<RollOut.Source> source) {
+  StageLimit(State state, long generation, Writer writer) {
     this.state = state;
-    this.source = source;
+    this.generation = generation;
+    this.writer = writer;
+  }
+
+  /// The plan and the version of the files by which a roll-out recognises its own changes.
+  private RollOut.Source source() {
+    return new RollOut.Source(
+        generation, writer instanceof Writer.OfPlan it ? it.origin().files().digest() : 0);
   }
 
   /// The refusal of one more write, unless an override lifts it.
@@ -58,8 +65,8 @@ final class StageLimit {
 
   /// New names harm no client of the zone's other names, so only an abort holds them back.
   private boolean isLimited(Zone zone, ChangeKind kind) {
-    return source.isPresent()
-        && zone.isStaged()
+    return zone.isStaged()
+        && writer.rules().staged() == Writer.Staged.YES
         && (kind == ChangeKind.COUNTED || kind == ChangeKind.ADDED && isAborted(zone));
   }
 
@@ -68,8 +75,13 @@ final class StageLimit {
   }
 
   /// Records a write that has passed, or that is checked later with all others.
-  void add(EndpointUpdate update, ChangeKind kind, OverrideUse overrides) {
+  void add(Proposal proposal, OverrideUse overrides) {
+    EndpointUpdate update = proposal.update();
+    ChangeKind kind = proposal.kind();
     Zone zone = update.zone();
+    if (zone.rollOut().isPresent() && !proposal.holds() && outlastsAbort()) {
+      exempt(update);
+    }
     if (!isLimited(zone, kind)) {
       return;
     }
@@ -82,8 +94,14 @@ final class StageLimit {
     }
   }
 
+  /// An operator who repairs a name during a roll-out must not lose that repair to the abort.
+  private boolean outlastsAbort() {
+    Writer.Row rules = writer.rules();
+    return rules.staged() == Writer.Staged.NO && rules.byHand() != Writer.ByHand.NO;
+  }
+
   /// Records a write that no abort may undo.
-  void exempt(EndpointUpdate update) {
+  private void exempt(EndpointUpdate update) {
     DomainName owner = update.owner().plain();
     if (update.zone().rollOut().filter(it -> it.copies().containsKey(owner)).isPresent()) {
       writesIn(update.zone()).exempt.add(owner);
@@ -118,7 +136,7 @@ final class StageLimit {
     }
     RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
     Optional<RollOut> running = zone.rollOut().filter(RollOut::isRunning);
-    int stage = running.map(it -> it.stage().indexFor(source.orElseThrow())).orElse(0);
+    int stage = running.map(it -> it.stage().indexFor(source())).orElse(0);
     int room =
         policy.room(stage, running.map(it -> it.progress().whole()).orElse(zone.answering()));
     int changed = running.map(it -> it.stage().changed()).orElse(0) + passed;
@@ -153,7 +171,7 @@ final class StageLimit {
     RollOut running =
         zone.rollOut()
             .filter(RollOut::isRunning)
-            .orElseGet(() -> RollOut.begin(source.orElseThrow(), zone.answering(), change));
+            .orElseGet(() -> RollOut.begin(source(), zone.answering(), change));
     SortedTable<DomainName, RollOut.Copy> copies = running.copies();
     int ttlSeconds = 0;
     for (EndpointUpdate update : staged) {
@@ -169,6 +187,6 @@ final class StageLimit {
         }
       }
     }
-    return running.changed(source.orElseThrow(), staged.size(), ttlSeconds, change).with(copies);
+    return running.changed(source(), staged.size(), ttlSeconds, change).with(copies);
   }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -31,7 +32,8 @@ public final class DirectWrites {
 
   private DirectWrites() {}
 
-  public static Transition putRecordSets(State state, Command.PutRecordSets command, Change change) {
+  public static Transition putRecordSets(
+      State state, Command.PutRecordSets command, Change change) {
     Map<DomainName, WantedContents> wanted = new LinkedHashMap<>();
     List<Refusal> refusals = problems(state, command.expectations(), command.overrides());
     put(state, command.puts(), wanted, refusals);
@@ -77,7 +79,8 @@ public final class DirectWrites {
     return before == null ? WantedContents.unchanged(state.zones().at(owner)) : before;
   }
 
-  public static Transition deleteRecordSets(State state, Command.DeleteRecordSets command, Change change) {
+  public static Transition deleteRecordSets(
+      State state, Command.DeleteRecordSets command, Change change) {
     Map<DomainName, WantedContents> wanted = new LinkedHashMap<>();
     List<Refusal> refusals = problems(state, command.expectations(), command.overrides());
     delete(state, command.deletions(), wanted);
@@ -104,17 +107,18 @@ public final class DirectWrites {
       List<Long> overrides,
       Change change) {
     if (!refusals.isEmpty()) {
-      return LiveWriter.Result.nothing(state, refusals);
+      return LiveWriter.Result.nothing(state, List.of(), refusals);
     }
     State drawn = state.drawingGeneration();
     LiveWriter writer =
         new LiveWriter(
             drawn,
+            new Writer.Direct(),
             drawn.lastGeneration(),
-            change,
+            Command.Mode.ATOMIC,
             OverrideUse.of(state, overrides),
-            Command.Mode.ATOMIC);
-    wanted.values().forEach(one -> writer.propose(one.before(), one.contents()));
+            change);
+    wanted.values().forEach(one -> writer.write(one.before(), one.contents()));
     return writer.conclude();
   }
 
@@ -166,7 +170,7 @@ public final class DirectWrites {
     Map<DomainName, WantedContents> wanted = new LinkedHashMap<>();
     delete(state, branch.deletions(), wanted);
     put(state, branch.puts(), wanted, refusals);
-    dropVainDeletions(state, branch, wanted);
+    dropDeletionsOfNothing(state, branch, wanted);
     if (refusals.isEmpty() && wanted.isEmpty()) {
       return Transition.of(state, new Outcome.Transacted(held, 0, 0));
     }
@@ -177,7 +181,7 @@ public final class DirectWrites {
 
   /// Drops deletions of record sets that do not exist, which give the endpoint no new generation. A
   /// put gives it one even if it changes nothing, as in PutRecordSets.
-  private static void dropVainDeletions(
+  private static void dropDeletionsOfNothing(
       State state, Command.Branch branch, Map<DomainName, WantedContents> wanted) {
     Set<DomainName> put =
         branch.puts().stream().map(one -> one.endpoint(state)).collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.zones;
 
 import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -36,7 +37,7 @@ final class SignedImport {
     this.apex = apex;
     this.file = file;
     this.isSigned =
-        state.hasZoneRules()
+        state.has(Feature.SIGNED_IMPORTS)
             && state.zones().find(apex).flatMap(Zone::signing).isEmpty()
             && file.endpoints().getOrDefault(apex, RecordSets.NONE).has(RecordType.RRSIG);
   }
@@ -64,7 +65,9 @@ final class SignedImport {
   /// The names that hold only signatures and proofs of an earlier file.
   List<DomainName> outdated() {
     Zone zone = state.zones().find(apex).orElseThrow();
-    return state.hasZoneRules() && (isSigned || Signatures.areIn(zone)) ? left(true) : List.of();
+    return state.has(Feature.SIGNED_IMPORTS) && (isSigned || Signatures.areIn(zone))
+        ? left(true)
+        : List.of();
   }
 
   /// The names that answer and are not in the file.

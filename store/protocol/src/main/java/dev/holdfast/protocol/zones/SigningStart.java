@@ -3,6 +3,7 @@ package dev.holdfast.protocol.zones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -13,7 +14,7 @@ import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.KnownDs;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
-import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -23,6 +24,7 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
+import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
@@ -100,7 +102,7 @@ final class SigningStart {
   static Optional<Refusal> equalTags(State state, DomainName apex, Signing signing) {
     return signing
         .repeatedTag()
-        .filter(_ -> state.isReconciling())
+        .filter(_ -> state.has(Feature.DISTINCT_KEY_TAGS))
         .map(tag -> new Refusal.EqualKeyTags(apex, tag));
   }
 
@@ -157,7 +159,7 @@ final class SigningStart {
   private static LiveWriter withoutOldSignatures(
       State signed, Zone zone, OverrideUse overrides, Change change) {
     RecordSets atApex =
-        signed.isReconciling()
+        signed.has(Feature.SIGNER_MIGRATION)
             ? zone.contents(zone.name()).without(Signing.ZONEMD)
             : zone.contents(zone.name());
     List<DomainName> owners = new ArrayList<>();
@@ -171,11 +173,17 @@ final class SigningStart {
         });
     State drawn = owners.isEmpty() ? signed : signed.drawingGeneration();
     LiveWriter writer =
-        new LiveWriter(drawn, drawn.lastGeneration(), change, overrides, Command.Mode.ATOMIC)
-            .by(new Provenances.Writer.Nodes());
+        new LiveWriter(
+            drawn,
+            new Writer.Signer(),
+            drawn.lastGeneration(),
+            Command.Mode.ATOMIC,
+            overrides,
+            change);
+    NameLookup names = new NameLookup(drawn.zones());
     for (DomainName owner : owners) {
-      writer.propose(
-          drawn.zones().nameIn(zone.name(), owner),
+      writer.write(
+          names.at(drawn.zones().nameIn(zone.name(), owner)),
           owner.equals(zone.name()) ? atApex : zone.contents(owner));
     }
     return writer;

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.zones;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.controls.AccessTransitions;
 import dev.holdfast.protocol.state.KeyChange;
@@ -107,7 +108,7 @@ public final class SigningTransitions {
         signing.stage().kind() == Stage.Kind.SHARED && stage.kind() != Stage.Kind.SHARED;
     OverrideUse overrides = OverrideUse.of(state, set.overrides());
     return KnownDs.ofKeys(state.zones(), zone.name(), changed)
-        .filter(_ -> staysAlone && state.isReconciling())
+        .filter(_ -> staysAlone && state.has(Feature.DS_CHECKS))
         .filter(_ -> !overrides.lift(Guards.SIGNED_ZONE, zone.name()))
         .map(this::refused)
         .orElseGet(() -> using(overrides, store(Optional.of(changed))));
@@ -192,13 +193,15 @@ public final class SigningTransitions {
     if (problem.isPresent()) {
       return refused(problem.get());
     }
-    if (state.isReconciling() && unsign.atOnce()) {
-      return unsignAtOnce(signing, OverrideUse.of(state, unsign.overrides()));
+    if (unsign.atOnce()) {
+      return state.has(Feature.DS_CHECKS)
+          ? unsignAtOnce(signing, OverrideUse.of(state, unsign.overrides()))
+          : unsignUnchecked(signing);
     }
-    if (state.isReconciling() && signing.stage().kind() == Stage.Kind.SHARED) {
+    if (state.has(Feature.SIGNER_MIGRATION) && signing.stage().kind() == Stage.Kind.SHARED) {
       return refused(new Refusal.UnsignsOtherSigner(zone.name()));
     }
-    return end(signing.with(signing.policy().stating(unsign.dsTtl())), unsign.atOnce());
+    return end(signing.with(signing.policy().stating(unsign.dsTtl())));
   }
 
   private Transition unsignAtOnce(Signing signing, OverrideUse overrides) {
@@ -220,27 +223,17 @@ public final class SigningTransitions {
     Transition unsigned =
         Transition.of(
             with(state, zone, Optional.empty(), change), new Outcome.KeysChanged("unsigned"));
-    return using(overrides, ParentDs.withoutOwn(unsigned, apex, signing, change));
+    return using(overrides, ParentDsWrites.withoutOwn(unsigned, apex, signing, change));
   }
 
-  /// @param atOnce as formats before 6 do it: unchecked, and with every DS of the zone
-  private Transition end(Signing signing, boolean atOnce) {
+  private Transition end(Signing signing) {
     Stage stage = signing.stage();
-    Transition ending =
-        store(
-            Optional.of(
-                stage.kind() == Stage.Kind.ENDING
-                    ? signing
-                    : signing.with(
-                        Stage.of(Stage.Kind.ENDING, stage.otherKeys(), stage.earlierTtl()))));
-    if (!atOnce) {
-      return ending;
-    }
-    State next = ending.state();
-    return new Transition(
-        with(next, next.zones().find(zone.name()).orElseThrow(), Optional.empty(), change),
-        new Outcome.KeysChanged("unsigned"),
-        ending.events());
+    return store(
+        Optional.of(
+            stage.kind() == Stage.Kind.ENDING
+                ? signing
+                : signing.with(
+                    Stage.of(Stage.Kind.ENDING, stage.otherKeys(), stage.earlierTtl()))));
   }
 
   private Transition advanceSigning(Signing signing, KeyChange.AdvanceSigning advance) {
@@ -262,7 +255,7 @@ public final class SigningTransitions {
   }
 
   private Optional<Signing> takeSteps(Signing signing, KeySteps.Observation seen) {
-    if (!state.isReconciling()) {
+    if (!state.has(Feature.SIGNER_MIGRATION)) {
       return steps(signing).advance(seen, change.at());
     }
     // A follower lifts its freeze for each copy, and the leader may have looked in that moment.
@@ -286,7 +279,7 @@ public final class SigningTransitions {
   /// Stores the next signing, and the DS that follows from it in a parent of this store.
   private Transition store(Optional<Signing> next) {
     Outcome outcome = new Outcome.KeysChanged(summary(zone.signing().orElseThrow(), next));
-    return ParentDs.write(
+    return ParentDsWrites.write(
         new Transition(with(state, zone, next, change), outcome, List.of()), zone.name(), change);
   }
 
@@ -330,6 +323,17 @@ public final class SigningTransitions {
             signing.keys().stream().map(key -> key.dnskey().tag()).toList(),
             signing.zsk().active().dnskey().tag(),
             signing.ksk().active().dnskey().tag());
+  }
+
+  /// Logs before [Feature#DS_CHECKS] unsign at once without a check, and delete every DS of the
+  /// zone.
+  private Transition unsignUnchecked(Signing signing) {
+    Transition ending = end(signing);
+    State next = ending.state();
+    return new Transition(
+        with(next, next.zones().find(zone.name()).orElseThrow(), Optional.empty(), change),
+        new Outcome.KeysChanged("unsigned"),
+        ending.events());
   }
 
   private Transition refused(Refusal refusal) {

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.zones;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.Guards;
@@ -17,6 +18,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -54,11 +56,12 @@ public final class ZoneTransitions {
     LiveWriter writer =
         new LiveWriter(
             created,
+            new Writer.Direct(),
             drawn.lastGeneration(),
-            change,
-            OverrideUse.of(state, List.of()),
-            Command.Mode.ATOMIC);
-    writer.propose(name, command.apex());
+            Command.Mode.ATOMIC,
+            OverrideUse.none(),
+            change);
+    writer.write(created.zones().at(name), command.apex());
     LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
@@ -69,7 +72,7 @@ public final class ZoneTransitions {
             new Outcome.ZoneCreated(name, drawn.lastGeneration()),
             name,
             written);
-    return state.hasZoneRules() ? Delegations.around(name, made, change) : made;
+    return state.has(Feature.ZONE_CUTS) ? Delegations.around(name, made, change) : made;
   }
 
   public static Transition importZone(State state, Command.ImportZone command, Change change) {
@@ -111,12 +114,12 @@ public final class ZoneTransitions {
     SignedImport signing = new SignedImport(prepared, name, plan.contents());
     LiveWriter writer =
         new LiveWriter(
-                prepared,
-                plan.generation(),
-                change,
-                OverrideUse.of(state, command.overrides()),
-                Command.Mode.ATOMIC)
-            .importing(name, signing.isSigned());
+            prepared,
+            new Writer.Import(name, signing.isSigned()),
+            plan.generation(),
+            Command.Mode.ATOMIC,
+            OverrideUse.of(state, command.overrides()),
+            change);
     Optional<Serial> last =
         existing.map(Zone::serial).or(() -> state.zones().deleted().serialAt(name));
     List<Refusal> unsigned = signing.problems(last, command.serial());
@@ -134,7 +137,8 @@ public final class ZoneTransitions {
       return Transition.of(state, new Outcome.Refused(written.refusals()));
     }
     Outcome imported = new Outcome.ZoneImported(name, plan.generation(), written.enacted());
-    boolean changed = state.isBounded() ? !written.events().isEmpty() : written.enacted() > 0;
+    boolean changed =
+        state.has(Feature.ONLY_REAL_CHANGES) ? !written.events().isEmpty() : written.enacted() > 0;
     if (!changed && existing.filter(found -> isAsIn(command, found)).isPresent()) {
       return Transition.of(written.enacted() > 0 ? written.state() : state, imported);
     }
@@ -153,10 +157,11 @@ public final class ZoneTransitions {
   private static void proposeWithin(
       State state, DomainName zone, DomainName owner, RecordSets contents, LiveWriter writer) {
     Zones zones = state.zones();
-    boolean maybeOuter = state.hasZoneRules() && !owner.isOuterSide() && owner.isWithin(zone);
+    boolean maybeOuter =
+        state.has(Feature.ZONE_CUTS) && !owner.isOuterSide() && owner.isWithin(zone);
     NameState found = zones.at(maybeOuter ? zones.nameIn(zone, owner) : owner);
     if (found.zone().filter(there -> there.name().equals(zone)).isPresent()) {
-      writer.propose(found, contents);
+      writer.write(found, contents);
     } else {
       writer.refuse(new Refusal.OutsideZone(owner, zone, found.zone().map(Zone::name)));
     }
@@ -184,7 +189,7 @@ public final class ZoneTransitions {
         .serialAt(name)
         .or(() ->
             Optional.of(Serial.of(state.revision() & 0xffff_ffffL))
-                .filter(_ -> state.hasZoneRules() && state.floor() > 0))
+                .filter(_ -> state.has(Feature.LASTING_SERIALS) && state.floor() > 0))
         .map(first::orAfter)
         .orElse(first);
   }
@@ -206,7 +211,7 @@ public final class ZoneTransitions {
     OverrideUse overrides = OverrideUse.of(state, command.overrides());
     // A zone that has moved to another signer goes in one step, and leaves its DS at the parent.
     if (zone.get().signing().isPresent()
-        && !(state.isReconciling() && overrides.lift(Guards.SIGNED_ZONE, name))) {
+        && !(state.has(Feature.SIGNER_MIGRATION) && overrides.lift(Guards.SIGNED_ZONE, name))) {
       return Transition.refused(state, new Refusal.StillSigned(name));
     }
     int answering = answering(zone.get());
@@ -218,7 +223,7 @@ public final class ZoneTransitions {
             overrides.consumed(without(state, name)),
             new Outcome.ZoneDeleted(name),
             new Event.ZoneRemoved(name));
-    return state.hasZoneRules() ? Delegations.without(name, deleted, change) : deleted;
+    return state.has(Feature.ZONE_CUTS) ? Delegations.without(name, deleted, change) : deleted;
   }
 
   /// The state without the zone. Its names keep a floor, so that no earlier plan can become live at
@@ -226,11 +231,11 @@ public final class ZoneTransitions {
   private static State without(State state, DomainName name) {
     long last = state.lastGeneration();
     State without = state.with(state.zones().without(name, last));
-    if (!state.isBounded()) {
+    if (!state.has(Feature.FLOORS_BY_ZONE)) {
       return without.with(state.counters().withFloor(last));
     }
     DeletedZones deleted = state.zones().deleted().with(name, last);
-    if (state.hasZoneRules()) {
+    if (state.has(Feature.LASTING_SERIALS)) {
       deleted = deleted.with(name, state.zones().find(name).orElseThrow().serial());
     }
     if (deleted.byApex().size() <= DeletedZones.KEPT) {
@@ -274,7 +279,8 @@ public final class ZoneTransitions {
     }
     return subtree(parent.get(), name).stream()
         .filter(entry -> !entry.getValue().isRetired())
-        .filter(entry -> !state.hasZoneRules() || isAnsweredBy(state, parent.get(), entry.getKey()))
+        .filter(entry ->
+            !state.has(Feature.ZONE_CUTS) || isAnsweredBy(state, parent.get(), entry.getKey()))
         .findFirst()
         .map(entry -> new Refusal.ZoneOverlap(name, parent.get().name(), entry.getKey()));
   }

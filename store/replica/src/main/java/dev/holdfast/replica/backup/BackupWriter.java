@@ -45,16 +45,18 @@ public final class BackupWriter {
 
   private static void writeOlderSections(
       BackupManifest manifest, State state, int readable, OutputStream file) throws IOException {
-    if (readable == READS_SECOND_SECTION) {
-      State empty = State.begunIn(readable);
-      section(older(manifest, readable, empty), out -> StateWriter.write(empty, out), file);
-      section(older(manifest, readable, state), out -> StateWriter.write(state, out), file);
-    } else if (PreviousFormat.VERSION < manifest.formatVersion()) {
-      section(
-          older(manifest, PreviousFormat.VERSION, state),
-          out -> PreviousFormat.write(state, out),
-          file);
+    int format = Math.max(readable, PreviousFormat.OLDEST);
+    if (format == READS_SECOND_SECTION) {
+      olderSection(manifest, State.begunIn(format), format, file);
     }
+    if (format < manifest.formatVersion()) {
+      olderSection(manifest, state, format, file);
+    }
+  }
+
+  private static void olderSection(
+      BackupManifest manifest, State state, int format, OutputStream file) throws IOException {
+    section(older(manifest, format, state), out -> PreviousFormat.write(state, format, out), file);
   }
 
   /// An older command prints the version, which is the only way to warn its user.

@@ -63,7 +63,23 @@ public final class AlarmGate {
           // Staging has counted the contents, and clean-up deletes them only once they are live.
           case Command.SealPlan _, Command.EnactPlan _ -> isFailOver(request, state);
           case Command.ClaimEnactment _, Command.ReportEnactment _ -> takeFromReserve(octets);
-          default -> isFailOver(request, state) && takeFromReserve(octets);
+          case Command.OpenPlan _, Command.StageRecordSets _ ->
+              isFailOver(request, state) && takeFromReserve(octets);
+          case Command.RollBack _,
+              Command.PutRecordSets _,
+              Command.DeleteRecordSets _,
+              Command.Transact _,
+              Command.CleanUp _,
+              Command.AbandonPlan _,
+              Command.Drain _,
+              Command.ReportGate _,
+              Command.AbortRollOut _,
+              Command.CreateZone _,
+              Command.ImportZone _,
+              Command.DeleteZone _,
+              Command.ChangeKeys _,
+              Command.Bookkeeping _ ->
+              false;
         };
     return isAdmitted ? Optional.empty() : alarm;
   }
@@ -95,7 +111,21 @@ public final class AlarmGate {
       case Command.StageRecordSets stage -> isFailOver(stage.generation(), state);
       case Command.SealPlan seal -> isFailOver(seal.generation(), state);
       case Command.EnactPlan enact -> isFailOver(enact.generation(), state);
-      default -> false;
+      case Command.RollBack _,
+          Command.PutRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.Transact _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          false;
     };
   }
 

@@ -11,6 +11,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Removals;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
@@ -94,10 +96,10 @@ sealed interface StateRecord {
       GuardSettings guards,
       OptionalInt historyLimit,
       List<Floor> floorsBelow,
-      Optional<Signing> signing,
-      List<Spending.Step> spent,
-      Optional<Sweep> sweep,
-      Optional<RollOutPolicy> rollOutPolicy)
+      @Since(Feature.SIGNING) Optional<Signing> signing,
+      @Since(Feature.CHANGE_BUDGET) List<Spending.Step> spent,
+      @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Sweep> sweep,
+      @Since(Feature.ROLL_OUTS) Optional<RollOutPolicy> rollOutPolicy)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -149,7 +151,7 @@ sealed interface StateRecord {
       long recordSets,
       Stage stage,
       Optional<Instant> sealedAt,
-      Optional<PlanOrigin> origin)
+      @Since(Feature.PROVENANCE) Optional<PlanOrigin> origin)
       implements StateRecord {
 
     static PlanHead of(Plan plan) {
@@ -223,9 +225,9 @@ sealed interface StateRecord {
       DomainName zone,
       List<LiveAt> lives,
       List<Removals.Removal> removals,
-      Optional<FilesVersion> files,
-      Optional<HandEdit> byHand,
-      Optional<Pools> pools) {}
+      @Since(Feature.PROVENANCE) Optional<FilesVersion> files,
+      @Since(Feature.PROVENANCE) Optional<HandEdit> byHand,
+      @Since(Feature.POOLS) Optional<Pools> pools) {}
 
   /// @param planned the place of these contents among those of the owner
   record HandEdit(int planned, List<RecordType> types) {}
@@ -233,7 +235,7 @@ sealed interface StateRecord {
   /// @param contents their place among those of the owner
   record LiveAt(long generation, int contents, Change change) {}
 
-  record Wanted(long generation, int contents, Optional<Pools> pools) {}
+  record Wanted(long generation, int contents, @Since(Feature.POOLS) Optional<Pools> pools) {}
 
   @Stored(5)
   record Override(GuardOverride override) implements StateRecord {}
@@ -256,7 +258,7 @@ sealed interface StateRecord {
       Optional<DomainName> zone,
       Optional<DomainName> endpoint,
       Change by,
-      Optional<ZoneFreeze.Purpose> purpose)
+      @Since(Feature.FREEZE_PURPOSES) Optional<ZoneFreeze.Purpose> purpose)
       implements StateRecord {}
 
   /// An outside target without what it holds.
@@ -292,26 +294,33 @@ sealed interface StateRecord {
   @Stored(12)
   record Audit(AuditEntry entry) implements StateRecord {}
 
-  @Stored(value = 13, since = 2)
+  @Stored(13)
+  @Since(Feature.ACCESS_CONTROL)
   record Granted(Grant grant, Change by) implements StateRecord {}
 
-  @Stored(value = 14, since = 2)
+  @Stored(14)
+  @Since(Feature.ACCESS_CONTROL)
   record Credential(Token token) implements StateRecord {}
 
   /// The floor that a zone left at its names when it was deleted.
   ///
   /// @param serial the last one of a deleted zone, from format version 4 on
-  @Stored(value = 15, since = 3)
-  record Floor(DomainName apex, long floor, Optional<Fixed32> serial) implements StateRecord {}
+  @Stored(15)
+  @Since(Feature.FLOORS_BY_ZONE)
+  record Floor(
+      DomainName apex, long floor, @Since(Feature.LASTING_SERIALS) Optional<Fixed32> serial)
+      implements StateRecord {}
 
   /// See [dev.holdfast.protocol.state.ForgottenRequestIds].
-  @Stored(value = 16, since = 3)
+  @Stored(16)
+  @Since(Feature.FORGOTTEN_REQUEST_IDS)
   record SpentIds(List<Fixed64> hashes, long next) implements StateRecord {}
 
   /// What a planner reported about the backends that it checks.
   ///
   /// @param results by check; none for a report in parts, whose results follow as [BackendResult]s
-  @Stored(value = 17, since = 3)
+  @Stored(17)
+  @Since(Feature.BACKEND_REPORTS)
   record Backends(String planner, Instant at, List<Result> results) implements StateRecord {
 
     static Backends of(String planner, PlannerReport report) {
@@ -327,33 +336,41 @@ sealed interface StateRecord {
   }
 
   /// The report of a planner without its zones and names, which follow it.
-  @Stored(value = 18, since = 6)
+  @Stored(18)
+  @Since(Feature.PLANNER_REPORTS)
   record Planner(String planner, Instant reportedAt, PlannerStatus.Summary summary)
       implements StateRecord {}
 
-  @Stored(value = 19, since = 6)
+  @Stored(19)
+  @Since(Feature.PLANNER_REPORTS)
   record PlannerZone(String planner, DomainName zone, PlannerStatus.ZoneFiles files)
       implements StateRecord {}
 
-  @Stored(value = 20, since = 6)
+  @Stored(20)
+  @Since(Feature.PLANNER_REPORTS)
   record PlannerDrift(String planner, DomainName owner, PlannerStatus.Drifting drifting)
       implements StateRecord {}
 
-  @Stored(value = 21, since = 6)
+  @Stored(21)
+  @Since(Feature.BACKEND_REPORTS_IN_PARTS)
   record BackendResult(String planner, Result result) implements StateRecord {}
 
-  @Stored(value = 22, since = 6)
+  @Stored(22)
+  @Since(Feature.DRAINS)
   record Drained(Drain drain) implements StateRecord {}
 
   /// The [PlanEffect] of a sealed plan on a zone.
-  @Stored(value = 23, since = 6)
+  @Stored(23)
+  @Since(Feature.WHOLE_PLAN_GUARD)
   record Effect(long generation, DomainName zone, PlanEffect effect) implements StateRecord {}
 
   /// The latest roll-out of a zone without its copies, which follow it.
-  @Stored(value = 24, since = 6)
+  @Stored(24)
+  @Since(Feature.ROLL_OUTS)
   record RollOutHead(DomainName zone, RollOut.Progress progress) implements StateRecord {}
 
-  @Stored(value = 25, since = 6)
+  @Stored(25)
+  @Since(Feature.ROLL_OUTS)
   record RollOutCopy(DomainName zone, DomainName owner, RecordSets contents, Optional<Pools> pools)
       implements StateRecord {
 

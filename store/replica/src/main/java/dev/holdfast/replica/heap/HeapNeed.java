@@ -3,8 +3,11 @@ package dev.holdfast.replica.heap;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
 import java.util.List;
 
@@ -51,9 +54,27 @@ record HeapNeed(long now, long later, int endpoints) {
           };
       case Command.Drain drain ->
           new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
+      case Command.AbortRollOut abort -> writing(restorable(abort.zone(), state), octets);
+      case Command.ReportGate report -> {
+        boolean aborts = report.answer().verdict() == GateAnswer.Verdict.FAILED;
+        yield writing(aborts ? restorable(report.zone(), state) : 0, octets);
+      }
+      case Command.ChangeKeys(var keys) ->
+          writing(
+              keys instanceof KeyChange.SignZone sign ? signedElsewhere(sign.zone(), state) : 0,
+              octets);
       case Command.DeleteZone gone ->
           new HeapNeed(simple(octets) + GONE * endpoints(gone.zone(), state), 0, 0);
-      default -> new HeapNeed(simple(octets), 0, 0);
+      case Command.OpenPlan _,
+          Command.SealPlan _,
+          Command.PutRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.Transact _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.CreateZone _,
+          Command.Bookkeeping _ ->
+          new HeapNeed(simple(octets), 0, 0);
     };
   }
 
@@ -63,6 +84,16 @@ record HeapNeed(long now, long later, int endpoints) {
 
   private static long endpoints(DomainName apex, State state) {
     return state.zones().find(apex).map(Zone::endpoints).map(it -> it.size()).orElse(0);
+  }
+
+  /// The endpoints that an abort of the zone's roll-out restores.
+  private static int restorable(DomainName apex, State state) {
+    return state.zones().find(apex).flatMap(Zone::rollOut).map(it -> it.copies().size()).orElse(0);
+  }
+
+  /// The endpoints that lose the signatures of another signer when the nodes begin to sign.
+  private static int signedElsewhere(DomainName apex, State state) {
+    return state.zones().find(apex).filter(Signatures::areIn).map(Zone::answering).orElse(0);
   }
 
   private static long drainable(Command.Drain drain, State state) {

@@ -22,11 +22,28 @@ final class RefusalCount {
   static long count(Command command, State state) {
     return switch (command) {
       case Command.ImportZone file -> count(file.generation(), file.zone(), state);
-      case Command.EnactPlan plan when plan.scope() instanceof Command.Scope.All ->
-          count(plan.generation(), DomainName.ROOT, state);
-      case Command.EnactPlan plan when plan.scope() instanceof Command.Scope.Named(var named) ->
-          named.size();
-      default -> 0;
+      case Command.EnactPlan plan ->
+          switch (plan.scope()) {
+            case Command.Scope.All() -> count(plan.generation(), DomainName.ROOT, state);
+            case Command.Scope.Named(var named) -> named.size();
+          };
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.SealPlan _,
+          Command.RollBack _,
+          Command.PutRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.Transact _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          0;
     };
   }
 

@@ -44,7 +44,20 @@ public enum Priority {
       case Command.EnactPlan(_, Command.Scope.Named(var endpoints), _, _, _, _) ->
           endpoints.size() > FEW_ENDPOINTS;
       case Command.EnactPlan _ -> true;
-      default -> false;
+      case Command.OpenPlan _,
+          Command.RollBack _,
+          Command.PutRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.Transact _,
+          Command.CleanUp _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          false;
     };
   }
 }

@@ -68,7 +68,18 @@ final class CommandJson {
         json.name("token").value(add.token());
         json.name("principal").value(add.principal().name());
       }
-      default -> plainArguments();
+      case Command.OpenPlan _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          plainArguments();
     }
   }
 
@@ -214,7 +225,18 @@ final class CommandJson {
       case Command.EnableAccess _, Command.DisableAccess _ -> access();
       case Command.GrantRole _, Command.RevokeRole _ -> access();
       case Command.AddToken _, Command.RevokeToken _ -> access();
-      default -> zoneOfCommand();
+      case Command.PutRecordSets _,
+          Command.DeleteRecordSets _,
+          Command.Transact _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.ImportZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          zoneOfCommand();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.holdfast.replica.trace;
 import com.google.gson.stream.JsonWriter;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
@@ -96,7 +97,7 @@ final class StateJson {
     json.beginObject();
     json.name("owner").value(owner.toString());
     ContentJson.live(json, owner, endpoint.live());
-    if (state.isReconciling()) {
+    if (state.has(Feature.ROLL_BACK_OF_CHANGES)) {
       json.name("changed_by").value(PlanChanges.author(state, endpoint));
     }
     json.name("history").beginArray();

@@ -103,7 +103,7 @@ final class DrainCauses {
       return false;
     }
     return !addresses(waiting.name().contents())
-        .equals(addresses(waiting.plan().contents().endpoints().get(waiting.owner())));
+        .equals(addresses(waiting.plan().contents().endpoints().get(waiting.listedAs())));
   }
 
   /// @param tryPlan whether to make a dry run of a waiting plan, which costs as much as enacting it
@@ -195,7 +195,7 @@ final class DrainCauses {
 
   private static Finding ofPlan(Planned planned, boolean tryPlan) {
     Optional<Refusal> refusal =
-        tryPlan ? planned.slice().refusal(planned.waiting().name()) : Optional.empty();
+        tryPlan ? planned.slice().refusal(planned.waiting()) : Optional.empty();
     long generation = planned.waiting().plan().generation();
     // The text of a refusal may name an alias that the caller is not allowed to read.
     return refusal.isPresent()

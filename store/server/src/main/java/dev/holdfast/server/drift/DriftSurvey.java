@@ -255,7 +255,7 @@ public final class DriftSurvey {
   private void explain(Planned entry, DriftEntry.Builder message) {
     Plan.Sealed plan = entry.planned().plan();
     Waiting newest = entry.newest();
-    Optional<Refusal> refusal = entry.slice().refusal(newest.name());
+    Optional<Refusal> refusal = entry.slice().refusal(newest);
     String why = refusal.map(found -> sentence(found, newest.name())).orElse("");
     String replaced =
         newest == entry.planned()
@@ -290,7 +290,7 @@ public final class DriftSurvey {
   }
 
   private static DriftCause triedCause(Planned planned) {
-    Optional<Refusal> refusal = planned.slice().refusal(planned.newest().name());
+    Optional<Refusal> refusal = planned.slice().refusal(planned.newest());
     if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
       return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
     }

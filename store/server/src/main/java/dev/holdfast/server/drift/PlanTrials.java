@@ -1,15 +1,13 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.contract.Limits;
-import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.protocol.Protocol;
-import dev.holdfast.protocol.state.Command;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.drift.WaitingNames.Waiting;
-import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,60 +15,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Dry runs of waiting plans, in the slices that an enactor with default options writes. A slice is
-/// tried when one of its names is first asked for, and only once.
+/// The [PlanPreview]s of waiting plans, in the slices that an enactor with default options writes.
+/// A slice is tried when one of its names is first asked for, and only once.
 final class PlanTrials {
   /// Names of one plan that are tried together.
   final class Slice {
-    private final long generation;
+    private final Plan.Sealed plan;
     private final List<DomainName> names = new ArrayList<>();
+    private Optional<PlanPreview> preview = Optional.empty();
 
-    /// The first refusal of each name.
-    private final Map<String, Refusal> bySubject = new HashMap<>();
-
-    /// The refusals of the whole slice, each because of one zone. Only formats before 6 have them.
-    private final List<Refusal> whole = new ArrayList<>();
-
-    private boolean isTried;
-
-    private Slice(long generation) {
-      this.generation = generation;
+    private Slice(Plan.Sealed plan) {
+      this.plan = plan;
     }
 
-    /// Whether [#refusal] needs no further dry run.
+    /// Whether [#refusal] needs no further preview.
     boolean isTried() {
-      return isTried;
+      return preview.isPresent();
     }
 
     /// The refusal that keeps the plan from going live at this name: its own, or else one of the
     /// whole slice, that of its own zone first.
-    Optional<Refusal> refusal(NameState name) {
-      if (!isTried) {
-        dryRun();
+    Optional<Refusal> refusal(Waiting waiting) {
+      if (preview.isEmpty()) {
+        preview = Optional.of(PlanPreview.ofSlice(state, plan, names, now));
+        triedNames += names.size();
       }
-      if (bySubject.isEmpty() && whole.isEmpty()) {
-        return Optional.empty();
-      }
-      String apex = name.zone().map(zone -> zone.name().toString()).orElse("");
-      return Optional.ofNullable(bySubject.get(name.owner().toString()))
-          .or(() -> whole.stream().filter(one -> one.subject().equals(apex)).findFirst())
+      List<Refusal> whole = preview.get().refusalsOfWholeChange();
+      Optional<DomainName> apex = waiting.name().zone().map(Zone::name);
+      return preview.get().at(waiting.listedAs()).refusals().stream()
+          .findFirst()
+          .or(() -> whole.stream().filter(one -> one.endpoint().equals(apex)).findFirst())
           .or(() -> whole.stream().findFirst());
-    }
-
-    private void dryRun() {
-      isTried = true;
-      triedNames += names.size();
-      Command command =
-          new Command.EnactPlan(
-              generation, new Command.Scope.Named(names), Command.Mode.INDEPENDENT, List.of());
-      for (Refusal refusal :
-          Protocol.apply(state, Request.of("", command), now).reply().outcome().refusals()) {
-        if (!state.isReconciling() && refusal.rule().equals(MaxEndpointsChanged.RULE)) {
-          whole.add(refusal);
-        } else {
-          bySubject.putIfAbsent(refusal.subject(), refusal);
-        }
-      }
     }
   }
 
@@ -83,7 +58,7 @@ final class PlanTrials {
   private int triedNames;
 
   PlanTrials(State state, Instant now) {
-    this.state = state.withoutAccess();
+    this.state = state;
     this.now = now;
   }
 
@@ -93,14 +68,14 @@ final class PlanTrials {
     long generation = waiting.plan().generation();
     Slice slice = last.get(generation);
     if (slice == null || slice.names.size() == Limits.NAMES_PER_CALL) {
-      slice = new Slice(generation);
+      slice = new Slice(waiting.plan());
       last.put(generation, slice);
     }
-    slice.names.add(waiting.owner());
+    slice.names.add(waiting.listedAs());
     return slice;
   }
 
-  /// How many names all dry runs so far have had.
+  /// How many names all previews so far have had.
   int triedNames() {
     return triedNames;
   }

@@ -2,8 +2,10 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.protocol.write.PlannedChange;
+import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -21,16 +23,16 @@ import java.util.Set;
 public final class WaitingNames {
   /// A plan that can still go live at a name.
   ///
-  /// @param differs whether the plan has other contents there than are live
-  record Waiting(NameState name, Plan.Sealed plan, boolean differs) {
+  /// @param listedAs the name as the plan lists it, which may be one side of a zone cut
+  /// @param differs whether the plan has other records or pools there than are live
+  record Waiting(NameState name, DomainName listedAs, Plan.Sealed plan, boolean differs) {
     DomainName owner() {
       return name.owner();
     }
   }
 
   /// @param apexes of the zones at that time
-  private record Found(
-      Set<DomainName> apexes, Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration) {}
+  private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
 
   private volatile Found previous = new Found(Set.of(), Map.of());
 
@@ -40,18 +42,20 @@ public final class WaitingNames {
     boolean hasSameZones = known.apexes() == state.zones().apexes();
     NameLookup lookup = new NameLookup(state.zones());
     List<Waiting> all = new ArrayList<>();
-    Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration = new HashMap<>();
+    Map<Long, List<DomainName>> byGeneration = new HashMap<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
-      Collection<Map.Entry<DomainName, RecordSets>> candidates =
+      Collection<DomainName> candidates =
           hasSameZones && known.byGeneration().containsKey(plan.generation())
               ? known.byGeneration().get(plan.generation())
-              : plan.contents().endpoints().entrySet();
-      List<Map.Entry<DomainName, RecordSets>> left = new ArrayList<>();
-      for (Map.Entry<DomainName, RecordSets> planned : candidates) {
-        NameState name = lookup.at(planned.getKey());
-        if (name.generation() < plan.generation()) {
+              : plan.contents().endpoints().keySet();
+      Writer.OfPlan writer = Writer.of(plan);
+      List<DomainName> left = new ArrayList<>();
+      for (DomainName planned : candidates) {
+        NameState name = lookup.at(planned);
+        if (Fence.admits(plan.generation(), name)) {
           left.add(planned);
-          all.add(new Waiting(name, plan, !name.contents().equals(planned.getValue())));
+          PlannedChange change = PlannedChange.of(state.zones(), writer, planned, name);
+          all.add(new Waiting(name, planned, plan, !change.isEmpty()));
         }
       }
       byGeneration.put(plan.generation(), left);

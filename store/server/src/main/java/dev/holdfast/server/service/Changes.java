@@ -6,8 +6,10 @@ import dev.holdfast.access.Role;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
@@ -125,7 +127,14 @@ final class Changes {
     RequestKeys.triedFor(header, now)
         .ifPresent(since -> requireRemembered(header.getRequestId(), since, now));
     String caller = CallerInterceptor.name();
-    return new Request(key(message, header, caller), caller, reason(header.getReason()), command);
+    return new Request(
+        key(message, header, caller), caller, reason(header.getReason()), fitted(command));
+  }
+
+  /// A leader whose state is behind may leave out a field that the cluster could store already.
+  /// That is as harmless as it was a moment earlier.
+  private Command fitted(Command command) {
+    return Formats.fitted(command, state().rules().format());
   }
 
   /// The key by which the store recognizes a repeated request. If an older release has already
@@ -152,14 +161,14 @@ final class Changes {
 
   /// Carries out a command that is harmless to repeat and needs no request id.
   <O extends Outcome> Accepted<O> make(Command command, Class<O> expected) {
-    return begin(Request.of(CallerInterceptor.name(), command), expected).get();
+    return begin(command, expected).get();
   }
 
   /// Submits a command that is harmless to repeat. It enters the log after those submitted before.
   ///
   /// @return a supplier that waits for the outcome, and throws if the command failed
   <O extends Outcome> Supplier<Accepted<O>> begin(Command command, Class<O> expected) {
-    return begin(Request.of(CallerInterceptor.name(), command), expected);
+    return begin(Request.of(CallerInterceptor.name(), fitted(command)), expected);
   }
 
   /// Whether the request with the id in `header` was carried out before, so that it only has to be
@@ -202,7 +211,7 @@ final class Changes {
   /// that name, it is the outer side of the zone cut.
   DomainName nameIn(DomainName apex, DomainName owner) {
     State now = replica.applied().state();
-    return now.hasZoneRules()
+    return now.has(Feature.ZONE_CUTS)
             && now.zones().enclosing(owner).filter(zone -> zone.name().isBelow(apex)).isPresent()
         ? owner.in(apex)
         : owner;

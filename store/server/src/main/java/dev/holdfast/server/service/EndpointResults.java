@@ -41,13 +41,9 @@ final class EndpointResults {
     };
   }
 
-  static Map<DomainName, List<Refusal>> byEndpoint(List<Refusal> refusals) {
+  private static Map<DomainName, List<Refusal>> byEndpoint(List<Refusal> refusals) {
     return refusals.stream()
-        .collect(
-            Collectors.groupingBy(
-                refusal -> DomainName.ofEndpoint(refusal.subject()),
-                TreeMap::new,
-                Collectors.toList()));
+        .collect(Collectors.groupingBy(Refusals::endpoint, TreeMap::new, Collectors.toList()));
   }
 
   private static Verdict refused(

@@ -98,14 +98,13 @@ final class FreezeService extends FreezeServiceGrpc.FreezeServiceImplBase {
     FreezeMessages.holding(state.freezes(), apex, owner).forEach(response::addFreezes);
   }
 
-  private Command.Freeze command(FreezeRequest request) {
+  private static Command.Freeze command(FreezeRequest request) {
     if (request.getHeader().getReason().isBlank()) {
       throw Field.of("header.reason").invalid("is missing; refusals of frozen changes show it");
     }
-    // A freeze must work during an upgrade too, so an older format only leaves its purpose out.
     return new Command.Freeze(
         held(request.getStore(), request.getZone(), request.getEndpointsList()),
-        FreezeMessages.purpose(request.getPurpose()).filter(_ -> changes.state().isReconciling()));
+        FreezeMessages.purpose(request.getPurpose()));
   }
 
   private static Command.Unfreeze command(UnfreezeRequest request) {

@@ -2,8 +2,8 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -53,7 +53,9 @@ record KeyEncryption(Supplier<ClusterSecret> own, Supplier<MemberReports> member
   /// encrypts the key later, once there is one.
   Command.AddToken encrypted(Command.AddToken add, int format) {
     ClusterSecret secret = own.get();
-    if (add.tsig().isEmpty() || format < Formats.SIGNING || lack(secret).isPresent()) {
+    if (add.tsig().isEmpty()
+        || !Feature.ENCRYPTED_TSIG_KEYS.isIn(format)
+        || lack(secret).isPresent()) {
       return add;
     }
     byte[] key = add.hash().toBytes();

@@ -2,82 +2,42 @@ package dev.holdfast.server.service;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.guard.Guards;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.plans.ReviewDigest;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
-import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Verdict;
-import dev.holdfast.zone.Zone;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import dev.holdfast.zone.NameState;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The result of a trial enactment of a plan.
+/// A [PlanPreview] in the terms of the API.
 ///
-/// @param whole the refusals that concern the change as a whole
-/// @param refused the refusals by endpoint, without the endpoints that only the fence refuses
-/// @param stale how many endpoints only the fence refuses
 /// @param endpoints the selected endpoints, with their contents in the plan
-/// @param alreadyLive at how many of them the plan is live
+/// @param digest the [ReviewDigest] with which a caller can enact exactly this diff
 record PlanDiff(
-    ReadState moment,
+    State state,
     Command.EnactPlan command,
-    List<Refusal> whole,
-    Map<DomainName, List<Refusal>> refused,
-    long stale,
+    PlanPreview preview,
     SortedTable<DomainName, RecordSets> endpoints,
-    long alreadyLive,
     ByteString digest) {
 
-  /// The rules that concern one endpoint, in addition to guards. All others concern the request.
-  private static final Set<String> OF_ENDPOINTS =
-      Set.of(Rule.STALE_GENERATION, Rule.NO_SUCH_ZONE, Rule.FROZEN, Guards.CNAME_ALONE);
-
-  /// @param refusals the refusals of the trial at the endpoints that `fence` lets pass. None of
-  ///   them may be [#isOfRequest]
-  static PlanDiff of(
-      ReadState moment,
-      Command.EnactPlan command,
-      Plan.Sealed plan,
-      PlanFence fence,
-      List<Refusal> refusals) {
-    SortedTable<DomainName, RecordSets> endpoints = chosen(plan, command.scope());
-    List<Refusal> whole = new ArrayList<>();
-    List<Refusal> single = new ArrayList<>();
-    for (Refusal refusal : refusals) {
-      boolean isOfZone =
-          Guards.OF_ZONES.contains(refusal.rule())
-              && (command.mode() == Command.Mode.ATOMIC || !moment.state().isReconciling());
-      boolean ofOne = !isOfZone && endpoints.containsKey(DomainName.ofEndpoint(refusal.subject()));
-      (ofOne ? single : whole).add(refusal);
-    }
+  static PlanDiff of(ReadState moment, Command.EnactPlan command, Plan.Sealed plan) {
+    State state = moment.state();
     return new PlanDiff(
-        moment,
+        state,
         command,
-        whole,
-        EndpointResults.byEndpoint(single),
-        fence.stale(),
-        endpoints,
-        fence.live(),
-        ByteString.copyFrom(ReviewDigest.digest(moment.state(), plan, command.scope()).toBytes()));
-  }
-
-  /// Whether the refusal concerns the request itself, so that there is no diff to show.
-  static boolean isOfRequest(Refusal refusal) {
-    return !OF_ENDPOINTS.contains(refusal.rule()) && !Guards.LIFTABLE.contains(refusal.rule());
+        PlanPreview.of(state, command, moment.now()),
+        chosen(plan, command.scope()),
+        ByteString.copyFrom(ReviewDigest.digest(state, plan, command.scope()).toBytes()));
   }
 
   private static SortedTable<DomainName, RecordSets> chosen(Plan.Sealed plan, Command.Scope scope) {
@@ -91,53 +51,34 @@ record PlanDiff(
     };
   }
 
-  State state() {
-    return moment.state();
-  }
-
-  long wouldRefuse() {
-    return refused.size() + stale;
-  }
-
   EndpointDiff at(DomainName owner, RecordSets planned) {
-    Optional<Zone> zone = state().zones().enclosing(owner);
-    Optional<Endpoint> endpoint = zone.flatMap(found -> found.endpoint(owner));
-    RecordSets live = endpoint.map(found -> found.live().contents()).orElse(RecordSets.NONE);
-    List<Refusal> refusals = refusals(owner);
+    PlanPreview.Verdict verdict = preview.at(owner);
+    PlannedChange change = preview.changeAt(owner);
+    NameState name = state.zones().at(owner);
     EndpointDiff.Builder diff =
         EndpointDiff.newBuilder()
             .setName(owner.toString())
             .setPlanned(EndpointMessages.planned(owner, planned))
-            .setOutcome(outcome(endpoint, refusals))
-            .setChangesContent(!live.equals(planned))
-            .setChangesPools(endpoint.filter(found -> widensPools(owner, found)).isPresent());
-    endpoint.ifPresent(
-        found -> diff.setLive(EndpointMessages.live(zone.get().name(), owner, found.live())));
-    for (Refusal refusal : refusals) {
-      diff.addRefusals(Refusals.message(refusal, command, state()));
+            .setOutcome(outcome(verdict))
+            .setChangesContent(change.changesRecords())
+            .setChangesPools(
+                change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
+    name.endpoint()
+        .map(it -> EndpointMessages.live(name.zone().orElseThrow().name(), owner, it.live()))
+        .ifPresent(diff::setLive);
+    for (Refusal refusal : verdict.refusals()) {
+      diff.addRefusals(Refusals.message(refusal, command, state));
     }
     return diff.build();
   }
 
-  private boolean widensPools(DomainName owner, Endpoint endpoint) {
-    Plan.Sealed plan = (Plan.Sealed) state().plans().find(command.generation()).orElseThrow();
-    return endpoint.live().generation() < plan.generation()
-        && endpoint.pools().widens(plan.poolsAfter(owner, endpoint.pools()));
-  }
-
-  private List<Refusal> refusals(DomainName owner) {
-    List<Refusal> known = refused.getOrDefault(owner, List.of());
-    return known.isEmpty() && PlanFence.isStale(state(), command.generation(), owner)
-        ? DryRun.outcome(moment, PlanFence.at(command, List.of(owner))).refusals()
-        : known;
-  }
-
-  private Verdict.Outcome outcome(Optional<Endpoint> endpoint, List<Refusal> refusals) {
-    if (!refusals.isEmpty()) {
-      return Verdict.Outcome.OUTCOME_REFUSED;
-    }
-    return endpoint.filter(it -> it.live().generation() == command.generation()).isPresent()
-        ? Verdict.Outcome.OUTCOME_ALREADY_LIVE
-        : Verdict.Outcome.OUTCOME_ENACTED;
+  private static Verdict.Outcome outcome(PlanPreview.Verdict verdict) {
+    return switch (verdict) {
+      case PlanPreview.Verdict.Unchanged(boolean isAlreadyLive) ->
+          isAlreadyLive ? Verdict.Outcome.OUTCOME_ALREADY_LIVE : Verdict.Outcome.OUTCOME_ENACTED;
+      case PlanPreview.Verdict.WouldChange _ -> Verdict.Outcome.OUTCOME_ENACTED;
+      case PlanPreview.Verdict.Overtaken _, PlanPreview.Verdict.Refused _ ->
+          Verdict.Outcome.OUTCOME_REFUSED;
+    };
   }
 }

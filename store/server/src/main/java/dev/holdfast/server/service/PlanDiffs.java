@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -41,6 +42,7 @@ final class PlanDiffs {
     Optional<DomainName> after = page.afterAs(DomainName::ofEndpoint);
     ReadState moment = reads.at(request.getRead());
     PlanDiff judged = judged(moment, command, after.isPresent());
+    PlanPreview preview = judged.preview();
     var endpoints = judged.endpoints();
     var rest = after.isPresent() ? endpoints.tailMap(after.get(), false) : endpoints;
     var filled =
@@ -55,11 +57,11 @@ final class PlanDiffs {
     return DiffPlanResponse.newBuilder()
         .setHeader(headers.of(moment).toBuilder().addAllWarnings(warnings))
         .addAllEndpoints(filled.messages())
-        .setWouldEnactCount(endpoints.size() - judged.alreadyLive() - judged.wouldRefuse())
-        .setAlreadyLiveCount(judged.alreadyLive())
-        .setWouldRefuseCount(judged.wouldRefuse())
+        .setWouldEnactCount(endpoints.size() - preview.alreadyLiveCount() - preview.refusedCount())
+        .setAlreadyLiveCount(preview.alreadyLiveCount())
+        .setWouldRefuseCount(preview.refusedCount())
         .addAllChangeRefusals(
-            judged.whole().stream()
+            preview.refusalsOfWholeChange().stream()
                 .limit(Limits.NAMES_PER_CALL)
                 .map(refusal -> Refusals.message(refusal, command, moment.state()))
                 .toList())
@@ -87,13 +89,11 @@ final class PlanDiffs {
   private PlanDiff judge(ReadState moment, Command.EnactPlan command) {
     State state = moment.state();
     Plan plan = PlanReads.find(state, command.generation());
-    PlanFence fence = PlanFence.of(state, plan, command.scope());
-    List<Refusal> refusals = DryRun.outcome(moment, fence.ofWaiting(command)).refusals();
-    List<Refusal> ofRequest = refusals.stream().filter(PlanDiff::isOfRequest).toList();
+    List<Refusal> ofRequest = PlanPreview.refusalsOfRequest(state, command, moment.now());
     if (!ofRequest.isEmpty()) {
       throw Refusals.failure(new Outcome.Refused(ofRequest), command, state, headers.of(moment))
           .toException();
     }
-    return PlanDiff.of(moment, command, (Plan.Sealed) plan, fence, refusals);
+    return PlanDiff.of(moment, command, (Plan.Sealed) plan);
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.server.translation.EndpointMessages;
@@ -92,7 +93,7 @@ final class PlanReads {
     for (DomainName owner : contents(plan).endpoints().keySet()) {
       NameState name = names.at(owner);
       waiting += isWaiting(name, plan) ? 1 : 0;
-      live += PlanFence.isLive(name, plan) ? 1 : 0;
+      live += Fence.isAlreadyLive(plan.generation(), name) ? 1 : 0;
     }
     response.setLiveEndpointCount(live).setWaitingEndpointCount(waiting);
   }

@@ -7,6 +7,7 @@ import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;
 import dev.holdfast.server.translation.PlannerMessages;
+import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AbandonPlanResponse;
 import dev.holdfast.v1.DiffPlanRequest;
@@ -68,11 +69,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
 
   @Override
   public void openPlan(OpenPlanRequest request, StreamObserver<OpenPlanResponse> observer) {
-    var opened =
-        changes.make(
-            request,
-            PlannerMessages.open(request, changes.state().isReconciling()),
-            Outcome.PlanOpened.class);
+    var opened = changes.make(request, PlannerMessages.open(request), Outcome.PlanOpened.class);
     observer.onNext(
         OpenPlanResponse.newBuilder()
             .setHeader(opened.header())
@@ -125,7 +122,7 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
             .setHeader(enacted.header())
             .setEnactedCount(outcome.enacted())
             .setAlreadyLiveCount(outcome.alreadyLive())
-            .setRefusedCount(outcome.refused().stream().map(r -> r.subject()).distinct().count())
+            .setRefusedCount(outcome.refused().stream().map(Refusals::endpoint).distinct().count())
             .addAllVerdicts(
                 EndpointResults.of(
                     command, outcome, enacted.header().getRevision(), enacted.after()))
@@ -186,21 +183,18 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
     private final ServerCallStreamObserver<StageRecordSetsResponse> response;
     private final Queue<Supplier<Changes.Accepted<Outcome.RecordSetsStaged>>> underWay =
         new ArrayDeque<>(UNDER_WAY);
-    private final boolean storesPools;
     private OptionalLong plan = OptionalLong.empty();
 
     ChunkStream(Changes changes, ServerCallStreamObserver<StageRecordSetsResponse> response) {
       this.changes = changes;
       this.response = response;
-      // A node whose state is behind would drop the pools. The planner then states them again.
-      this.storesPools = changes.state().isReconciling();
       response.disableAutoRequest();
       response.request(1);
     }
 
     @Override
     public void onNext(StageRecordSetsRequest chunk) {
-      Command.StageRecordSets command = PlanRequests.stage(chunk, storesPools);
+      Command.StageRecordSets command = PlanRequests.stage(chunk);
       plan.ifPresent(earlier -> checkSamePlan(earlier, command));
       plan = OptionalLong.of(command.generation());
       if (underWay.size() == UNDER_WAY) {

@@ -3,6 +3,7 @@ package dev.holdfast.server.service;
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Rule;
@@ -64,7 +65,7 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     var response =
         InspectEndpointsResponse.newBuilder()
             .setHeader(headers.of(moment))
-            .setStoresPools(moment.state().isReconciling());
+            .setStoresPools(moment.state().has(Feature.POOLS));
     long bytes = 0;
     for (DomainName owner : owners) {
       var status =

@@ -2,9 +2,13 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.plans.PlanChanges;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
@@ -42,11 +46,17 @@ final class RollBackPreviews {
     return response
         .setHeader(headers.of(moment))
         .addAllRefusals(
-            DryRun.outcome(moment, command).refusals().stream()
+            outcome(command, moment).refusals().stream()
                 .limit(Limits.NAMES_PER_CALL)
                 .map(refusal -> Refusals.message(refusal, command, moment.state()))
                 .toList())
         .build();
+  }
+
+  /// Applies the roll-back for a caller with every role, and discards the new state.
+  private static Outcome outcome(Command.RollBack command, ReadState moment) {
+    Request request = Request.of(CallerInterceptor.name(), command);
+    return Protocol.apply(moment.state().withoutAccess(), request, moment.now()).reply().outcome();
   }
 
   /// What the roll-back of a plan would restore and leave in `state`.
@@ -73,7 +83,7 @@ final class RollBackPreviews {
   }
 
   private static Optional<PlanChanges> changes(Command.RollBack command, State state) {
-    return state.isReconciling()
+    return state.has(Feature.ROLL_BACK_OF_CHANGES)
             && command.selection() instanceof Command.Selection.LiveFrom(long plan)
         ? Optional.of(PlanChanges.of(state, plan))
         : Optional.empty();

@@ -6,6 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.dns.signer.Algorithm;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.signer.PrivateKey;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -165,7 +166,7 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         sign.overrides().stream()
             .map(state.overrides()::get)
             .anyMatch(it -> it == null || it.lifts(Guards.SIGNED_ZONE, apex));
-    return state.isReconciling()
+    return state.has(Feature.DS_CHECKS)
         && isElsewhere
         && !isOverridden
         && !sign.shared()
@@ -217,7 +218,7 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
         asked
             .shared()
             .map(shared -> shared && others.isEmpty() ? signing.stage().otherKeys() : others),
-        overrides(request.getOverrideIdsList()),
+        Field.overrides(request.getOverrideIdsList()),
         keepsValidity ? Optional.empty() : Optional.of(changes.timeOfDay()));
   }
 
@@ -311,7 +312,7 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
                 zone,
                 request.getAtOnce(),
                 SigningRequests.dsTtl(Field.of("ds_ttl"), request.hasDsTtl(), request.getDsTtl()),
-                overrides(request.getOverrideIdsList())));
+                Field.overrides(request.getOverrideIdsList())));
     var made = changes.make(request, unsign, Outcome.KeysChanged.class);
     observer.onNext(
         UnsignZoneResponse.newBuilder()
@@ -349,19 +350,13 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
           .setAlgorithm(plain.algorithm().number())
           .setOctets(ByteString.copyFrom(plain.toBytes()));
     }
-    if (changes.state().isReconciling()) {
+    if (changes.state().has(Feature.MANUAL_KEY_STEPS)) {
       changes.make(
           new Command.ChangeKeys(new KeyChange.ExportKeys(zone)), Outcome.KeysChanged.class);
     }
     LOG.warn("{} exported the private keys of {}", CallerInterceptor.name(), zone);
     observer.onNext(response.setHeader(headers.of(moment)).build());
     observer.onCompleted();
-  }
-
-  /// Before format 6 no rule needs an override here, and the log has no place for one.
-  private List<Long> overrides(List<Long> ids) {
-    List<Long> checked = Field.overrides(ids);
-    return changes.state().isReconciling() ? checked : List.of();
   }
 
   private RuntimeException notSigned(DomainName zone) {

@@ -20,7 +20,21 @@ record WrittenSet(DomainName owner, RecordSet set) {
           Stream.concat(puts(transact.then().puts()), puts(transact.otherwise().puts()));
       case Command.EnactPlan enact -> planned(after, enact.generation(), enact.scope());
       case Command.ImportZone load -> planned(after, load.generation(), new Command.Scope.All());
-      default -> Stream.empty();
+      case Command.OpenPlan _,
+          Command.StageRecordSets _,
+          Command.SealPlan _,
+          Command.RollBack _,
+          Command.DeleteRecordSets _,
+          Command.CleanUp _,
+          Command.AbandonPlan _,
+          Command.Drain _,
+          Command.ReportGate _,
+          Command.AbortRollOut _,
+          Command.CreateZone _,
+          Command.DeleteZone _,
+          Command.ChangeKeys _,
+          Command.Bookkeeping _ ->
+          Stream.empty();
     };
   }
 

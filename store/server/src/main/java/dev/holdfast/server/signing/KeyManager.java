@@ -4,9 +4,9 @@ import dev.holdfast.access.Token;
 import dev.holdfast.contract.RepeatedWork;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
@@ -115,7 +115,7 @@ public final class KeyManager implements AutoCloseable {
   /// would put wrong dates into signatures.
   private boolean mayWork() {
     return replica.standing().role() == NodeStanding.Role.LEADER
-        && replica.formats().inUse() >= Formats.SIGNING
+        && Feature.SIGNING.isIn(replica.formats().inUse())
         && replica.clock().offset().isPresent();
   }
 

@@ -25,10 +25,9 @@ public final class PlanRequests {
 
   private PlanRequests() {}
 
-  /// @param storesPools whether the format of the cluster has pools; otherwise they are left out
-  public static Command.StageRecordSets stage(StageRecordSetsRequest request, boolean storesPools) {
+  public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
     List<Command.Desired> endpoints = endpoints(request.getEndpointsList());
-    for (int i = 0; storesPools && i < endpoints.size(); i++) {
+    for (int i = 0; i < endpoints.size(); i++) {
       List<PlannedPool> pools = request.getEndpoints(i).getPoolsList();
       if (!pools.isEmpty()) {
         Command.Desired plain = endpoints.get(i);

@@ -38,9 +38,7 @@ public final class PlannerMessages {
 
   private PlannerMessages() {}
 
-  /// @param storesOrigins whether the cluster's format can hold an origin. A plan is opened without
-  ///   one until then, so that planners keep working during an upgrade
-  public static Command.OpenPlan open(OpenPlanRequest request, boolean storesOrigins) {
+  public static Command.OpenPlan open(OpenPlanRequest request) {
     Optional<PlanOrigin.Source> source =
         switch (request.getSource()) {
           case PLAN_SOURCE_UNSPECIFIED -> Optional.empty();
@@ -56,9 +54,7 @@ public final class PlannerMessages {
             Field.of("files_version.since_revision")
                 .number(request.getFilesVersion().getSinceRevision(), 0, Long.MAX_VALUE));
     return new Command.OpenPlan(
-        source
-            .filter(_ -> storesOrigins)
-            .map(stated -> new PlanOrigin(stated, planner, files, request.getKeepsHandEdits())));
+        source.map(stated -> new PlanOrigin(stated, planner, files, request.getKeepsHandEdits())));
   }
 
   private static String plannerName(String name, int least) {

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal.GuardBroken;
 import dev.holdfast.protocol.state.Refusal.NoEarlierContents;
+import dev.holdfast.protocol.state.Refusal.RequestForgotten;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -33,8 +34,8 @@ public final class Refusals {
             .map(refusal -> message(Permissions.disclosed(refusal, command), command, after))
             .toList();
     int count = refused.refusals().size();
-    if (refused.refusals().getFirst().rule().equals(Rule.REQUEST_FORGOTTEN)) {
-      return forgotten(refused.refusals().getFirst().subject(), "long ago");
+    if (refused.refusals().getFirst() instanceof RequestForgotten request) {
+      return forgotten(request.requestId(), "long ago");
     }
     if (refused.refusals().getFirst().rule().equals(Rule.NOT_PERMITTED)) {
       return new Failure.NotPermitted(messages, Optional.of(header));
@@ -73,8 +74,8 @@ public final class Refusals {
             .setMessage(message.getMessage() + left(command, after) + nextSteps(refusal, command));
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       detailed
-          .setOfferedGeneration(offered(command))
-          .setLiveGeneration(live(after, DomainName.ofEndpoint(refusal.subject())));
+          .setOfferedGeneration(command.enactedPlan())
+          .setLiveGeneration(live(after, endpoint(refusal)));
     }
     return detailed.build();
   }
@@ -104,26 +105,24 @@ public final class Refusals {
 
   /// The next steps that depend on the command.
   private static String nextSteps(dev.holdfast.protocol.state.Refusal refusal, Command command) {
-    return switch (command) {
-      case Command.EnactPlan enact when refusal instanceof GuardBroken broken ->
-          (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
-                  + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
-                  + " enact %d --override ID' afterwards")
-              .formatted(broken.rule(), broken.name(), enact.generation());
-      case Command.RollBack(Command.Selection.LiveFrom _, Command.Destination.Previous _, _, _)
-          when refusal instanceof NoEarlierContents ->
-          " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
-      default -> "";
-    };
+    if (command instanceof Command.EnactPlan enact && refusal instanceof GuardBroken broken) {
+      return (". Enactors use an override from 'holdfast override grant --rule %s --at %s --for 1h"
+              + " --reason TEXT --for-enactors'; without --for-enactors, run 'holdfast plan"
+              + " enact %d --override ID' afterwards")
+          .formatted(broken.rule(), broken.name(), enact.generation());
+    }
+    if (refusal instanceof NoEarlierContents
+        && command instanceof Command.RollBack back
+        && back.selection() instanceof Command.Selection.LiveFrom) {
+      return " there, so the plan cannot be rolled back as a whole; name its other endpoints instead";
+    }
+    return "";
   }
 
-  /// The generation that a command offered. The others draw a new one, which is never too late.
-  private static long offered(Command command) {
-    return switch (command) {
-      case Command.EnactPlan enact -> enact.generation();
-      case Command.ImportZone load -> load.generation();
-      case Command _ -> 0;
-    };
+  /// The endpoint at which a write was refused. A reply that was stored before format 6 has that
+  /// name only as text, and a repeated request still gets such a reply.
+  public static DomainName endpoint(dev.holdfast.protocol.state.Refusal refusal) {
+    return refusal.endpoint().orElseGet(() -> DomainName.ofEndpoint(refusal.subject()));
   }
 
   /// The generation that a change of `owner` has to exceed.

@@ -1,0 +1,112 @@
+package dev.holdfast.format;
+
+/// The features that came after the first format, each with the format that brought it.
+///
+/// A cluster uses a format only when all members know it, and a log entry marks the switch. A rule
+/// that asks for its feature therefore gives the same result on members of different releases, and
+/// when an old log is applied again. The number of a released feature must never change.
+public enum Feature {
+  /// Callers can have roles and tokens.
+  ACCESS_CONTROL(2),
+  /// One command can compare and then write.
+  TRANSACTIONS(2),
+
+  /// Writing the record sets that an endpoint already has makes no history, serial or event.
+  ONLY_REAL_CHANGES(3),
+  /// The size of an endpoint and the numbers of overrides and claims are limited.
+  SIZE_LIMITS(3),
+  /// At a limit on plans, the store deletes idle and needless ones. Each caller has its own limit.
+  ROOM_FOR_PLANS(3),
+  /// Clean-up also deletes plans that are live or in a history.
+  CLEAN_UP_OF_LIVE_PLANS(3),
+  /// A caller can delete one plan.
+  ABANDONING_PLANS(3),
+  /// A deleted zone leaves a floor only at its own names.
+  FLOORS_BY_ZONE(3),
+  /// A repeated request is refused once its reply is forgotten.
+  FORGOTTEN_REQUEST_IDS(3),
+  /// Planners report the health of backends.
+  BACKEND_REPORTS(3),
+  /// A token can be a TSIG key.
+  TSIG_KEYS(3),
+
+  /// An outer zone has endpoints of its own at and below a zone cut.
+  ZONE_CUTS(4),
+  /// The serial of a new zone is after that of a deleted zone of the same name.
+  LASTING_SERIALS(4),
+  /// An override can let the DHCP leases below a name end, and need not expire.
+  DHCP_LEASES(4),
+  /// The guards on removals skip roll-backs and the replacement of an only address.
+  EXEMPT_REMOVALS(4),
+  /// A zone that is signed elsewhere changes only by an import, and guards ignore signatures.
+  SIGNED_IMPORTS(4),
+
+  /// The nodes sign zones.
+  SIGNING(5),
+  /// TSIG keys can be stored encrypted.
+  ENCRYPTED_TSIG_KEYS(5),
+
+  /// Plans have origins, and endpoints record whether a planner or a person wrote them.
+  PROVENANCE(6),
+  /// Endpoints have pools, by which the store verifies a fail-over.
+  POOLS(6),
+  /// Planners report their zones and their drift.
+  PLANNER_REPORTS(6),
+  /// A report of backends can change the previous one instead of replacing it.
+  BACKEND_REPORTS_IN_PARTS(6),
+  /// An enactment can use an override without naming it.
+  OVERRIDES_FOR_ENACTORS(6),
+  /// An enactment can select the endpoints that still wait for its plan.
+  ENACTING_THE_REST(6),
+  /// The roll-back of a plan restores only the endpoints that the plan changed.
+  ROLL_BACK_OF_CHANGES(6),
+  /// Replies and audit entries store the causes of refusals instead of their texts.
+  REFUSAL_CAUSES(6),
+  /// `max-endpoints-changed` judges a whole plan in each of its slices.
+  WHOLE_PLAN_GUARD(6),
+  /// `max-endpoints-changed` can be a budget for a span of time.
+  CHANGE_BUDGET(6),
+  /// `velocity` also counts removals at aliases, and takes back those of addresses that return.
+  NET_REMOVALS(6),
+  /// Operators can take networks out of pools.
+  DRAINS(6),
+  /// Plans can change a zone in stages.
+  ROLL_OUTS(6),
+  /// Record sets can have variants, and CNAMEs can have weights.
+  VARIANTS(6),
+  /// A zone forgets the deleted names that nothing needs.
+  FORGETTING_DELETED_NAMES(6),
+  /// The freeze of a zone can state its purpose.
+  FREEZE_PURPOSES(6),
+  /// A zone that has changed since it was signed elsewhere is no longer guarded as signed.
+  OUTDATED_SIGNATURES(6),
+  /// No change may leave a DS record without its key, in the parent or in caches.
+  DS_CHECKS(6),
+  /// A DS that was stored at an apex before [#ZONE_CUTS] can be deleted.
+  DELETING_DS_AT_APEX(6),
+  /// The keys of a zone must have different tags.
+  DISTINCT_KEY_TAGS(6),
+  /// Operators can hurry or cancel a roll-over and confirm a DS. Exports of keys are audited.
+  MANUAL_KEY_STEPS(6),
+  /// A zone can move to keys of another algorithm.
+  ALGORITHM_ROLLOVERS(6),
+  /// A signed zone can change its validity, answer NXDOMAIN, and ignore outside targets.
+  SIGNING_OPTIONS(6),
+  /// Signed zones can move between signers: with RSA keys, a common CDS, and no stale ZONEMD.
+  SIGNER_MIGRATION(6);
+
+  private final int format;
+
+  Feature(int format) {
+    this.format = format;
+  }
+
+  /// The first format that has this feature.
+  public int format() {
+    return format;
+  }
+
+  public boolean isIn(int version) {
+    return version >= format;
+  }
+}

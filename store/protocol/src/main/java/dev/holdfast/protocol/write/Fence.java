@@ -1,0 +1,28 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.zone.NameState;
+
+/// The fence: only a newer generation may replace the live one. This is `MayWrite` in `Core.tla`.
+///
+/// An enactor may be delayed for any time. Suppose that it arrives with plan 7 after plan 9 has
+/// gone live. The write compares 7 with 9 in the step that would change the name, and refuses.
+public final class Fence {
+
+  private Fence() {}
+
+  /// `g > LiveGeneration(e)`. A name that has never been written has the floor of its zone.
+  public static boolean admits(long generation, NameState name) {
+    return generation > name.generation();
+  }
+
+  /// `AlreadyLive(g, e)`. A second enactor of the same plan has nothing to do, and is not refused.
+  public static boolean isAlreadyLive(long generation, NameState name) {
+    return name.endpoint().isPresent() && name.endpoint().get().live().generation() == generation;
+  }
+
+  /// The refusal of a generation that is neither admitted nor already live.
+  public static Refusal refusal(long generation, NameState name) {
+    return new Refusal.StaleGeneration(name.owner(), name.generation(), generation);
+  }
+}
