@@ -89,7 +89,9 @@ final class GoldenScriptTest {
             : Optional.empty();
     Step step =
         Protocol.apply(
-            state, new Request(key, caller[0], "", ScriptCommand.parse(state, parts[1])), now);
+            state,
+            new Request(key, caller[0], "", ScriptCommand.parse(state.at(now), parts[1])),
+            now);
     state = step.state();
     return StepText.lines(step);
   }

@@ -1,15 +1,24 @@
 package dev.holdfast.golden;
 
+import dev.holdfast.access.Scope;
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.net.InetAddress;
@@ -18,7 +27,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads one command of a golden script, e.g. `enact 3 api.example. atomic`. The grammar is small
 /// on purpose; the scripts show all of it.
@@ -61,7 +72,7 @@ final class ScriptCommand {
   private Command parse() {
     String verb = words.removeFirst();
     return switch (verb) {
-      case "open" -> new Command.OpenPlan();
+      case "open" -> new Command.OpenPlan(words.stream().findFirst().map(ScriptCommand::origin));
       case "stage" -> stage();
       case "seal" -> seal();
       case "enact" -> enact();
@@ -79,6 +90,13 @@ final class ScriptCommand {
       case "forget-planner" -> new Command.ForgetPlanner(words.get(0));
       case "freeze" -> new Command.Freeze(held());
       case "unfreeze" -> new Command.Unfreeze(held());
+      case "drain" -> drain();
+      case "undrain" -> new Command.Undrain(number(0));
+      case "set-stages" -> setStages();
+      case "gate" -> reportGate();
+      case "approve" -> new Command.ApproveStage(name(0), number(2), List.copyOf(overrides));
+      case "abort" -> new Command.AbortRollOut(name(0), number(1));
+      case "resume" -> new Command.ResumeRollOut(name(0), number(1));
       case "set-guards" ->
           new Command.SetGuards(
               name(0),
@@ -107,11 +125,50 @@ final class ScriptCommand {
     };
   }
 
+  /// `open files` and `open health` are a planner's plans.
+  private static PlanOrigin origin(String source) {
+    return new PlanOrigin(
+        PlanOrigin.Source.valueOf(source.toUpperCase(Locale.ROOT)),
+        "planner",
+        new FilesVersion(1, 1),
+        false);
+  }
+
+  /// `drain 192.0.2.0/24`, or `drain 192.0.2.0/24 for 1h`
+  private Command drain() {
+    return new Command.Drain(
+        List.of(Network.of(words.get(0))),
+        List.of(Scope.STORE),
+        words.contains("for") ? Optional.of(duration(2)) : Optional.empty());
+  }
+
+  /// `set-stages example. 10,100 wait 5m approval`, or with the URL of a gate as the last word
+  private Command setStages() {
+    List<Integer> percents = Stream.of(words.get(1).split(",")).map(Integer::valueOf).toList();
+    Gate gate = words.contains("approval") ? Gate.APPROVAL : Gate.http(words.getLast());
+    return new Command.SetRollOutPolicy(
+        name(0), Optional.of(new RollOutPolicy(percents, duration(3), gate)));
+  }
+
+  /// `gate example. step 7 passed`
+  private Command reportGate() {
+    var verdict = GateAnswer.Verdict.valueOf(words.get(3).toUpperCase(Locale.ROOT));
+    return new Command.ReportGate(name(0), number(2), new GateAnswer(verdict, "", state.clock()));
+  }
+
+  /// `www.example. A 60 192.0.2.1 pool A 60 192.0.2.1 192.0.2.2; old.example. nothing`
   private Command stage() {
     List<Command.Desired> endpoints = new ArrayList<>();
     String rest = String.join(" ", words.subList(2, words.size()));
     for (String endpoint : rest.split(";")) {
-      String[] parts = endpoint.strip().split(" ", 2);
+      String[] contentsAndPools = endpoint.strip().split(" pool ");
+      List<Pools.Pool> pools =
+          Stream.of(contentsAndPools)
+              .skip(1)
+              .map(pool -> recordSet(List.of(pool.split(" "))))
+              .map(set -> new Pools.Pool(set.type(), set.ttlSeconds(), set.rdata()))
+              .toList();
+      String[] parts = contentsAndPools[0].split(" ", 2);
       RecordSets contents =
           parts[1].equals("nothing")
               ? RecordSets.NONE
@@ -119,7 +176,7 @@ final class ScriptCommand {
                   Arrays.stream(parts[1].split(" and "))
                       .map(set -> recordSet(List.of(set.strip().split(" +"))))
                       .toList());
-      endpoints.add(new Command.Desired(DomainName.of(parts[0]), contents));
+      endpoints.add(new Command.Desired(DomainName.of(parts[0]), contents, new Pools(pools)));
     }
     return new Command.StageRecordSets(number(0), number(1), endpoints);
   }
@@ -231,7 +288,20 @@ final class ScriptCommand {
         RecordType.NS, 3600, Rdata.of(DomainName.of("ns1.nowhere.invalid.").toWire()));
   }
 
+  /// `A 60 192.0.2.1`, followed by a part such as `for 10.0.0.0/8 192.0.2.2` for each variant
   static RecordSet recordSet(List<String> words) {
+    String[] parts = String.join(" ", words).split(" for ");
+    List<RecordSet> sets = new ArrayList<>(List.of(plainSet(List.of(parts[0].split(" ")))));
+    List<Clients> conditions = new ArrayList<>();
+    for (int i = 1; i < parts.length; i++) {
+      List<String> variant = List.of(parts[i].split(" "));
+      conditions.add(new Clients(List.of(Network.of(variant.getFirst())), List.of()));
+      sets.add(plainSet(Stream.concat(words.stream().limit(2), variant.stream().skip(1)).toList()));
+    }
+    return RecordSet.joined(sets, conditions);
+  }
+
+  private static RecordSet plainSet(List<String> words) {
     RecordType type = RecordType.of(words.get(0));
     List<Rdata> values =
         words.stream().skip(2).map(value -> rdata(type, value.split("=")[0])).toList();
@@ -261,7 +331,7 @@ final class ScriptCommand {
   }
 
   private Duration duration(int at) {
-    return Duration.parse("PT" + words.get(at).toUpperCase(java.util.Locale.ROOT));
+    return Duration.parse("PT" + words.get(at).toUpperCase(Locale.ROOT));
   }
 
   private DomainName name(int at) {

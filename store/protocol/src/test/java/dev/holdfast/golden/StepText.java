@@ -146,15 +146,19 @@ final class StepText {
   }
 
   private static String recordSet(RecordSet set) {
-    return "%s %d %s"
-        .formatted(
-            set.type(),
-            set.ttlSeconds(),
-            IntStream.range(0, set.rdata().size())
-                .mapToObj(i ->
-                    rdata(set, set.rdata().get(i))
-                        + (set.isWeighted() ? "=" + set.weights().get(i) : ""))
-                .collect(Collectors.joining(" ")));
+    StringBuilder text =
+        new StringBuilder("%s %d %s".formatted(set.type(), set.ttlSeconds(), values(set)));
+    for (int i = 0; i < set.variants().size(); i++) {
+      text.append(" for %s %s".formatted(set.conditions().get(i), values(set.variant(i + 1))));
+    }
+    return text.toString();
+  }
+
+  private static String values(RecordSet set) {
+    return IntStream.range(0, set.rdata().size())
+        .mapToObj(i ->
+            rdata(set, set.rdata().get(i)) + (set.isWeighted() ? "=" + set.weights().get(i) : ""))
+        .collect(Collectors.joining(" "));
   }
 
   private static String rdata(RecordSet set, Rdata value) {

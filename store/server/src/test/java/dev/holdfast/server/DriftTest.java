@@ -40,6 +40,7 @@ import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PlannerState;
 import dev.holdfast.v1.ReportPlannerRequest;
@@ -109,6 +110,24 @@ class DriftTest {
     assertThat(List.of("waiting-for-enactor", "frozen", "refused-by-guard", "no-such-zone"))
         .allSatisfy(
             cause -> assertThat(gauge("holdfast_drift_names{cause=\"" + cause + "\"}")).isOne());
+  }
+
+  @Test
+  void refusedPoolsAreDriftAlthoughNoRecordWouldChange() {
+    TestRequests.setGuards(
+        one.node(), GuardSettings.newBuilder().setMaxEndpointsChangedPercent(20));
+    PlannedPool spare =
+        PlannedPool.newBuilder().setType("A").setTtlSeconds(60).addValues("203.0.113.1").build();
+    planned(
+        address("a.example.", "192.0.2.1").toBuilder().addPools(spare).build(),
+        address("b.example.", "192.0.2.1").toBuilder().addPools(spare).build());
+
+    assertThat(list("").getEntriesList())
+        .extracting(DriftEntry::getName, DriftEntry::getRule)
+        .containsExactly(
+            tuple("a.example.", "max-endpoints-changed"),
+            tuple("b.example.", "max-endpoints-changed"));
+    assertThat(gauge("holdfast_plan_waiting_seconds")).isPositive();
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
+import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.EnableAccessRequest;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
@@ -154,6 +155,53 @@ class EveryPlanTest {
 
     assertThat(zone.addresses("db")).isEqualTo(NEW);
     assertThat(zone.generation("api")).isEqualTo(refused);
+  }
+
+  @Test
+  void anInvalidNameHoldsUpNoPlanOfAnotherZone() throws Exception {
+    LiveZone later = LiveZone.notYetCreated(client);
+    later.seal(Map.of("www", NEW));
+    PlannedEndpoint.Builder invalid = PlannedEndpoint.newBuilder().setName(zone.endpoint("app"));
+    invalid
+        .addRecordSetsBuilder()
+        .setType("A")
+        .setTtlSeconds(60)
+        .addAllValues(NEW)
+        .addVariantsBuilder()
+        .addSubnets("10.0.0.0/8")
+        .addAllValues(NEWEST);
+    invalid
+        .addRecordSetsBuilder()
+        .setType("RRSIG")
+        .setTtlSeconds(60)
+        .addValues("A 13 3 60 20300101000000 20200101000000 1 test. AAAA");
+    long plan = client.plans().submit("a test", () -> List.of(invalid.build())).getGeneration();
+    EnactorPass pass = pass(PATIENT);
+    pass.run(0);
+    later.make();
+
+    pass.run(plan);
+
+    assertThat(later.addresses("www")).isEqualTo(NEW);
+    var diff = client.plans().diff(DiffPlanRequest.newBuilder().setGeneration(plan).build());
+    assertThat(diff.getEndpoints(0).getRefusals(0).getRule()).isEqualTo("bad-record-set");
+  }
+
+  @Test
+  void aCallThatFailsForOnePlanHoldsUpNoOlderPlan() throws Exception {
+    zone.seal(Map.of("api", NEW));
+    long failing = zone.seal(Map.of("db", NEW));
+    StepHook sendsInvalidCall =
+        step -> {
+          if (step.equals(new EnactorStep.BeforeWrite(failing, 1, 1))) {
+            client.plans().diff(DiffPlanRequest.getDefaultInstance());
+          }
+        };
+
+    new EnactorPass(new StoredPlans(client), PATIENT, sendsInvalidCall).run(0);
+
+    assertThat(zone.addresses("db")).isEqualTo(OLD);
+    assertThat(zone.addresses("api")).isEqualTo(NEW);
   }
 
   @Test

@@ -63,6 +63,15 @@ class RefusalTextTest {
   }
 
   @Test
+  void aCauseThatNamesAnEndpointHasItAsItsTypedSubject() {
+    assertThat(SAMPLES)
+        .filteredOn(refusal -> RefusalFields.of(refusal).containsKey("name"))
+        .isNotEmpty()
+        .allSatisfy(refusal ->
+            assertThat(refusal.endpoint().map(Object::toString)).contains(refusal.subject()));
+  }
+
+  @Test
   void everyCauseHasTheTextThatTheReleaseStores() throws IOException {
     assertThat(RefusalSamples.RELEASED)
         .extracting(Refusal::message)

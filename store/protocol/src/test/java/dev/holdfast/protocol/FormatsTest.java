@@ -1,0 +1,64 @@
+package dev.holdfast.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.format.NewFields;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Goal: the mark on a new field decides what a command needs, and what an older format gets.
+class FormatsTest {
+
+  private static final DomainName APEX = DomainName.of("example.");
+
+  @Test
+  void aNewFieldNeedsItsFormatOnlyWhenItIsSet() {
+    assertThat(Formats.of(chunk(Pools.NONE))).isEqualTo(1);
+    assertThat(Formats.of(chunk(pools()))).isEqualTo(6);
+  }
+
+  @Test
+  void aDispensableFieldIsLeftOutOnlyForFormatsThatLackIt() {
+    assertThat(Formats.fitted(chunk(pools()), 5)).isEqualTo(chunk(Pools.NONE));
+    assertThat(Formats.fitted(chunk(pools()), 6)).isEqualTo(chunk(pools()));
+  }
+
+  @Test
+  void anyOtherNewFieldStaysSoThatTheCommandIsRefused() {
+    Command fitted = Formats.fitted(unsignWithDsTtl(List.of(7L)), 5);
+
+    assertThat(fitted).isEqualTo(unsignWithDsTtl(List.of()));
+    assertThat(Formats.of(fitted)).isEqualTo(6);
+  }
+
+  @Test
+  void aNewRecordIsLeftOutOfItsListTogetherWithTheRecordThatNeedsIt() {
+    Command old = new Command.OpenPlan();
+    List<Command> commands = List.of(old, new Command.ChangeKeys(new KeyChange.ExportKeys(APEX)));
+
+    assertThat(NewFields.without(commands, since -> !since.value().isIn(5))).contains(List.of(old));
+  }
+
+  private static Command unsignWithDsTtl(List<Long> overrides) {
+    return new Command.ChangeKeys(
+        new KeyChange.UnsignZone(APEX, false, Optional.of(Duration.ofHours(1)), overrides));
+  }
+
+  private static Pools pools() {
+    return new Pools(List.of(new Pools.Pool(RecordType.A, 60, StoreFixture.a(1, 2).rdata())));
+  }
+
+  private static Command chunk(Pools pools) {
+    return new Command.StageRecordSets(
+        1, 0, List.of(new Command.Desired(APEX, RecordSets.of(StoreFixture.a(1)), pools)));
+  }
+}
