@@ -7,6 +7,15 @@
 /// actions in `Store.tla`; one file per family carries them out. A refused command returns a
 /// [dev.holdfast.protocol.state.Refusal].
 ///
+/// The subpackages build on each other in this order:
+///
+/// - `state` has the state, commands, outcomes and refusals.
+/// - `write` makes contents live, behind the fence, the freezes and the guards.
+/// - `plans` opens, enacts, previews, rolls back and cleans up plans.
+/// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
+/// - `zones` has zones, direct writes and signing.
+/// - `reports` has what planners report and read.
+///
 /// Invariants, kept by every step: live generations only grow; live contents are held by value; a
 /// refused command changes neither zones nor plans; the revision grows by one with each accepted
 /// command that changed something.
