@@ -72,8 +72,8 @@ final class FoundFaults {
                 "contents.equals(name.contents()) && name.owner().isRoot();"),
             edit(
                 PROTOCOL + "protocol/plans/RollBackTransition.java",
-                "state.has(Feature.ONLY_REAL_CHANGES) ? Endpoint::previousOther : Endpoint::previous",
-                "Endpoint::previous")),
+                "state.has(Feature.ONLY_REAL_CHANGES)",
+                "false")),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),

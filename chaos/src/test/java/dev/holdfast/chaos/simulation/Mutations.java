@@ -60,7 +60,7 @@ final class Mutations {
                 List.of("clean-up cannot hurt"),
                 edit(
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
-                    "if (place++ % SAMPLED == 0 == isSample",
+                    "if (place++ % stride == 0",
                     "if (place < 0"))
             .from(4),
         Mutation.of(

@@ -37,7 +37,7 @@ final class CleanUpMutations {
             "CleanUp",
             edit(
                 "protocol/plans/CleanUpTransitions.java",
-                "if (place++ % SAMPLED == 0 == isSample",
+                "if (place++ % stride == 0",
                 "if (place < 0")),
         Mutation.of(
             "clean-up that takes every late plan for wanted",

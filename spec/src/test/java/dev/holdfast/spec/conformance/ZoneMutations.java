@@ -26,7 +26,10 @@ final class ZoneMutations {
         Mutation.of(
             "a zone that answers deleted without an override",
             "DeleteEmptyZone",
-            edit("protocol/zones/ZoneTransitions.java", "if (answering > 0 &&", "if (answering > 1 &&")),
+            edit(
+                "protocol/zones/ZoneTransitions.java",
+                "if (answering > 0 &&",
+                "if (answering > 1 &&")),
         Mutation.of(
             "a zone made over one that exists",
             "CreateZone",
@@ -39,8 +42,8 @@ final class ZoneMutations {
             "ImportZone",
             edit(
                 "protocol/zones/ZoneTransitions.java",
-                "Command.Mode.ATOMIC)\n            .importing(",
-                "Command.Mode.INDEPENDENT)\n            .importing("),
+                "plan.generation(),\n            Command.Mode.ATOMIC",
+                "plan.generation(), Command.Mode.INDEPENDENT"),
             edit(
                 "protocol/zones/ZoneTransitions.java",
                 """
