@@ -36,12 +36,16 @@ final class OverrideMutations {
             Mutation.OVERRIDES,
             "an override not consumed",
             "",
-            edit("protocol/write/OverrideUse.java", "if (used.isEmpty()) {", "if (used != null) {")),
+            edit(
+                "protocol/write/OverrideUse.java", "if (used.isEmpty()) {", "if (used != null) {")),
         Mutation.in(
             Mutation.OVERRIDES,
             "an override consumed where nothing needs it",
             "PutRecordSets",
-            edit("protocol/write/OverrideUse.java", "if (used.isEmpty()) {", "if (brought.isEmpty()) {"),
+            edit(
+                "protocol/write/OverrideUse.java",
+                "if (used.isEmpty()) {",
+                "if (brought.isEmpty()) {"),
             edit(
                 "protocol/write/OverrideUse.java",
                 "for (long id : used) {",

@@ -2,7 +2,8 @@ package dev.holdfast.access;
 
 import java.util.Locale;
 
-/// The roles. Every role may read; [dev.holdfast.protocol.controls.Permissions] lists what else each may do.
+/// The roles. Every role may read; [dev.holdfast.protocol.controls.Permissions] lists what else
+/// each may do.
 public enum Role {
   /// Reads everything in its scope.
   READER,

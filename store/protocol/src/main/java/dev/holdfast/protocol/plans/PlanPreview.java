@@ -10,6 +10,7 @@ import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zones;
@@ -177,13 +178,18 @@ public final class PlanPreview {
     if (refused.containsKey(owner)) {
       return new Verdict.Refused(refused.get(owner));
     }
-    return PlannedChange.of(zones, writer, owner, name).isEmpty()
+    return changeAt(owner, name).isEmpty()
         ? new Verdict.Unchanged(false)
         : new Verdict.WouldChange();
   }
 
   public PlannedChange changeAt(DomainName owner) {
-    return PlannedChange.of(zones, writer, owner, zones.at(owner));
+    return changeAt(owner, zones.at(owner));
+  }
+
+  private PlannedChange changeAt(DomainName owner, NameState name) {
+    RecordSets planned = writer.plan().contents().endpoints().get(owner);
+    return PlannedChange.of(zones, writer, owner, planned, name);
   }
 
   /// The refusals that stop all names, and that belong to none of them.

@@ -13,10 +13,10 @@ import dev.holdfast.zone.Zones;
 public record PlannedChange(boolean changesRecords, boolean changesPools, boolean widensPools) {
 
   /// @param owner the name as the plan lists it
+  /// @param planned the contents that the plan has for it
   /// @param name what `zones` have at that name
   public static PlannedChange of(
-      Zones zones, Writer.OfPlan writer, DomainName owner, NameState name) {
-    RecordSets planned = writer.plan().contents().endpoints().get(owner);
+      Zones zones, Writer.OfPlan writer, DomainName owner, RecordSets planned, NameState name) {
     RecordSets contents =
         name.zone().isPresent() ? ContentRules.asStored(zones, writer, name, planned) : planned;
     Pools pools = writer.plan().poolsAfter(owner, name.pools());

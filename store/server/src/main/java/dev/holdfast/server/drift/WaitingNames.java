@@ -6,6 +6,7 @@ import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ public final class WaitingNames {
   }
 
   /// @param apexes of the zones at that time
-  private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
+  private record Found(
+      Set<DomainName> apexes, Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration) {}
 
   private volatile Found previous = new Found(Set.of(), Map.of());
 
@@ -42,20 +44,22 @@ public final class WaitingNames {
     boolean hasSameZones = known.apexes() == state.zones().apexes();
     NameLookup lookup = new NameLookup(state.zones());
     List<Waiting> all = new ArrayList<>();
-    Map<Long, List<DomainName>> byGeneration = new HashMap<>();
+    Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration = new HashMap<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
-      Collection<DomainName> candidates =
+      Collection<Map.Entry<DomainName, RecordSets>> candidates =
           hasSameZones && known.byGeneration().containsKey(plan.generation())
               ? known.byGeneration().get(plan.generation())
-              : plan.contents().endpoints().keySet();
+              : plan.contents().endpoints().entrySet();
       Writer.OfPlan writer = Writer.of(plan);
-      List<DomainName> left = new ArrayList<>();
-      for (DomainName planned : candidates) {
-        NameState name = lookup.at(planned);
+      List<Map.Entry<DomainName, RecordSets>> left = new ArrayList<>();
+      for (Map.Entry<DomainName, RecordSets> planned : candidates) {
+        DomainName owner = planned.getKey();
+        NameState name = lookup.at(owner);
         if (Fence.admits(plan.generation(), name)) {
           left.add(planned);
-          PlannedChange change = PlannedChange.of(state.zones(), writer, planned, name);
-          all.add(new Waiting(name, planned, plan, !change.isEmpty()));
+          PlannedChange change =
+              PlannedChange.of(state.zones(), writer, owner, planned.getValue(), name);
+          all.add(new Waiting(name, owner, plan, !change.isEmpty()));
         }
       }
       byGeneration.put(plan.generation(), left);
