@@ -258,9 +258,6 @@ final class WatchedZone implements AutoCloseable {
     accessed = planFiles.size() == 1 ? planFiles.first() : planFiles.first().getParent();
     try {
       read = Optional.of(reader.read(planFiles, outdated, inputs));
-      if (inputs.files.containsAll(planFiles)) {
-        keepIncludes(inputs.files);
-      }
     } catch (InvalidPlanException e) {
       problems = e.getMessage().lines().toList();
     } catch (IOException e) {
@@ -371,6 +368,11 @@ final class WatchedZone implements AutoCloseable {
         observe(file);
         changed.remove(file);
       }
+    }
+
+    @Override
+    public void complete() {
+      keepIncludes(files);
     }
   }
 

@@ -43,6 +43,10 @@ public final class ZoneReader {
 
     /// Called before the file is read.
     void included(Path file);
+
+    /// Called if the zone was read as a whole. Only then have all its files been reported: a patch
+    /// reports just the changed ones.
+    void complete();
   }
 
   public ZoneReader(DomainName zone, PlanLayout layout) {
@@ -95,6 +99,7 @@ public final class ZoneReader {
     Map<String, YamlEntries> known = new HashMap<>(entries);
     known.putAll(fresh);
     ZoneFiles.Read read = ZoneFiles.read(zone, files, rules, known, inputs::included);
+    inputs.complete();
     entries = read.entries();
     shared = read.shared();
     entries.values().forEach(file -> entriesRead += file.added().size());

@@ -1,6 +1,7 @@
 package dev.holdfast.agents.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.record.DomainName;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +49,21 @@ class WatchedConfigurationTest extends FolderFixture {
     FolderContents read =
         lookUntil(it -> it.zones().size() == 1 && ttl(it, "www.eu.example.") == 30);
     assertThat(names(read)).containsExactly("all.eu.example.", "www.eu.example.");
+  }
+
+  @Test
+  void aZoneStillFollowsTheSharedFileAfterAnEditOfItsOnlyFile() throws Exception {
+    startWithAllZones();
+    // A file that was written within the last tick is read twice, and the whole zone with it.
+    FileStamp newest = FileStamp.of(folder.resolve("main.yaml"));
+    await().until(() -> !newest.isRecentAt(Instant.now()));
+    look();
+    rename("zones/eu.example.yaml", entry("www", 2));
+    lookUntil("www.eu.example.", 2);
+
+    rename("zones/all.yaml", entry("all", 3));
+
+    lookUntil("all.eu.example.", 3);
   }
 
   @Test
