@@ -125,9 +125,17 @@ class DrainTest {
     assertThat(watch.next().getIdsList()).isEmpty();
 
     admin.drain(request(OWN));
-    admin.drain(request().toBuilder().setValidFor(Times.message(Duration.ofSeconds(1))).build());
     long lasting = admin.drain(request()).getDrain().getId();
     readUntil(watch, List.of(lasting));
+
+    DrainInForce expiring =
+        admin
+            .drain(request().toBuilder().setValidFor(Times.message(Duration.ofSeconds(5))).build())
+            .getDrain();
+    readUntil(watch, List.of(lasting, expiring.getId()));
+    readUntil(watch, List.of(lasting));
+    assertThat(one.replica().clock().now().getEpochSecond())
+        .isGreaterThanOrEqualTo(expiring.getUntil().getSeconds());
 
     admin.undrain(undrain(lasting));
     readUntil(watch, List.of());
