@@ -33,11 +33,13 @@ final class Samples {
   private static final Map<String, List<String>> REQUESTS =
       Map.ofEntries(
           entry("AbandonPlan", List.of("generation: $plan")),
+          entry("AbortRollOut", List.of("zone: '$zone' id: $rollout")),
           entry(
               "AddToken",
               List.of(
                   "token_id: '$unique' principal: 'ada' secret_sha256: '%s'"
                       .formatted("s".repeat(32)))),
+          entry("ApproveStage", List.of("zone: '$zone' step: $step override_ids: $approval")),
           entry(
               "ClaimEnactment", List.of("target: 'bind' generation: $plan valid_for {seconds: 1}")),
           entry("CleanUp", List.of("keep_newest: 1 open_older_than {seconds: 1}")),
@@ -68,6 +70,7 @@ final class Samples {
               "ReportEnactment",
               List.of("target: '$target' generation: $plan endpoints: 'mail.$zone'")),
           entry("ReportPlanner", List.of("planner: 'one'", "planner: 'one' part: true")),
+          entry("ResumeRollOut", List.of("zone: '$zone' id: $aborted")),
           entry("RevokeOverride", List.of("id: $override")),
           entry(
               "RevokeRole",
@@ -91,6 +94,7 @@ final class Samples {
               "Transact",
               List.of(
                   "comparisons {name: 'www.$zone' exists: true} then {put {%s}}".formatted(WWW))),
+          entry("Undrain", List.of("id: $drain")),
           entry("Unfreeze", List.of("zone: '$frozen'", "")),
           entry("UnsignZone", List.of("zone: '$signed'")),
           entry("UpdateBackends", List.of("planner: 'one' " + BACKEND, "planner: 'one'")));

@@ -1,8 +1,11 @@
 package dev.holdfast.upgrade;
 
 import com.google.protobuf.TextFormat;
+import dev.holdfast.v1.DrainResponse;
+import dev.holdfast.v1.GetRollOutResponse;
 import dev.holdfast.v1.GrantOverrideResponse;
 import dev.holdfast.v1.OpenPlanResponse;
+import dev.holdfast.v1.RollOut;
 import dev.holdfast.v1.StageRecordSetsResponse;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +52,11 @@ final class Subjects {
     return values.containsKey("zone");
   }
 
+  /// The next `$plan` is a newer one.
+  void forgetPlan() {
+    values.keySet().removeAll(List.of("open", "digest", "plan", "live"));
+  }
+
   /// `text` with the values of its placeholders.
   String fill(String text) {
     return PLACEHOLDER
@@ -80,6 +88,16 @@ final class Subjects {
               "EnactPlan",
               "generation: $plan all_endpoints: true mode: ENACT_MODE_ATOMIC",
               "$plan");
+      case "staged" ->
+          after(
+              "SetRollOutPolicy",
+              "zone: '$zone' policy {stage_percents: [1, 100] wait {seconds: 600} gate: GATE_KIND_APPROVAL}",
+              "$zone");
+      case "rollout" -> Long.toString(rollOut().getId());
+      case "step" -> Long.toString(rollOut().getStep());
+      case "aborted" -> after("AbortRollOut", "zone: '$zone' id: $rollout", "$rollout");
+      case "approval" -> Long.toString(override(List.of("staged-rollout")));
+      case "drain" -> drain();
       case "override" -> Long.toString(override(List.of("never-empty", "zone-not-empty")));
       case "target" ->
           after(
@@ -122,6 +140,19 @@ final class Subjects {
   private String open() {
     value("zone");
     return Long.toString(((OpenPlanResponse) api.call("OpenPlan", "")).getGeneration());
+  }
+
+  /// A roll-out of `$plan` that waits for an approval.
+  private RollOut rollOut() {
+    fill("$staged $live");
+    var shown = (GetRollOutResponse) api.call("GetRollOut", fill("zone: '$zone'"));
+    return shown.getZone().getRollout();
+  }
+
+  private String drain() {
+    var drained =
+        (DrainResponse) api.call("Drain", fill("networks: '192.0.2.1' scopes {zone: '$zone'}"));
+    return Long.toString(drained.getDrain().getId());
   }
 
   private String stage() {

@@ -8,6 +8,7 @@ import dev.holdfast.guard.Guards;
 import dev.holdfast.process.Program;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.FreezeInForce;
 import dev.holdfast.v1.GrantOverrideRequest;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,7 +73,13 @@ class UpgradeEndToEnd {
       cluster.lead(cluster.first);
       setUp(cluster.first.api());
 
-      sendEverything(cluster.first, "the old leader");
+      // Both releases apply every command, whichever of them leads. The new leader is the harder
+      // case, because it could write something that the old member cannot read.
+      if (TestSize.isFull()) {
+        sendEverything(cluster.first, "the old leader");
+      } else {
+        breakEveryGuard(cluster.first.api());
+      }
       Map<String, String> invalid = sendEverything(cluster.second, "the new leader");
 
       Map<String, List<LiveEndpoint>> stored;
@@ -195,12 +203,34 @@ class UpgradeEndToEnd {
     api.call("PutRecordSets", signed.fill(note.formatted("one") + " override_ids: " + override));
     api.refusals("PutRecordSets", signed.fill(note.formatted("two")));
 
+    broken.addAll(dropVariants(api));
+    broken.addAll(enactAfterAbort(api));
+
     List<String> known = releasedGuards(api, subjects);
     assertThat(broken).as("the guards that this test has broken").containsAll(known);
     for (int count = 1; count <= known.size(); count++) {
       api.refusals(
           "Transact", change + "override_ids: " + subjects.override(known.subList(0, count)));
     }
+  }
+
+  private Collection<String> dropVariants(Api api) {
+    String put =
+        new Subjects(api, cluster.dnsAddress())
+            .fill(
+                "record_sets {name: 'mail.$zone' type: 'A' ttl_seconds: 1 values: '192.0.2.1' %s}");
+    api.call(
+        "PutRecordSets", put.formatted("variants {subnets: '192.0.2.0/24' values: '192.0.2.2'}"));
+    return api.refusals("PutRecordSets", put.formatted(""));
+  }
+
+  private Collection<String> enactAfterAbort(Api api) {
+    Subjects subjects = new Subjects(api, cluster.dnsAddress());
+    subjects.fill("$aborted");
+    subjects.forgetPlan();
+    return api.refusals(
+        "EnactPlan",
+        subjects.fill("generation: $plan all_endpoints: true mode: ENACT_MODE_ATOMIC"));
   }
 
   /// The guards whose overrides the cluster accepts while it has a member of the last release.
@@ -236,7 +266,7 @@ class UpgradeEndToEnd {
     }
     for (Zone zone : client.zones().list(ReadOptions.getDefaultInstance()).toList()) {
       if (zone.getSigned()) {
-        api.call("UnsignZone", "zone: '%s' at_once: true".formatted(zone.getName()));
+        unsign(api, zone.getName());
       }
     }
     Files.createDirectory(folder.resolve("plans"));
@@ -244,6 +274,16 @@ class UpgradeEndToEnd {
     cluster.start("planner", cluster.command(old, "planner", "plans"));
     cluster.start("enactor", cluster.command(old, "enactor"));
     awaitAddresses(client, "web." + PLANNED, "127.0.0.1", "127.0.0.2");
+  }
+
+  /// The override is needed once the parent has the zone's DS record.
+  private static void unsign(Api api, String zone) {
+    String grant = "rules: 'signed-zone' endpoints: '%s' expires_in {seconds: 600} uses: 1";
+    long override =
+        ((GrantOverrideResponse) api.call("GrantOverride", grant.formatted(zone)))
+            .getOverride()
+            .getId();
+    api.call("UnsignZone", "zone: '%s' at_once: true override_ids: %d".formatted(zone, override));
   }
 
   private void writePlanFile(int port, String plainAddress) throws IOException {
