@@ -10,6 +10,7 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.KeyState;
 import dev.holdfast.v1.Signing;
@@ -127,9 +128,19 @@ class DnssecProceduresIT {
   @TestFactory
   List<DynamicTest> noProcedureMakesAResolverRejectTheZone() {
     inner = begin("inner.test.", this::sign);
+    List<DynamicTest> tests = new ArrayList<>();
+    tests.add(dynamicTest("a zone is signed", inner::get));
+    tests.add(
+        test("both keys are rolled, and the zone is unsigned", "life.test.", this::rollAndUnsign));
+    tests.add(test("a wrong step gives SERVFAIL", "wrong.test.", this::takeWrongSteps));
+    if (TestSize.isFull()) {
+      tests.addAll(beginRarerProcedures());
+    }
+    return tests;
+  }
+
+  private List<DynamicTest> beginRarerProcedures() {
     return List.of(
-        dynamicTest("a zone is signed", inner::get),
-        test("both keys are rolled, and the zone is unsigned", "life.test.", this::rollAndUnsign),
         test("the first DS waits for all servers", COPIED, this::waitForServers),
         test("roll-overs are cancelled", "cancel.test.", this::cancel),
         test("compromised keys are replaced", "stolen.test.", this::replaceCompromisedKeys),
@@ -140,7 +151,6 @@ class DnssecProceduresIT {
         test("a zone moves in and out without keys", "shared.test.", this::moveWithoutKeys),
         test("it does so below a zone of the cluster", "shared.inner.test.", this::moveWithoutKeys),
         test("keys roll by themselves there", "auto.inner.test.", this::rollAutomatically),
-        test("a wrong step gives SERVFAIL", "wrong.test.", this::takeWrongSteps),
         test("a DS without a key is deleted", "stale.inner.test.", this::deleteStaleDs),
         dynamicTest("the secret is replaced", this::replaceSecret),
         dynamicTest("a zone is signed again after the secret is lost", this::loseSecret),

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A primary that signs its zone wrongly for a while. It needs BIND's tools on the PATH.
-@Tag("long")
+@Tag("thorough")
 class FollowedSignaturesIT {
 
   private static final String ZONE = "signed.test.";

@@ -8,6 +8,7 @@ import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.dns.zonefile.ZoneGenerator;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestSize;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ class FullNodesIT {
     try (Writer out = Files.newBufferedWriter(file)) {
       new ZoneGenerator(DomainName.of("bulky.test."), ENDPOINTS, 1, 7).write(out);
     }
-    try (Cluster cluster = Cluster.start(ClusterOptions.small("bulky").withJvm(JVM))) {
+    ClusterOptions three = ClusterOptions.small("bulky").withJvm(JVM);
+    try (Cluster cluster = Cluster.start(TestSize.choose(three.withNodes("a"), three))) {
       String servers = String.join(",", cluster.grpcAddresses());
 
       Cli run =

@@ -13,6 +13,7 @@ import dev.holdfast.client.UnreachableException;
 import dev.holdfast.client.Watch;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ListDriftRequest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /// The guards that the manual recommends stop wrong changes, and never a fail-over. A node, a
 /// planner and an enactor run as processes, and all names of one zone share three load balancers.
+@Tag("long")
 class GuardedZoneIT {
 
   private static final String ZONE = "guarded.test.";
@@ -57,24 +59,13 @@ class GuardedZoneIT {
   private ServerSocket balancer;
   private final List<AgentProcess> agents = new ArrayList<>();
   private HoldfastClient client;
-  private int names;
+  private final int names =
+      Integer.getInteger("holdfast.guarded.names", TestSize.choose(50, 100_000));
 
   @Test
-  @Tag("thorough")
   void stopsWrongChangesAndLetsASharedBalancerFailOver() throws Exception {
-    run(ClusterOptions.small("guarded"), 50);
-  }
-
-  @Test
-  @Tag("long")
-  void doesTheSameInALargeZone() throws Exception {
-    run(
-        ClusterOptions.asDistributed("guarded"),
-        Integer.getInteger("holdfast.guarded.names", 100_000));
-  }
-
-  private void run(ClusterOptions options, int count) throws Exception {
-    names = count;
+    ClusterOptions options =
+        TestSize.choose(ClusterOptions.small("guarded"), ClusterOptions.asDistributed("guarded"));
     listen();
     try (Cluster cluster = Cluster.start(options.withNodes("n1"));
         HoldfastClient operator = cluster.client(Cluster.OPERATOR)) {

@@ -32,7 +32,7 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /// Goal: all that a network of only IPv6 needs works there. It needs `named` on the PATH.
-@Tag("long")
+@Tag("thorough")
 class Ipv6IT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

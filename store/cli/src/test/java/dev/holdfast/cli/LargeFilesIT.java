@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -15,22 +16,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The command, with a heap of 256 MiB, refuses files of 200 MiB with a clear message and sends
-/// nothing.
+/// The command refuses files about as large as its heap with a clear message, and sends nothing.
 @Tag("long")
 class LargeFilesIT {
 
   /// The options with which the distribution starts a command.
   private static final List<String> JVM =
       List.of(
-          "-Xmx256m",
+          TestSize.choose("-Xmx64m", "-Xmx256m"),
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseCompactObjectHeaders",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
-  private static final int OCTETS = 200 << 20;
+  private static final int OCTETS = TestSize.choose(65, 200) << 20;
 
   @TempDir Path folder;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.holdfast.testing.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,13 +22,13 @@ class RegionBenchIT {
             "bench",
             "region",
             "--endpoints",
-            "500",
+            TestSize.choose("100", "500"),
             "--backends",
-            "50",
+            TestSize.choose("10", "50"),
             "--checks",
-            "100",
+            TestSize.choose("20", "100"),
             "--duration",
-            "20s",
+            TestSize.choose("5s", "20s"),
             "--json");
 
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `--route53` with processes of their own, which take the credentials and the address of a local
 /// server from the variables of the AWS SDK.
-@Tag("long")
+@Tag("thorough")
 class Route53ZonesIT {
 
   private static final String ZONE = "hosted.test.";

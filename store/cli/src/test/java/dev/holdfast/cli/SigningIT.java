@@ -9,6 +9,7 @@ import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.v1.GetSigningRequest;
@@ -169,7 +170,7 @@ class SigningIT {
     return await()
         .atMost(TIMEOUT)
         .pollInSameThread()
-        .pollInterval(Duration.ofMillis(300))
+        .pollInterval(Duration.ofMillis(TestSize.choose(1500, 300)))
         .until(
             () -> {
               change(++turn);

@@ -43,7 +43,7 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /// Keys come from BIND and Knot and go there, and are stored only encrypted. Needs their tools.
-@Tag("long")
+@Tag("thorough")
 class SigningKeysIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

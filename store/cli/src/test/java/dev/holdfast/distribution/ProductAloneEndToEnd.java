@@ -3,6 +3,7 @@ package dev.holdfast.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,12 @@ class ProductAloneEndToEnd {
 
   @Test
   void aClusterRunsAndChanges() throws Exception {
-    terminal.done("warm-up", "--load", "1s");
+    if (TestSize.isFull()) {
+      terminal.done("warm-up", "--load", "1s");
+    } else {
+      // With this folder, `up` makes no class cache.
+      Files.createDirectory(folder.resolve("product/cache"));
+    }
     terminal.done("up", "--detach", "--base-port", Integer.toString(terminal.basePort()));
     assertThat(terminal.done("status").out()).contains("node-1", "node-2", "node-3", "leader");
     terminal.done("records", "put", "new.eu.example.", "60", "A", "192.0.2.3");

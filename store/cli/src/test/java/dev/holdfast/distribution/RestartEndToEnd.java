@@ -3,6 +3,7 @@ package dev.holdfast.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.trace.ChangedTrace;
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,17 +40,27 @@ class RestartEndToEnd {
     terminal.done("down");
     theSpecificationExplainsTheRecordedTraces();
     somebodyDeletesTheLogs();
-    terminal.done("up", "--detach");
-    terminal.everyNodeAnswers("kept.eu.example.", "192.0.2.3");
-    terminal.everyNodeAnswers(
-        "api.eu.example.", "192.0.2.10", "192.0.2.11", "192.0.2.12", "192.0.2.13");
-    assertThat(terminal.done("zone", "list").out().lines()).hasSize(2);
-    terminal.done("down");
+    // The small size saves a start, because the next step reads the same data from two nodes.
+    if (TestSize.isFull()) {
+      terminal.done("up", "--detach");
+      assertDataIsKeptAt(1, 2, 3);
+      terminal.done("down");
+    }
+
     theOthersStartWithoutANodeThatLostItsData();
     terminal.done("up", "--detach", "--fresh");
     assertThat(terminal.holdfast("records", "get", "kept.eu.example.").exitCode()).isEqualTo(1);
     terminal.everyNodeAnswers(
         "api.eu.example.", "192.0.2.10", "192.0.2.11", "192.0.2.12", "192.0.2.13");
+  }
+
+  private void assertDataIsKeptAt(int... nodes) throws Exception {
+    for (int node : nodes) {
+      terminal.answers(node, "kept.eu.example.", "192.0.2.3");
+      terminal.answers(
+          node, "api.eu.example.", "192.0.2.10", "192.0.2.11", "192.0.2.12", "192.0.2.13");
+    }
+    assertThat(terminal.done("zone", "list").out().lines()).hasSize(2);
   }
 
   private void somebodyDeletesTheLogs() throws IOException {
@@ -69,7 +80,7 @@ class RestartEndToEnd {
     assertThat(terminal.done("up", "--detach").out())
         .contains("node-3 did not start; the others run without it")
         .contains("holds no data of node 'node-3'");
-    terminal.answers(1, "kept.eu.example.", "192.0.2.3");
+    assertDataIsKeptAt(1, 2);
     terminal.done("down");
   }
 

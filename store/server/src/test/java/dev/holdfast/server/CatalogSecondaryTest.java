@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Secondaries that read the catalog zone add and remove zones by themselves.
-@Tag("long")
+@Tag("thorough")
 class CatalogSecondaryTest {
 
   private static final int SECONDARY = FreePorts.next();

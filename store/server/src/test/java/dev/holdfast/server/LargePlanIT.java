@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a plan of 200 MiB is refused at the limit, and abandoning it frees all its room.
-@Tag("long")
+@Tag("thorough")
 class LargePlanIT {
 
   private static final int MEBIBYTE = 1 << 20;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.TestSize;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +20,7 @@ class SaturatedClusterIT {
 
   private static final String ZONE = "busy.";
   private static final String ENDPOINT = "api.busy.";
-  private static final int ROUNDS = 10;
+  private static final int ROUNDS = TestSize.choose(2, 10);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static ThreeNodes nodes;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Secondaries that accept NOTIFY only with their key. Their zone has a refresh time of two hours.
-@Tag("long")
+@Tag("thorough")
 class SignedNotifyTest {
 
   private static final int SECONDARY = FreePorts.next();

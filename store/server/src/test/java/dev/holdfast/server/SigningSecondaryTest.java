@@ -26,7 +26,7 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /// Knot signs a zone that it copies from a node, and a validating resolver accepts its answers.
-@Tag("long")
+@Tag("thorough")
 class SigningSecondaryTest {
 
   private static final int KNOT = FreePorts.next();

@@ -11,6 +11,7 @@ import dev.holdfast.agents.health.HealthCheck.Protocol;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -26,12 +27,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// One planner's checks of 10 000 backends, which are web servers in another process, so that the
-/// printed processor time is that of the checks alone.
+/// One planner's checks of thousands of backends, which are web servers in another process, so that
+/// the printed processor time is that of the checks alone.
 @Tag("long")
 class ManyBackendsTest {
 
-  private static final int BACKENDS = 10_000;
+  private static final int BACKENDS = TestSize.choose(1_000, 10_000);
 
   /// A closed connection keeps its two ports for a minute, so one server could not serve them all.
   private static final int SERVERS = 20;

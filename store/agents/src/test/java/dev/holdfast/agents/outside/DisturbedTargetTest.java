@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.NameServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
@@ -30,9 +31,13 @@ class DisturbedTargetTest {
 
   @TempDir Path folder;
 
+  static List<NameServer.Kind> servers() {
+    return TestSize.choose(List.of(NameServer.Kind.KNOT), List.of(NameServer.Kind.values()));
+  }
+
   /// With and without a newer plan afterwards.
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void editedMarkersAreRepaired(NameServer.Kind kind) throws Exception {
     try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
       for (int i = 0; i < 3; i++) {
@@ -79,7 +84,7 @@ class DisturbedTargetTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void theServerCrashesAndStartsAgain(NameServer.Kind kind) throws Exception {
     try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
       for (int i = 0; i < 3; i++) {
@@ -97,7 +102,7 @@ class DisturbedTargetTest {
 
   /// TSIG allows 5 minutes.
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void clocksDifferByTenMinutes(NameServer.Kind kind) throws Exception {
     try (LogLines log = LogLines.of(TargetEnactor.class);
         ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {

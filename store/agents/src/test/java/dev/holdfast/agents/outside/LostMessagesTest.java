@@ -2,6 +2,7 @@ package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.NameServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three enactors of one target that are killed or stopped at each of their messages, against real
 /// servers. The newest plan arrives, and no answer is empty or goes back.
@@ -21,10 +22,14 @@ class LostMessagesTest {
 
   @TempDir Path folder;
 
+  static List<NameServer.Kind> servers() {
+    return TestSize.choose(List.of(NameServer.Kind.BIND), List.of(NameServer.Kind.values()));
+  }
+
   /// A new enactor starts for each message. The others are held until it has ended, so that it is
   /// the one that writes.
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void anEnactorIsKilledBeforeAndAfterEachMessage(NameServer.Kind kind) throws Exception {
     try (ThreeEnactors all = new ThreeEnactors(kind, folder, 400)) {
       all.enactor(1).start();
@@ -74,7 +79,7 @@ class LostMessagesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void theReplyToEachEnactorsFirstUpdateIsLost(NameServer.Kind kind) throws Exception {
     try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
       AtomicInteger lost = new AtomicInteger();
@@ -103,7 +108,7 @@ class LostMessagesTest {
   /// Two enactors are stopped with an update on its way, one after the other. Their updates arrive
   /// after those of a newer plan.
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("servers")
   void twoEnactorsAreStoppedInTurnAndContinueLate(NameServer.Kind kind) throws Exception {
     try (ThreeEnactors all = new ThreeEnactors(kind, folder, 2)) {
       List<CountDownLatch> stopped = List.of(new CountDownLatch(1), new CountDownLatch(1));

@@ -8,6 +8,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.HostedZoneServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -108,9 +109,10 @@ class Route53LimitsTest {
 
   /// Each endpoint takes two records of a request: its address before and after.
   @Test
-  void changesTenThousandEndpointsInTheTimeThatTheLimitsAskFor() {
-    server.records().limit(10_600);
-    target.write(Samples.ZONE, create(10_000));
+  void changesThousandsOfEndpointsInTheTimeThatTheLimitsAskFor() {
+    int endpoints = TestSize.choose(1_600, 10_000);
+    server.records().limit(endpoints + 600);
+    target.write(Samples.ZONE, create(endpoints));
     List<TargetChange> changes =
         Difference.between(target.read(Samples.ZONE), Samples.zone(Map.of())).stream()
             .filter(difference -> !difference.owner().equals(Samples.ZONE))
@@ -124,11 +126,13 @@ class Route53LimitsTest {
     Target.Result result = target.write(Samples.ZONE, changes);
 
     int requests = server.requests() - before;
-    assertThat(result.written()).hasSize(10_000);
-    assertThat(requests).isLessThanOrEqualTo(25);
-    // 20 000 changes and those of the markers, at 100 a second on the simulated clock.
+    assertThat(result.written()).hasSize(endpoints);
+    assertThat(requests).isLessThanOrEqualTo(endpoints / 400);
+    // Two changes for each endpoint and those of the markers, at 100 a second on the simulated
+    // clock, after a burst of up to 1 500.
+    long seconds = 2 * endpoints / 100;
     assertThat(clock.passed().minus(start))
-        .isBetween(Duration.ofSeconds(185), Duration.ofSeconds(225));
+        .isBetween(Duration.ofSeconds(seconds - 15), Duration.ofSeconds(seconds * 9 / 8));
     assertThat(server.throttled()).isZero();
   }
 }

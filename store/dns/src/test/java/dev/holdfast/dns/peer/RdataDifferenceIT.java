@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// and as the octets that Holdfast stores. BIND makes the same zone of all three.
 ///
 /// Needs BIND's `named-compilezone` on the PATH; run it with `./mvnw verify -Dtests.excluded=none`.
-@Tag("long")
+@Tag("thorough")
 class RdataDifferenceIT {
 
   private static final int ROUNDS = 30;

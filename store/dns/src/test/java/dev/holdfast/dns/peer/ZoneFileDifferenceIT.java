@@ -9,6 +9,7 @@ import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
 import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ZoneFileDifferenceIT {
 
-  private static final int FILES = 1_000;
+  private static final int FILES = TestSize.choose(150, 1_000);
   private static final DomainName APEX = DomainName.of("example.");
 
   private final long seed = Seed.draw();
