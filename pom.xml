@@ -35,8 +35,7 @@
 
     <!-- What a JVM that runs Holdfast is told: Netty's native transport and the shaded Netty of gRPC need both. -->
     <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</holdfast.jvm>
-    <!-- Only .ci/run waits for the thorough tests and for some of the long ones. Some of them need other DNS servers on
-         the machine. -->
+    <!-- Only .ci/run waits for the tests with these tags. Some of them need other DNS servers on the machine. -->
     <tests.excluded>thorough | long | full-only</tests.excluded>
     <!-- JVMs that run a module's tests side by side, each with nodes and ports of its own. More than two where tests mostly
          wait, as for an election. -->
@@ -47,6 +46,10 @@
     <!-- The same for integration tests. Those that run long or put nodes in their own JVM under load need the optimising
          compiler; it waits for ten times as many calls as usual, which spares a third of its work. -->
     <integration.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</integration.compiler>
+    <!-- The class cache for the nodes that integration tests start. They inherit these options. -->
+    <integration.cache>-XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.cache>
+    <!-- The order of integration tests is the same on every machine. It should begin with the classes that take longest. -->
+    <integration.order>reversealphabetical</integration.order>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->
     <tests.timeouts>junit.jupiter.execution.timeout.default = 20 m
@@ -503,6 +506,33 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.2</version>
+          <executions>
+            <execution>
+              <!-- A module whose integration tests start many nodes gives this execution a phase. -->
+              <id>node-class-cache</id>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>sh</executable>
+                <classpathScope>test</classpathScope>
+                <arguments>
+                  <argument>-c</argument>
+                  <argument>exec "$(sh "$0" java)/bin/java" "$@"</argument>
+                  <argument>${maven.multiModuleProjectDirectory}/.mvn/find-jdk.sh</argument>
+                  <argument>--enable-native-access=ALL-UNNAMED</argument>
+                  <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>-ea</argument>
+                  <argument>-classpath</argument>
+                  <classpath/>
+                  <argument>dev.holdfast.chaos.cluster.NodeClassCache</argument>
+                  <argument>${project.build.directory}/nodes.aot</argument>
+                  <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -535,8 +565,7 @@
               <include>**/*EndToEnd.java</include>
             </includes>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <!-- The same order on every machine; the reverse one, for then no JVM idles for long at the end. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${integration.order}</runOrder>
           </configuration>
           <executions>
             <execution>

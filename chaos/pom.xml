@@ -15,8 +15,7 @@
   <description>Simulation, faults, histories and their judges, the incident, load.</description>
 
   <properties>
-    <!-- The cache is for the nodes that tests start: they inherit this option. -->
-    <integration.compiler>-XX:TieredStopAtLevel=1 -XX:AOTCache=${project.build.directory}/nodes.aot -Xlog:aot*=off -Xlog:cds*=off</integration.compiler>
+    <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
   </properties>
 
   <dependencies>
@@ -141,28 +140,7 @@
             <executions>
               <execution>
                 <id>node-class-cache</id>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
                 <phase>pre-integration-test</phase>
-                <configuration>
-                  <executable>sh</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>-c</argument>
-                    <argument>exec "$(sh "$0" java)/bin/java" "$@"</argument>
-                    <argument>${maven.multiModuleProjectDirectory}/.mvn/find-jdk.sh</argument>
-                    <argument>--enable-native-access=ALL-UNNAMED</argument>
-                    <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-ea</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>dev.holdfast.chaos.cluster.NodeClassCache</argument>
-                    <argument>${project.build.directory}/nodes.aot</argument>
-                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
-                  </arguments>
-                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -16,7 +16,10 @@
 
   <properties>
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <integration.compiler>-XX:TieredStopAtLevel=1</integration.compiler>
+    <integration.compiler>-XX:TieredStopAtLevel=1 ${integration.cache}</integration.compiler>
+    <integration.order>alphabetical</integration.order>
+    <!-- For how long a load trains the class cache of a package. -->
+    <package.load>60s</package.load>
   </properties>
 
   <dependencies>
@@ -206,12 +209,20 @@
           <name>tests.excluded</name>
         </property>
       </activation>
+      <properties>
+        <!-- The tests of DNSSEC mostly wait for caches to expire. -->
+        <tests.jvms>3</tests.jvms>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution>
+                <id>node-class-cache</id>
+                <phase>pre-integration-test</phase>
+              </execution>
               <execution>
                 <!-- Thorough tests start dozens of JVMs from the distribution. -->
                 <id>warm-up</id>
@@ -251,6 +262,7 @@
                   <arguments>
                     <argument>${maven.multiModuleProjectDirectory}</argument>
                     <argument>${project.build.directory}</argument>
+                    <argument>${package.load}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -294,6 +306,7 @@
                   <arguments>
                     <argument>${maven.multiModuleProjectDirectory}</argument>
                     <argument>${project.build.directory}</argument>
+                    <argument>${package.load}</argument>
                   </arguments>
                 </configuration>
               </execution>

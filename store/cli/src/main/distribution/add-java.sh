@@ -1,7 +1,7 @@
 #!/bin/sh
-# Makes the distribution that needs no Java on the machine: add-java.sh ROOT TARGET
+# Makes the distribution that needs no Java on the machine: add-java.sh ROOT TARGET LOAD
 # ROOT is the source tree. TARGET/with-java becomes a copy of TARGET/holdfast with a runtime of the modules that Holdfast needs, and
-# with the class cache for exactly this runtime.
+# with the class cache for exactly this runtime. LOAD is the time for which the cache is trained, such as 60s.
 set -eu
 jdk=$(sh "$1/.mvn/find-jdk.sh" jlink)
 copy=$2/with-java
@@ -21,6 +21,6 @@ jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.unsupported,jd
 if command -v strip >/dev/null; then strip "$copy/java/lib/server/libjvm.so"; fi
 
 # Under load, so that a node knows from its start what is worth compiling.
-"$copy/bin/holdfast" warm-up --load 60s
+"$copy/bin/holdfast" warm-up --load "$3"
 # Commands can use the nodes' cache too. One of their own would take 50 MB to save a third of a second each time.
 rm "$copy/cache/commands.aot" "$copy/cache/commands.aot.jars"

@@ -18,7 +18,7 @@ final class NodeClassCache {
 
   private NodeClassCache() {}
 
-  /// @param files the cache to write, and the jar of this module
+  /// @param files the cache to write, and the jar of the module whose tests use it
   public static void main(String... files) throws InterruptedException {
     // The JVM makes caches of jars only.
     String jars =
