@@ -32,5 +32,7 @@ fi
 # Maven's own libraries use native code and Unsafe; the first two options keep the JVM from warning about it at every start.
 # The third halves the processor time of a build: Maven ends before the optimising compiler has repaid its own time.
 MAVEN_OPTS="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}"
-export MAVEN_OPTS
+# The compiler uses one processor, and many tests mostly wait, so two modules are built at a time.
+MAVEN_ARGS=${MAVEN_ARGS---threads=2}
+export MAVEN_OPTS MAVEN_ARGS
 exec "${maven:+$maven/bin/}mvn" "$@"

@@ -634,23 +634,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Finds a JDK 25 on this machine by itself, so that Maven may run on an older one. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <phase>initialize</phase>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
@@ -692,6 +675,23 @@
                       </condition>
                     </fail>
                   </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Finds a JDK 25 on this machine by itself, so that Maven may run on an older one. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.2.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <version>[25,)</version>
                 </configuration>
               </execution>
             </executions>
