@@ -707,6 +707,7 @@
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
         <tests.fuzzing>jazzer.max_duration = ${fuzz.minutes}m
           jazzer.instrument = dev.holdfast.**,org.xbill.DNS.**,org.snakeyaml.engine.**
+          junit.jupiter.execution.timeout.testtemplate.method.default = 10 s
           junit.jupiter.execution.timeout.mode = disabled</tests.fuzzing>
       </properties>
       <build>

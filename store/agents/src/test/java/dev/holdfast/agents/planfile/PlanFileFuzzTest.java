@@ -19,13 +19,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: for any octets, a plan file is either refused with its problems, or it names endpoints of
 /// its zone whose values have the same meaning everywhere.
-@Timeout(10)
 class PlanFileFuzzTest {
 
   private static final DomainName ZONE = DomainName.of("eu.example.");

@@ -11,7 +11,6 @@ import dev.holdfast.dns.message.RequestReader;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.EDNSOption;
 import org.xbill.DNS.ExtendedFlags;
@@ -22,7 +21,6 @@ import org.xbill.DNS.TSIG;
 
 /// Goal: for any message, another implementation reads the same question in it, and the reply
 /// repeats that question, fits, and agrees with the zones.
-@Timeout(10)
 class RequestFuzzTest {
 
   private static final int HEADER_OCTETS = 12;

@@ -22,12 +22,10 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: for any octets over a connection, in pieces of any size, each whole request gets one
 /// response, in order. The connection ends at the first message that is no request.
-@Timeout(10)
 class ConnectionFuzzTest {
 
   private static final DnsServerOptions OPTIONS =

@@ -16,13 +16,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: a file with a wrong digest is refused. A file with a right digest is refused too, or is a
 /// backup whose state has the hash in the file.
-@Timeout(10)
 class BackupFuzzTest {
 
   @TempDir Path folder;

@@ -17,12 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: any octets decode to an entry or fail with a [CodecException]. An entry survives a round
 /// trip, every node can apply it, and the resulting state can be stored.
-@Timeout(10)
 @Tag("thorough")
 class LogEntryFuzzTest {
 

@@ -11,12 +11,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: any octets decode to a state or fail with a [CodecException]. A state survives a round
 /// trip with the same hash.
-@Timeout(10)
 class StateFuzzTest {
 
   /// Some intermediate states of the story; the first ones are small.

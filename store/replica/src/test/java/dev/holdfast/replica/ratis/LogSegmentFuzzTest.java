@@ -25,13 +25,11 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: a log segment is refused, or Raft reads the same entries in it as the check. Applied
 /// entries are never cut off, and a copy of the original file is kept.
-@Timeout(10)
 class LogSegmentFuzzTest {
 
   private static final SizeInBytes LARGEST = SizeInBytes.valueOf("1MB");

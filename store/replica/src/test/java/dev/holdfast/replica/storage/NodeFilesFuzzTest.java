@@ -16,13 +16,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: the small files of a node's folder, with any octets in them, are read and survive a round
 /// trip, or are refused by name.
-@Timeout(10)
 class NodeFilesFuzzTest {
 
   private static final FolderOwner MEMBERSHIP =

@@ -14,13 +14,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Goal: a snapshot file with a wrong digest is refused. A file with a right digest is refused too,
 /// or survives a round trip.
-@Timeout(10)
 class SnapshotFuzzTest {
 
   private static final LogPosition AT = new LogPosition(3, 17);
