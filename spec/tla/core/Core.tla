@@ -84,10 +84,20 @@ Next ==
     \/ \E doomed \in SUBSET (1..MaxPlan) : DeletePlan(doomed)
 
 Spec == Init /\ [][Next]_vars
+Symmetry == Permutations(Enactors) \cup Permutations(Endpoints) \cup Permutations(Addresses)
 
 -----------------------------------------------------------------------------
 (* Promise 1 is that no endpoint goes back to an older plan.               *)
 ForwardOnly == \A e \in Endpoints : active[e] >= highest[e]
+
+(* For promise 1, an endpoint may change only together with a newer plan,  *)
+(* which exists and which an enactor holds.                                *)
+ChangesNeedNewerPlan ==
+    [][\A e \in Endpoints : Answer(e)' # Answer(e) \/ active'[e] # active[e] =>
+           active'[e] > active[e] /\ active'[e] \in plans \cap {enactors[n] : n \in Enactors}]_vars
+
+(* For promise 1, a later plan must also have a higher number.             *)
+NumbersGrow == [][newest' >= newest /\ plans' \ plans = (newest + 1)..newest']_vars
 
 (* Promise 2 is that an endpoint with an address keeps at least one.       *)
 NeverEmpty == \A e \in answered : Answer(e) # {}
@@ -95,9 +105,15 @@ NeverEmpty == \A e \in answered : Answer(e) # {}
 (* Promise 3 is that deleting plans changes no answer.                     *)
 CleanUpIsSafe == [][plans \ plans' # {} => \A e \in Endpoints : Answer(e)' = Answer(e)]_vars
 
-(* Promise 4 is that an enactor with a newer plan can always install it,   *)
+(* Promise 4 is that each step of a repair is possible and has its effect, *)
 (* whatever has happened to earlier plans.                                 *)
 NeverWedged ==
-    \A n \in Enactors, e \in Endpoints :
-        enactors[n] \in plans /\ enactors[n] > active[e] => ENABLED Install(n, e :> Addresses)
+    /\ newest < MaxPlan => ENABLED (Propose /\ newest' > newest)
+    /\ \A n \in Enactors :
+        /\ ENABLED (Crash(n) /\ enactors'[n] = Idle)
+        /\ \A p \in plans : enactors[n] = Idle => ENABLED (StartPass(n, p) /\ enactors'[n] = p)
+        /\ \A e \in Endpoints, wanted \in (SUBSET Addresses) \ {{}} :
+            enactors[n] \in plans /\ enactors[n] > active[e] =>
+                ENABLED /\ Install(n, e :> wanted)
+                        /\ Answer(e)' = wanted /\ active' = [active EXCEPT ![e] = enactors[n]]
 =============================================================================
