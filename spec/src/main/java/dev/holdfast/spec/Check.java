@@ -10,7 +10,7 @@ public record Check(Set set, String configuration, Expectation expected) {
   public enum Set {
     /// It takes a few seconds at most, so optimising compilation would cost more than it saves.
     FAST,
-    /// It takes up to about a minute, and gets a JVM of its own.
+    /// It takes up to about a minute.
     LARGE,
     /// It has larger bounds, and `holdfast check` runs it only by name or with `--all`.
     LONG

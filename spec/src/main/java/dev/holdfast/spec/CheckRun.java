@@ -21,7 +21,7 @@ public final class CheckRun {
   /// Runs `check`.
   ///
   /// @param workers TLC's threads; with one, counts and counterexamples are the same every time
-  /// @param pool runs TLC if the check is a fast one
+  /// @param pool runs TLC, unless the check needs a JVM of its own
   /// @param states receives the number of distinct states now and then
   public static Outcome of(Check check, int workers, TlcPool pool, LongConsumer states)
       throws InterruptedException {
@@ -90,23 +90,29 @@ public final class CheckRun {
       throws IOException, InterruptedException {
     try (TlcFolder folder = TlcFolder.make(family.sources(), check.configuration(), model)) {
       List<String> arguments = arguments(check, model, folder.path(), workers);
-      if (check.set() == Check.Set.FAST) {
+      boolean isFast = check.set() == Check.Set.FAST;
+      // TLC reads the option for coverage only once in a JVM.
+      if ((isFast || workers == 1) && !needsCoverage(check, model)) {
         return pool.run(folder.path(), arguments, states);
       }
-      try (TlcProcess process =
-          TlcProcess.start(workers == 1 ? TlcProcess.LONG_WITH_ONE_THREAD : TlcProcess.LONG)) {
+      List<String> options = workers == 1 ? TlcProcess.LONG_WITH_ONE_THREAD : TlcProcess.LONG;
+      try (TlcProcess process = TlcProcess.start(isFast ? TlcProcess.SHORT : options)) {
         return process.run(folder.path(), arguments, states);
       }
     }
+  }
+
+  /// Coverage costs time, and only finds more than [ActionCounter] where a constraint excludes
+  /// states.
+  private static boolean needsCoverage(Check check, String model) {
+    return check.expected() instanceof Expectation.Holds && model.contains("CONSTRAINT");
   }
 
   private static List<String> arguments(Check check, String model, Path folder, int workers) {
     List<String> arguments =
         new ArrayList<>(
             List.of("-tool", "-workers", Integer.toString(workers), "-checkpoint", "0"));
-    // Coverage costs time, and only finds more than ActionCounter where a constraint excludes
-    // states.
-    if (check.expected() instanceof Expectation.Holds && model.contains("CONSTRAINT")) {
+    if (needsCoverage(check, model)) {
       arguments.addAll(List.of("-coverage", "9999"));
     }
     arguments.addAll(List.of("-lncheck", "final"));

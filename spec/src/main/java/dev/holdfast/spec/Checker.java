@@ -31,18 +31,18 @@ public final class Checker {
   /// @throws InterruptedException if the caller is interrupted; all runs have then ended
   public static List<CheckResult> run(List<Check> checks, ProgressListener listener)
       throws InterruptedException {
-    try (TlcPool pool = new TlcPool()) {
-      return run(checks, listener, pool);
+    try (TlcPool pool = TlcPool.of(checks)) {
+      return run(checks, listener, pool, Runtime.getRuntime().availableProcessors());
     }
   }
 
-  /// The same with JVMs that later runs can use too.
-  static List<CheckResult> run(List<Check> checks, ProgressListener listener, TlcPool pool)
+  /// Runs `checks` on at most this many processors, in JVMs that later runs can use too.
+  static List<CheckResult> run(
+      List<Check> checks, ProgressListener listener, TlcPool pool, int processors)
       throws InterruptedException {
     if (checks.isEmpty()) {
       return List.of();
     }
-    int processors = Runtime.getRuntime().availableProcessors();
     int lanes = Math.min(processors, checks.size());
     return new Checker(listener, processors / lanes, pool).run(checks, lanes);
   }

@@ -1,14 +1,14 @@
 package dev.holdfast.spec;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.tool.AbstractChecker;
-import util.SimpleFilenameToStream;
 
 /// One run of TLC, which also prints its progress every half second: TLC itself does so once a
-/// minute. [TlcHost] loads this class anew for each run.
+/// minute.
 final class Tlc {
 
   /// Starts a line with the number of distinct states so far.
@@ -32,7 +32,7 @@ final class Tlc {
       if (!tlc.handleParameters(arguments)) {
         return EC.ExitStatus.ERROR;
       }
-      tlc.setResolver(new SimpleFilenameToStream(folder));
+      tlc.setResolver(new TlcResolver(Path.of(folder)));
       ActionCounter counter = ActionCounter.in(tlc);
       int result = tlc.process();
       if (result == EC.NO_ERROR) {
@@ -41,9 +41,6 @@ final class Tlc {
       return EC.ExitStatus.errorConstantToExitStatus(result);
     } finally {
       progress.interrupt();
-      // RMI keeps the class loader of a remote object, such as the checker's set of fingerprints,
-      // for as long as anything refers to the object.
-      TLCGlobals.mainChecker = null;
     }
   }
 

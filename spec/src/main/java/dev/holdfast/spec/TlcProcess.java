@@ -21,13 +21,14 @@ import java.util.stream.Stream;
 /// A JVM that runs TLC for one check after another.
 final class TlcProcess implements AutoCloseable {
 
-  private static final List<String> JVM = List.of("-Xmx1g", "-Xss16m", "-Dfile.encoding=UTF-8");
+  private static final List<String> JVM =
+      List.of("-Xmx1g", "-Xss16m", "-XX:+DisableExplicitGC", "-Dfile.encoding=UTF-8");
 
   /// For a run that visits many states with several threads.
   static final List<String> LONG = List.of("-XX:+UseParallelGC");
 
-  /// For one that visits them with a single thread, beside other runs: these options use the least
-  /// processor time.
+  /// For many runs, or a long one, with a single thread: these options use the least processor
+  /// time.
   static final List<String> LONG_WITH_ONE_THREAD =
       List.of(
           "-XX:+UseSerialGC",
@@ -41,18 +42,14 @@ final class TlcProcess implements AutoCloseable {
       Stream.concat(LONG_WITH_ONE_THREAD.stream(), Stream.of("-Xmx3g")).toList();
 
   /// In a run of some seconds, the optimising compiler and further collector threads cost more than
-  /// they save. Each run loads TLC's classes anew, so they are not verified again, and only their
-  /// busiest methods are compiled. RMI has soft references to the classes of earlier runs, and so
-  /// to all their data: they are cleared at once.
+  /// they save.
   static final List<String> SHORT =
       List.of(
           "-XX:TieredStopAtLevel=1",
-          "-XX:CompileThresholdScaling=4",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",
           "-XX:+UseSerialGC",
-          "-XX:MetaspaceSize=128m",
-          "-XX:SoftRefLRUPolicyMSPerMB=0");
+          "-XX:MetaspaceSize=128m");
 
   private final ChildProcess process;
 

@@ -22,7 +22,9 @@ public final class TraceRun {
   /// @param dataModule the name of the module that it takes the trace from
   /// @param data text of that module
   /// @param printAt the row for which TLC prints what would have explained it; 0 for none
-  public static TlcReport of(String module, String dataModule, String data, int printAt)
+  /// @param pool runs TLC, unless the trace is long
+  public static TlcReport of(
+      String module, String dataModule, String data, int printAt, TlcPool pool)
       throws InterruptedException {
     Map<String, String> modules =
         new LinkedHashMap<>(
@@ -37,9 +39,7 @@ public final class TraceRun {
             .replace(ASKED, "")
             .replace(PRINT_NOTHING, "TellAt = " + printAt);
     try (ShutdownGuard _ = new ShutdownGuard();
-        TlcFolder folder = TlcFolder.make(modules, module, model);
-        TlcProcess process =
-            TlcProcess.start(data.length() < LONG ? TlcProcess.SHORT : TlcProcess.LONG_TRACE)) {
+        TlcFolder folder = TlcFolder.make(modules, module, model)) {
       List<String> arguments =
           List.of(
               "-tool",
@@ -52,7 +52,12 @@ public final class TraceRun {
               "-config",
               folder.path().resolve(module + ".cfg").toString(),
               folder.path().resolve(module + ".tla").toString());
-      return process.run(folder.path(), arguments, _ -> {});
+      if (data.length() < LONG) {
+        return pool.run(folder.path(), arguments, _ -> {});
+      }
+      try (TlcProcess process = TlcProcess.start(TlcProcess.LONG_TRACE)) {
+        return process.run(folder.path(), arguments, _ -> {});
+      }
     } catch (IOException e) {
       throw new CheckException("cannot run TLC for a trace", e);
     }

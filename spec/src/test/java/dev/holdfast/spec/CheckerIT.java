@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckerIT {
 
   private static final Expectation HOLDS = holds();
-  private static final TlcPool POOL = new TlcPool();
+  private static final TlcPool POOL = TlcPool.forShortUse();
 
   @AfterAll
   static void endTlc() {
@@ -139,6 +140,26 @@ class CheckerIT {
   }
 
   @Test
+  void earlierRunsInTheSameJvmDoNotChangeAResult() throws Exception {
+    List<Check> checks = new ArrayList<>(Checks.matching("Incident_backward"));
+    checks.addAll(Checks.matching("CoreWithout_bug_fence"));
+    checks.add(check("Counter_live", HOLDS));
+    checks.add(check("Pair_live", HOLDS));
+
+    assertThat(inOneJvm(checks.reversed()).reversed()).isEqualTo(inOneJvm(checks));
+  }
+
+  /// Runs each check twice in one new JVM, and returns its verdicts and numbers of states.
+  private static List<String> inOneJvm(List<Check> checks) throws InterruptedException {
+    List<Check> twice = checks.stream().flatMap(check -> Stream.of(check, check)).toList();
+    try (TlcPool pool = TlcPool.forShortUse()) {
+      return Checker.run(twice, ProgressListener.NONE, pool, 1).stream()
+          .map(result -> result.verdict() + " " + result.distinctStates())
+          .toList();
+    }
+  }
+
+  @Test
   void aMissingModuleOrConfigurationFails() throws Exception {
     assertThat(why(run("Nothing", HOLDS))).isEqualTo("There is no file Nothing.tla.");
     assertThat(why(run("Counter_nothing", HOLDS)))
@@ -221,7 +242,7 @@ class CheckerIT {
 
   private static CheckResult run(String configuration, Expectation expected)
       throws InterruptedException {
-    return Checker.run(List.of(check(configuration, expected)), ProgressListener.NONE, POOL)
+    return Checker.run(List.of(check(configuration, expected)), ProgressListener.NONE, POOL, 2)
         .getFirst();
   }
 

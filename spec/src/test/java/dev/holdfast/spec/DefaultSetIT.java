@@ -32,7 +32,7 @@ class DefaultSetIT {
   static Stream<DynamicTest> run(List<Check> checks, ProgressListener listener, String report)
       throws InterruptedException, IOException {
     assertThat(checks).isNotEmpty();
-    List<CheckResult> results = Checker.run(checks, listener);
+    List<CheckResult> results = SharedTlc.run(checks, listener);
     Files.writeString(Path.of("target", report), CheckTable.render(results));
     return results.stream()
         .map(result ->

@@ -11,37 +11,51 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The large checks that [DefaultSetIT] leaves out have their expected results, and report their
-/// progress.
+/// progress. [SampledCheck] describes the small size.
+@Tag("long")
 class LargeSetIT {
 
   private static final Predicate<String> CONSENSUS = "Consensus"::equals;
   private static final Predicate<String> STORE = Set.of("PlanEnactCleanUp", "AnyCaller")::contains;
 
   @TestFactory
-  @Tag("long")
   Stream<DynamicTest> everyLargeCheckOfTheConsensusIsAsExpected()
-      throws InterruptedException, IOException {
-    return DefaultSetIT.run(large(CONSENSUS), ProgressListener.NONE, "checks-consensus.txt");
-  }
-
-  @TestFactory
-  @Tag("long")
-  Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
       throws InterruptedException, IOException {
     Set<String> reported = new HashSet<>();
     Stream<DynamicTest> tests =
-        DefaultSetIT.run(large(STORE), addingTo(reported), "checks-store.txt");
-    assertThat(reported).as("checks that reported progress").contains("AnyCaller");
+        SampledCheck.tests(large(CONSENSUS), addingTo(reported), "checks-consensus.txt");
+    assertThat(reported)
+        .as("checks that reported progress")
+        .contains("Consensus_bug_own_term_commits");
     return tests;
   }
 
   @TestFactory
-  @Tag("long")
+  Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
+      throws InterruptedException, IOException {
+    return SampledCheck.tests(large(STORE), ProgressListener.NONE, "checks-store.txt");
+  }
+
+  @TestFactory
   Stream<DynamicTest> everyOtherLargeCheckIsAsExpected() throws InterruptedException, IOException {
-    return DefaultSetIT.run(
+    return SampledCheck.tests(
         large(CONSENSUS.or(STORE).negate()), ProgressListener.NONE, "checks-large.txt");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AnyCaller, fence",
+    "Consensus, longest log wins",
+    "LateRequests, request table",
+    "RollOut, stage limits",
+    "Signing, signatures first"
+  })
+  void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
+    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
   }
 
   private static List<Check> large(Predicate<String> module) {

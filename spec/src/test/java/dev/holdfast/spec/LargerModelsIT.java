@@ -1,19 +1,29 @@
 package dev.holdfast.spec;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// The long checks have their expected results.
+/// The long checks have their expected results. [SampledCheck] describes the small size.
 @Tag("long")
 class LargerModelsIT {
 
   @TestFactory
   Stream<DynamicTest> everyLongCheckIsAsExpected() throws InterruptedException, IOException {
-    return DefaultSetIT.run(
+    return SampledCheck.tests(
         DefaultSetIT.others(LargerModelsIT::runs), ProgressListener.NONE, "checks-long.txt");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PlanEnactCleanUp_fleet_five_long, fence", "Velocity_long, window adds up"})
+  void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
+    assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
   }
 
   /// The models of `Commands` are left to the tests that compare them with the code.

@@ -7,6 +7,7 @@ import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Finding;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
+import java.util.List;
 import java.util.function.LongConsumer;
 
 /// Runs TLC to find a counterexample, and describes it.
@@ -20,7 +21,7 @@ public final class CounterexampleFinder {
   /// @param states receives the number of distinct states now and then
   public static CounterexampleText find(Check check, LongConsumer states)
       throws InterruptedException {
-    try (TlcPool pool = new TlcPool()) {
+    try (TlcPool pool = TlcPool.of(List.of(check))) {
       return find(check, pool, states);
     }
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.spec.trace;
 
 import dev.holdfast.spec.CheckException;
+import dev.holdfast.spec.TlcPool;
 import dev.holdfast.spec.TlcReport;
 import dev.holdfast.spec.TraceRun;
 import java.nio.file.Path;
@@ -16,6 +17,12 @@ public final class TraceCheck {
   ///
   /// @throws CheckException if `file` holds no trace, or one that cannot be checked
   public static TraceReport check(Path file) throws InterruptedException {
+    try (TlcPool pool = TlcPool.forShortUse()) {
+      return check(file, pool);
+    }
+  }
+
+  static TraceReport check(Path file, TlcPool pool) throws InterruptedException {
     List<SectionReport> reports = new ArrayList<>();
     List<Section> sections = TraceReader.read(file);
     if (sections.stream().allMatch(section -> section.events().isEmpty())) {
@@ -24,7 +31,7 @@ public final class TraceCheck {
               .formatted(file, sections.getLast().ending()));
     }
     for (Section section : sections) {
-      SectionReport report = check(section);
+      SectionReport report = check(section, pool);
       reports.add(report);
       if (report.unexplained().isPresent()) {
         break;
@@ -33,16 +40,16 @@ public final class TraceCheck {
     return new TraceReport(reports);
   }
 
-  private static SectionReport check(Section section) throws InterruptedException {
+  private static SectionReport check(Section section, TlcPool pool) throws InterruptedException {
     Translation.Translated translated = Translation.of(section);
     List<String> names = EquivalentEndpoints.names(translated.endpoints(), translated.rows());
     String data = DataModule.text(translated, names);
-    int explained = explained(TraceRun.of("Trace", "TraceData", data, 0));
+    int explained = explained(TraceRun.of("Trace", "TraceData", data, 0, pool));
     SectionReport report = SectionReport.of(section, translated, names, explained);
     if (explained == translated.rows().size()) {
       return report;
     }
-    TlcReport rejected = TraceRun.of("Trace", "TraceData", data, explained + 1);
+    TlcReport rejected = TraceRun.of("Trace", "TraceData", data, explained + 1, pool);
     return report.with(
         UnexplainedEvent.of(
             section, translated, names, translated.rows().get(explained), rejected));

@@ -38,15 +38,15 @@ public final class Comparison {
 
   /// Compares `machine` with the specification under `configuration`.
   public static Result of(String configuration, Function<Bounds, Machine> machine) {
-    return of(Specification.load(configuration), machine);
+    return of(Specification.load(configuration), machine, Search.COMPLETE);
   }
 
-  static Result of(Specification spec, Function<Bounds, Machine> machine) {
+  static Result of(Specification spec, Function<Bounds, Machine> machine, Search search) {
     Bounds bounds = spec.bounds();
     Machine made = machine.apply(bounds);
     checkCommands(new HashSet<>(spec.commands()), made.commands());
     Comparison comparison = new Comparison(spec, made, bounds);
-    Optional<Disagreement> disagreement = comparison.run();
+    Optional<Disagreement> disagreement = comparison.run(search);
     return new Result(bounds, comparison.tally, disagreement);
   }
 
@@ -65,7 +65,7 @@ public final class Comparison {
     }
   }
 
-  private Optional<Disagreement> run() {
+  private Optional<Disagreement> run(Search search) {
     Node start = start();
     if (!start.machine().seen().equals(start.seen())) {
       return Optional.of(
@@ -87,7 +87,7 @@ public final class Comparison {
           return disagreement;
         }
       }
-      level = next;
+      level = search.select(next);
     }
     return Optional.empty();
   }

@@ -3,9 +3,9 @@ package dev.holdfast.spec.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.CheckResult;
-import dev.holdfast.spec.Checker;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.ProgressListener;
+import dev.holdfast.spec.SharedTlc;
 import dev.holdfast.spec.conformance.machine.JavaMachine;
 import dev.holdfast.spec.conformance.machine.Stack;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class GraphEqualityIT {
   @Tag("thorough")
   void specAndMachineTakeTheSameSteps() throws IOException {
     StorageSample storage = new StorageSample();
-    Tally total = compare(configurations(), storage, REPORT);
+    Tally total = compare(configurations(), storage, Search.COMPLETE, REPORT);
     assertThat(total.states()).as("states compared").isGreaterThanOrEqualTo(LEAST_STATES);
     assertThat(total.stepsByAction().keySet()).as("actions taken").isEqualTo(actions());
     assertThat(total.refusalsByRule().keySet())
@@ -49,12 +49,14 @@ class GraphEqualityIT {
   ///
   /// @param stack the path of requests to the state machine
   /// @param file takes the counts
-  static Tally compare(List<String> configurations, Stack stack, Path file) throws IOException {
+  static Tally compare(List<String> configurations, Stack stack, Search search, Path file)
+      throws IOException {
     Tally total = new Tally();
     StringBuilder report = new StringBuilder();
     for (String configuration : configurations) {
       Comparison.Result result =
-          Comparison.of(configuration, bounds -> new JavaMachine(bounds, stack));
+          Comparison.of(
+              Specification.load(configuration), bounds -> new JavaMachine(bounds, stack), search);
       report.append("%s, %s%n%s%n%n".formatted(configuration, result.bounds(), result.tally()));
       assertThat(result.disagreement()).as("disagreements under %s", configuration).isEmpty();
       assertThat(result.bounds().history())
@@ -73,7 +75,8 @@ class GraphEqualityIT {
   @Test
   void comparesAllStatesThatTlcFinds() throws InterruptedException {
     String configuration = System.getProperty("holdfast.conformance", Mutation.SMALL);
-    List<CheckResult> results = Checker.run(Checks.matching(configuration), ProgressListener.NONE);
+    List<CheckResult> results =
+        SharedTlc.run(Checks.matching(configuration), ProgressListener.NONE);
     Comparison.Result compared = Comparison.of(configuration, JavaMachine::new);
     assertThat(results).hasSize(1).allMatch(CheckResult::isAsExpected);
     assertThat(compared.disagreement()).isEmpty();

@@ -5,9 +5,11 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,9 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the comparison itself: it must find a missing or changed rule in the state machine, and
 /// accept one that only looks different.
+///
+/// The full size searches the model of each mutation. The small size first follows the commands
+/// that `mutation-paths.txt` lists after the mutation's name, and searches only if they do not lead
+/// to the disagreement. You can then copy the path from `target/mutations.txt`.
 @Tag("long")
 class MutationIT {
 
+  private static final Path PATHS =
+      Path.of("src/test/resources/dev/holdfast/spec/conformance/mutation-paths.txt");
   private static final Path REPORT = Path.of("target", "mutations.txt");
 
   @TempDir private Path folder;
@@ -34,16 +42,39 @@ class MutationIT {
             .map(Mutation::model)
             .distinct()
             .collect(toMap(Function.identity(), Specification::load));
+    Map<String, List<Search>> paths = TestSize.choose(knownPaths(), Map.of());
     Files.deleteIfExists(REPORT);
     return Mutations.all().stream()
         .map(mutation ->
             DynamicTest.dynamicTest(
-                mutation.name(), () -> finds(mutation, specs.get(mutation.model()))));
+                mutation.name(),
+                () ->
+                    finds(
+                        mutation,
+                        specs.get(mutation.model()),
+                        paths.getOrDefault(mutation.name(), List.of(Search.COMPLETE)))));
   }
 
-  private void finds(Mutation mutation, Specification spec) throws IOException {
+  private static Map<String, List<Search>> knownPaths() throws IOException {
+    return Files.readAllLines(PATHS).stream()
+        .map(line -> List.of(line.split("; ")))
+        .collect(
+            toMap(
+                List::getFirst,
+                parts -> List.of(Search.along(parts.subList(1, parts.size())), Search.COMPLETE)));
+  }
+
+  private void finds(Mutation mutation, Specification spec, List<Search> searches)
+      throws IOException {
     try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
-      Optional<Disagreement> disagreement = Comparison.of(spec, mutant::machine).disagreement();
+      Optional<Disagreement> disagreement = Optional.empty();
+      for (Search search : searches) {
+        disagreement = Comparison.of(spec, mutant::machine, search).disagreement();
+        if (disagreement.filter(it -> it.command().startsWith(mutation.command())).isPresent()) {
+          break;
+        }
+        System.out.println("A search did not find the mutation: " + mutation);
+      }
       assertThat(disagreement).as("a disagreement because of: %s", mutation).isPresent();
       Files.writeString(
           REPORT, "--- %s%n%s%n%n".formatted(mutation, disagreement.get()), CREATE, APPEND);
@@ -103,6 +134,16 @@ class MutationIT {
   }
 
   @Test
+  void theSampleOfALargeModelFindsWhatNoSmallModelDoes() throws IOException {
+    List<Mutation> mutations =
+        Mutations.all().stream().filter(it -> !Mutation.SMALL_MODELS.contains(it.model())).toList();
+    assertThat(mutations).isNotEmpty();
+    for (Mutation mutation : mutations) {
+      finds(mutation, Specification.load(mutation.model()), List.of(LargeGraphEqualityIT.SAMPLE));
+    }
+  }
+
+  @Test
   void findsNothingInAnUnchangedMachine() throws IOException {
     agrees(Mutation.of("nothing changed", ""), Mutation.SMALL);
   }
@@ -114,7 +155,8 @@ class MutationIT {
 
   private void agrees(Mutation mutation, String model) throws IOException {
     try (Mutant same = Mutant.of(mutation, Files.createTempDirectory(folder, "same"))) {
-      Comparison.Result result = Comparison.of(model, same::machine);
+      Search search = TestSize.choose(Search.sample(120), Search.COMPLETE);
+      Comparison.Result result = Comparison.of(Specification.load(model), same::machine, search);
       assertThat(result.disagreement()).isEmpty();
       assertThat(result.tally().states()).isGreaterThan(500);
     }

@@ -3,21 +3,13 @@ package dev.holdfast.spec.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.spec.Checks;
-import dev.holdfast.spec.TlcPool;
-import org.junit.jupiter.api.AfterAll;
+import dev.holdfast.spec.SharedTlc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Counterexamples that TLC really found, as text.
 @Tag("thorough")
 class CounterexampleIT {
-
-  private static final TlcPool POOL = new TlcPool();
-
-  @AfterAll
-  static void endTlc() {
-    POOL.close();
-  }
 
   @Test
   void showsTheIncidentFromTheFirstPlanToTheWedge() throws Exception {
@@ -53,7 +45,7 @@ class CounterexampleIT {
   @Test
   void aModelThatHoldsHasNoCounterexample() throws Exception {
     var check = Checks.matching("Incident_compare").getFirst();
-    assertThat(CounterexampleFinder.find(check, POOL, states -> {}))
+    assertThat(CounterexampleFinder.find(check, SharedTlc.POOL, states -> {}))
         .isEqualTo(
             new CounterexampleText.Missing(
                 "Incident_compare has no counterexample, because all its properties hold."));
@@ -61,7 +53,8 @@ class CounterexampleIT {
 
   private static CounterexampleText.Found find(String name) throws InterruptedException {
     CounterexampleText story =
-        CounterexampleFinder.find(Checks.counterexample(name).orElseThrow(), POOL, states -> {});
+        CounterexampleFinder.find(
+            Checks.counterexample(name).orElseThrow(), SharedTlc.POOL, states -> {});
     assertThat(story).isInstanceOf(CounterexampleText.Found.class);
     return (CounterexampleText.Found) story;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.replica.trace.Recorder;
 import dev.holdfast.replica.trace.TraceOptions;
 import dev.holdfast.replica.trace.TraceRecorder;
+import dev.holdfast.spec.SharedTlc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,10 @@ class TraceIT {
 
   @TempDir private Path folder;
 
+  private static TraceReport check(Path file) throws InterruptedException {
+    return TraceCheck.check(file, SharedTlc.POOL);
+  }
+
   private Path recorded(String name, RandomRun run, int... commands) {
     Path file = folder.resolve(name);
     for (int some : commands) {
@@ -39,7 +44,7 @@ class TraceIT {
 
   @Test
   void explainsEveryCommandOfARandomRun() throws Exception {
-    TraceReport report = TraceCheck.check(recorded("run", new RandomRun(SEED), COMMANDS));
+    TraceReport report = check(recorded("run", new RandomRun(SEED), COMMANDS));
 
     Files.writeString(Path.of("target", "trace.txt"), report.text());
     assertThat(report.accepted()).as(report.text()).isTrue();
@@ -78,7 +83,7 @@ class TraceIT {
 
   @Test
   void everySectionBeginsWithTheWholeState() throws Exception {
-    TraceReport report = TraceCheck.check(recorded("two", new RandomRun(SEED + 1), 150, 100));
+    TraceReport report = check(recorded("two", new RandomRun(SEED + 1), 150, 100));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
     assertThat(report.sections()).extracting(SectionReport::events).containsExactly(150, 100);
@@ -94,7 +99,7 @@ class TraceIT {
     while (changes.size() < CHANGES) {
       ChangedTrace changed = ChangedTrace.of(trace, folder.resolve("changed"), seeds.nextLong());
       if (changes.add(changed.what())) {
-        TraceReport report = TraceCheck.check(changed.file());
+        TraceReport report = check(changed.file());
         assertThat(report.unexplained()).as("%s", changed).isPresent();
         assertThat(report.unexplained().orElseThrow().line())
             .as("%s%n%s", changed, report.text())
@@ -112,13 +117,13 @@ class TraceIT {
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
       new RandomRun(SEED).recordDrainAndForgetting(recorder);
     }
-    TraceReport report = TraceCheck.check(trace);
+    TraceReport report = check(trace);
     assertThat(report.accepted()).as(report.text()).isTrue();
 
     String text = Files.readString(trace);
     assertThat(text).contains("\"forgotten\":[\"www.eu.example.\"]");
     Files.writeString(trace, text.replace("\"forgotten\":[\"www", "\"forgotten\":[\"api"));
-    assertThat(TraceCheck.check(trace).unexplained().orElseThrow().action()).isEqualTo("CleanUp");
+    assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("CleanUp");
   }
 
   @Test
@@ -128,7 +133,7 @@ class TraceIT {
         TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 10))) {
       LargeRun.record(recorder, 10_000, 10);
     }
-    TraceReport report = TraceCheck.check(trace);
+    TraceReport report = check(trace);
 
     assertThat(report.accepted()).as(report.text()).isTrue();
     assertThat(report.beyond()).isEmpty();
@@ -140,6 +145,6 @@ class TraceIT {
     int place = text.lastIndexOf(live + 2);
     Files.writeString(
         trace, text.substring(0, place) + live + 3 + text.substring(place + live.length() + 1));
-    assertThat(TraceCheck.check(trace).unexplained().orElseThrow().action()).isEqualTo("EnactPlan");
+    assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("EnactPlan");
   }
 }

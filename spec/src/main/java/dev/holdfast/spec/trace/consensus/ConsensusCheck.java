@@ -1,6 +1,7 @@
 package dev.holdfast.spec.trace.consensus;
 
 import dev.holdfast.spec.CheckException;
+import dev.holdfast.spec.TlcPool;
 import dev.holdfast.spec.TlcReport;
 import dev.holdfast.spec.TraceRun;
 import java.nio.file.Path;
@@ -26,6 +27,12 @@ public final class ConsensusCheck {
   /// @param paths a file of each node
   /// @throws CheckException if the files hold no such records, or cannot be checked
   public static ConsensusReport check(List<Path> paths) throws InterruptedException {
+    try (TlcPool pool = TlcPool.forShortUse()) {
+      return check(paths, pool);
+    }
+  }
+
+  static ConsensusReport check(List<Path> paths, TlcPool pool) throws InterruptedException {
     List<NodeFile> files = paths.stream().map(NodeFile::read).toList();
     requireDifferentNodes(files);
     Facts facts = Facts.of(files);
@@ -34,12 +41,12 @@ public final class ConsensusCheck {
       throw new CheckException("The nodes recorded their starts and no step after them.");
     }
     String data = ClusterModule.text(files, nodes, facts);
-    TlcReport report = run(data, 0);
+    TlcReport report = run(data, 0, pool);
     int depth = depth(report);
     if (report.loose().stream().anyMatch(line -> line.contains(ACCEPTED))) {
       return ConsensusReport.of(files, depth, Optional.empty());
     }
-    Unexplained first = Unexplained.of(run(data, Math.max(1, depth - 1)), files, nodes);
+    Unexplained first = Unexplained.of(run(data, Math.max(1, depth - 1), pool), files, nodes);
     return ConsensusReport.of(files, depth, Optional.of(first));
   }
 
@@ -52,8 +59,8 @@ public final class ConsensusCheck {
     }
   }
 
-  private static TlcReport run(String data, int tellAt) throws InterruptedException {
-    TlcReport report = TraceRun.of(MODULE, DATA, data, tellAt);
+  private static TlcReport run(String data, int tellAt, TlcPool pool) throws InterruptedException {
+    TlcReport report = TraceRun.of(MODULE, DATA, data, tellAt, pool);
     String complaint = TraceRun.complaint(report);
     if (!complaint.isEmpty()) {
       throw new CheckException("TLC cannot check the records. " + complaint);

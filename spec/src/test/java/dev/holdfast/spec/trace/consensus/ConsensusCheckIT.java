@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.spec.CheckException;
+import dev.holdfast.spec.SharedTlc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,9 +22,13 @@ class ConsensusCheckIT {
 
   @TempDir private Path folder;
 
+  private static ConsensusReport check(List<Path> files) throws InterruptedException {
+    return ConsensusCheck.check(files, SharedTlc.POOL);
+  }
+
   @Test
   void explainsARunWithTheStepsThatAKilledNodeDidNotWrite() throws Exception {
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(RecordedRun.NODES, folder));
+    ConsensusReport report = check(RecordedRun.write(RecordedRun.NODES, folder));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
     assertThat(report.records()).containsEntry("leader", 2).containsEntry("start", 4);
@@ -52,7 +57,7 @@ class ConsensusCheckIT {
     assertThat(run.get(node)).contains(sound);
     run.computeIfPresent(node, (_, text) -> text.replace(sound, changed));
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.unexplained()).as(fault).isPresent();
     assertThat(report.unexplained().orElseThrow())
@@ -73,7 +78,7 @@ class ConsensusCheckIT {
     List<Path> files = RecordedRun.write(run, folder);
     Files.writeString(files.get(1), Files.readString(files.get(1)).replace("2026-", "2025-"));
 
-    ConsensusReport report = ConsensusCheck.check(files);
+    ConsensusReport report = check(files);
 
     assertThat(report.unexplained()).as(report.text()).isPresent();
     assertThat(report.unexplained().orElseThrow().node()).as(report.text()).isEqualTo("a");
@@ -83,11 +88,11 @@ class ConsensusCheckIT {
   @Test
   void aReadNeedsAMajorityOfTheMembersSinceItBegan() throws Exception {
     Map<String, String> run = new TreeMap<>(RecordedRun.REMOVAL);
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
     assertThat(report.accepted()).as(report.text()).isTrue();
 
     run.computeIfPresent("a", (_, text) -> text.replace("[{\"index\":4,", "[{\"index\":6,"));
-    ConsensusReport late = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport late = check(RecordedRun.write(run, folder));
     assertThat(late.unexplained()).as(late.text()).isPresent();
   }
 
@@ -107,7 +112,7 @@ class ConsensusCheckIT {
     assertThat(run.get("a")).contains("\"index\":8,");
     run.computeIfPresent("a", (_, text) -> text.replace("\"index\":8,", index));
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.accepted()).as("%s: %s", entry, report.text()).isEqualTo(allowed);
   }
@@ -123,7 +128,7 @@ class ConsensusCheckIT {
     run.computeIfPresent("b", (_, text) -> text.replace("leader \"term\":2\n", early));
     assertThat(run.get("b")).contains(early);
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -134,7 +139,7 @@ class ConsensusCheckIT {
     run.replaceAll((_, text) -> text.replaceFirst("(?ms)^[^\\n]*\"last_term\":2.*", ""));
     assertThat(run.get("b")).contains("leader \"term\":2");
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -148,11 +153,11 @@ class ConsensusCheckIT {
     assertThat(run.get("b")).contains(none);
 
     run.put("b", RecordedRun.NODES.get("b").replace(none, one.formatted(1)));
-    ConsensusReport early = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport early = check(RecordedRun.write(run, folder));
     assertThat(early.accepted()).as(early.text()).isTrue();
 
     run.put("b", RecordedRun.NODES.get("b").replace(none, one.formatted(2)));
-    ConsensusReport wrong = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport wrong = check(RecordedRun.write(run, folder));
     assertThat(wrong.unexplained()).as(wrong.text()).isPresent();
   }
 
@@ -166,7 +171,7 @@ class ConsensusCheckIT {
       run.computeIfPresent(node, (_, text) -> text.replace(all, all.replace('8', '7')));
     }
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -180,7 +185,7 @@ class ConsensusCheckIT {
     run.computeIfPresent(
         "b", (_, text) -> text.replace(sent, "\"last_term\":1,\"last\":7,\"synced\":7"));
 
-    ConsensusReport report = ConsensusCheck.check(RecordedRun.write(run, folder));
+    ConsensusReport report = check(RecordedRun.write(run, folder));
 
     assertThat(report.accepted()).as(report.text()).isTrue();
   }
@@ -188,12 +193,12 @@ class ConsensusCheckIT {
   @Test
   void refusesFilesWithNothingToCheck() throws Exception {
     List<Path> starts = RecordedRun.write(Map.of("a", "", "b", ""), folder);
-    assertThatThrownBy(() -> ConsensusCheck.check(starts))
+    assertThatThrownBy(() -> check(starts))
         .isInstanceOf(CheckException.class)
         .hasMessageContaining("no step after them");
 
     List<Path> twice = List.of(starts.getFirst(), starts.getFirst());
-    assertThatThrownBy(() -> ConsensusCheck.check(twice))
+    assertThatThrownBy(() -> check(twice))
         .isInstanceOf(CheckException.class)
         .hasMessageContaining("Two files belong to the same node");
   }

@@ -1,0 +1,20 @@
+package dev.holdfast.spec;
+
+import dev.holdfast.testing.TestSize;
+import java.util.List;
+
+/// The JVMs in which the tests run TLC. All test classes share them, so that TLC is compiled only
+/// once. They end when the JVM of the tests does, because their input ends then.
+public final class SharedTlc {
+
+  public static final TlcPool POOL = TlcPool.forLongUse();
+
+  private SharedTlc() {}
+
+  public static List<CheckResult> run(List<Check> checks, ProgressListener listener)
+      throws InterruptedException {
+    // A second processor needs a second JVM, which would compile TLC once more.
+    int processors = TestSize.choose(1, Runtime.getRuntime().availableProcessors());
+    return Checker.run(checks, listener, POOL, processors);
+  }
+}
