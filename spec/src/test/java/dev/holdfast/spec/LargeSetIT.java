@@ -2,6 +2,7 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +27,7 @@ class LargeSetIT {
   Stream<DynamicTest> everyLargeCheckOfTheConsensusIsAsExpected()
       throws InterruptedException, IOException {
     Set<String> reported = new HashSet<>();
-    Stream<DynamicTest> tests =
-        SampledCheck.tests(large(CONSENSUS), addingTo(reported), "checks-consensus.txt");
+    Stream<DynamicTest> tests = run(large(CONSENSUS), addingTo(reported), "checks-consensus.txt");
     assertThat(reported)
         .as("checks that reported progress")
         .contains("Consensus_bug_own_term_commits");
@@ -37,13 +37,12 @@ class LargeSetIT {
   @TestFactory
   Stream<DynamicTest> everyLargeCheckOfTheStoreIsAsExpected()
       throws InterruptedException, IOException {
-    return SampledCheck.tests(large(STORE), ProgressListener.NONE, "checks-store.txt");
+    return run(large(STORE), ProgressListener.NONE, "checks-store.txt");
   }
 
   @TestFactory
   Stream<DynamicTest> everyOtherLargeCheckIsAsExpected() throws InterruptedException, IOException {
-    return SampledCheck.tests(
-        large(CONSENSUS.or(STORE).negate()), ProgressListener.NONE, "checks-large.txt");
+    return run(large(CONSENSUS.or(STORE).negate()), ProgressListener.NONE, "checks-large.txt");
   }
 
   @ParameterizedTest
@@ -56,6 +55,14 @@ class LargeSetIT {
   })
   void theSampleFindsAMissingRule(String configuration, String rule) throws Exception {
     assertThat(SampledCheck.without(rule, configuration)).isInstanceOf(Finding.Broke.class);
+  }
+
+  private static Stream<DynamicTest> run(
+      List<Check> checks, ProgressListener listener, String report)
+      throws InterruptedException, IOException {
+    return TestSize.isFull()
+        ? DefaultSetIT.run(checks, listener, report)
+        : SampledCheck.tests(checks, listener, report);
   }
 
   private static List<Check> large(Predicate<String> module) {

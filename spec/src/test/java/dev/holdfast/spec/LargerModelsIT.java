@@ -2,7 +2,9 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +18,11 @@ class LargerModelsIT {
 
   @TestFactory
   Stream<DynamicTest> everyLongCheckIsAsExpected() throws InterruptedException, IOException {
-    return SampledCheck.tests(
-        DefaultSetIT.others(LargerModelsIT::runs), ProgressListener.NONE, "checks-long.txt");
+    List<Check> checks = DefaultSetIT.others(LargerModelsIT::runs);
+    String report = "checks-long.txt";
+    return TestSize.isFull()
+        ? DefaultSetIT.run(checks, ProgressListener.NONE, report)
+        : SampledCheck.tests(checks, ProgressListener.NONE, report);
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.holdfast.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,14 +26,10 @@ final class SampledCheck {
 
   private SampledCheck() {}
 
-  /// At the full size, this is [DefaultSetIT#run]. The small size samples the models that must
-  /// hold, and runs those that must break safety completely. It leaves out the `_reach_`
-  /// configurations, which show only that the full bounds are large enough.
+  /// Samples the models that must hold, and completely runs those that must break safety. The
+  /// `_reach_` configurations are left out, because they only show that the full bounds suffice.
   static Stream<DynamicTest> tests(List<Check> checks, ProgressListener listener, String report)
       throws IOException, InterruptedException {
-    if (TestSize.isFull()) {
-      return DefaultSetIT.run(checks, listener, report);
-    }
     assertThat(checks).isNotEmpty();
     List<Check> breaking = checks.stream().filter(SampledCheck::breaksSafety).toList();
     return Stream.concat(
