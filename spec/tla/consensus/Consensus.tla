@@ -63,6 +63,10 @@ vars       == <<diskVars, memoryVars, factVars>>
 FirstMembers ==
     [voters |-> FirstVoters, old |-> {}, learners |-> FirstLearners, promoting |-> {}]
 
+(* This is F(value).  When TLC checks liveness, it computes the argument   *)
+(* of an operator again at each use, but a bound variable only once.       *)
+Once(value, F(_)) == CHOOSE result \in {F(v) : v \in {value}} : TRUE
+
 (* The indices at which run r of log l has a configuration.                *)
 LoggedIn(l, r) ==
     IF l[r].term \in DOMAIN members THEN {i \in DOMAIN members[l[r].term] : i <= l[r].last} ELSE {}
@@ -70,13 +74,11 @@ LoggedIn(l, r) ==
 (* The index of the newest configuration in a log, or -1 if it has none.   *)
 (* A node uses that configuration whether it is committed or not.          *)
 ConfigurationIndex(l) ==
-    LET runs   == {r \in DOMAIN l : LoggedIn(l, r) # {}}
-        newest == LoggedIn(l, CHOOSE r \in runs : \A other \in runs : other <= r)
-    IN  IF runs = {} THEN -1 ELSE CHOOSE i \in newest : \A j \in newest : j <= i
+    Once({-1} \cup UNION {LoggedIn(l, r) : r \in DOMAIN l},
+         LAMBDA logged : CHOOSE i \in logged : \A j \in logged : j <= i)
 
 Configuration(l) ==
-    LET i == ConfigurationIndex(l)
-    IN  IF i = -1 THEN FirstMembers ELSE members[TermAt(l, i)][i]
+    Once(ConfigurationIndex(l), LAMBDA i : IF i = -1 THEN FirstMembers ELSE members[TermAt(l, i)][i])
 
 MembersWith(t, i, configuration) ==
     LET ofTerm == IF t \in DOMAIN members THEN members[t] ELSE <<>>
@@ -124,11 +126,33 @@ LearnTerm(n, t) ==
     /\ Save(n, t, Nobody, "follower", {})
     /\ UNCHANGED asked
 
+JoinsOrLeaves(n, c) == c.old # {} /\ (n \in c.voters) # (n \in c.old)
+
+(* A newcomer votes once its log has the first step of its promotion,      *)
+(* because a candidate may already have the second one.  In Ratis alone,   *)
+(* it votes only when its log has the end of the change.                   *)
+HasVote(n, c) ==
+    IF NewcomersVote THEN n \in VotersOf(c) \cup c.promoting
+    ELSE n \in (IF c.old = {} THEN c.voters ELSE c.old)
+
+(* The node that joins or leaves may have the longest log, but Ratis does  *)
+(* not let it stand.  If the number of voters with it is even, the others  *)
+(* may need its vote.  It then also votes for a shorter log that lacks no  *)
+(* configuration before this change.  Any two majorities of an even number *)
+(* share a second node, which compares the logs.                           *)
+BreaksTie(n, c, itsLog) ==
+    /\ TiesAreBroken
+    /\ JoinsOrLeaves(n, c)
+    /\ OnlyTiesAreBroken => Cardinality(VotersOf(c)) % 2 = 0
+    /\ LastTerm(itsLog) = LastTerm(log[n])
+    /\ ConfigurationIndex(Prefix(log[n], ConfigurationIndex(log[n]) - 1)) <= LastIndex(itsLog)
+
 (* Whether n may vote for a candidate with this log.                       *)
 Supports(n, candidate, itsLog) ==
-    /\ candidate \in VotersOf(Members(n))
-    /\ n \notin Members(n).learners
-    /\ LongestLogWins => IsAsNew(itsLog, log[n])
+    LET c == Members(n)
+    IN  /\ HasVote(n, c)
+        /\ ~AnyCandidate => candidate \in c.voters
+        /\ (LongestLogWins /\ ~IsAsNew(itsLog, log[n])) => BreaksTie(n, c, itsLog)
 
 (* Ratis alone does not count the vote of a node without entries if the    *)
 (* candidate knows of a committed entry, because that node might have lost *)
@@ -487,9 +511,14 @@ Init ==
 (* Whether the nodes ns could elect n in a later term.                     *)
 CanWin(n, ns) ==
     /\ n \in ns
-    /\ n \in VotersOf(Members(n))
+    /\ n \in Members(n).voters
     /\ IsFitToLead(Members(n))
     /\ IsMajority({n} \cup {m \in ns : Supports(m, n, log[n]) /\ IsCounted(m, n)}, Members(n))
+
+(* A newcomer stands before the end of its change only if it was started   *)
+(* at a certain moment.  Safety must allow for that, but no election may   *)
+(* depend on it.                                                           *)
+WouldWin(n, ns) == ~JoinsOrLeaves(n, Members(n)) /\ CanWin(n, ns)
 
 Remaining == {n \in Nodes : role[n] # "lost"}
 
@@ -511,9 +540,15 @@ CanCommit(n, i) ==
 (* Without the part "overlaps", an election or a commit that has begun     *)
 (* finishes before anything else happens.  With three nodes, other orders  *)
 (* only lead to states in which fewer entries are known to be committed.   *)
-IsQuiet ==
+IsDecided ==
     \/ "overlaps" \in Parts
     \/ \A n \in Nodes : role[n] # "candidate" /\ \A i \in Indices : ~CanCommit(n, i)
+
+(* With the part "fast disks", a node also syncs its entries before        *)
+(* anything else happens.  That makes room for a fourth node.              *)
+IsQuiet ==
+    /\ "fast disks" \in Parts => \A n \in Nodes : synced[n] = LastIndex(log[n])
+    /\ IsDecided
 
 Has(part) == part \in Parts /\ IsQuiet
 
@@ -523,10 +558,22 @@ Has(part) == part \in Parts /\ IsQuiet
 (* leaves space in the log for the entries of later leaders.               *)
 IsCalm == "calm" \in Parts
 
+MayAppend(n) == LastIndex(log[n]) < Entries - 1 - (IF IsCalm THEN Terms - term[n] ELSE 0)
+
+(* Whether the leader of term t sends its entry i to node n.  It sends to  *)
+(* the members of its configuration, and once it is ready, to the node     *)
+(* that it promotes.  So a voter never receives the end of its own         *)
+(* removal.                                                                *)
+IsSentTo(n, t, i) ==
+    \E j \in i .. LastIndex(sent[t]) : \E c \in {Once(Prefix(sent[t], j), Configuration)} :
+        /\ TermAt(sent[t], j) = t
+        /\ n \in VotersOf(c) \cup c.learners \/ (n \in c.promoting /\ t <= LastTerm(acknowledged))
+
 (* A node stands for election in a new term.                               *)
 Candidacy(n)   == \E t \in 1 .. Terms :
                       /\ IsQuiet
-                      /\ IsCalm => CanWin(n, Remaining) /\ \A m \in Nodes : term[m] < t
+                      /\ n \in Members(n).voters
+                      /\ IsCalm => WouldWin(n, Remaining) /\ \A m \in Nodes : term[m] < t
                       /\ SaveVote(n, t, n)
 
 (* A node learns of a newer term.                                          *)
@@ -541,18 +588,19 @@ Support(n)     == \E m \in Nodes \ {n} :
 Election(n)    == HasRoom(n) /\ BecomeLeader(n, term[n])
 
 (* The leader appends an entry.                                            *)
-NewEntry(n)    == /\ IsQuiet /\ "members" \notin Parts
-                  /\ LastIndex(log[n]) < Entries - 1 - (IF IsCalm THEN Terms - term[n] ELSE 0)
+NewEntry(n)    == /\ IsQuiet /\ MayAppend(n)
+                  /\ "members" \in Parts => "writes" \in Parts
                   /\ AppendAtLeader(n, LastIndex(log[n]) + 1)
 
 (* A follower receives entries from a leader.  The message has one entry,  *)
 (* or all entries after those that the follower has committed.             *)
 Replication(n) == /\ IsQuiet
                   /\ \E t \in DOMAIN sent, last \in Indices :
-                        \E previous \in {commit[n], last - 1} : AcceptEntries(n, t, previous, last)
+                        /\ \E previous \in {commit[n], last - 1} : AcceptEntries(n, t, previous, last)
+                        /\ "members" \in Parts => IsSentTo(n, t, last) = TRUE
 
 (* A node syncs its log.                                                   *)
-WrittenLog(n)  == IsQuiet /\ Sync(n, LastIndex(log[n]))
+WrittenLog(n)  == IsDecided /\ Sync(n, LastIndex(log[n]))
 
 (* The leader commits entries.                                             *)
 Commitment(n)  == \E i \in Indices : AdvanceCommit(n, i)
@@ -574,15 +622,20 @@ OutOfPower(n)  == /\ IsQuiet
                      ELSE synced[n] < LastIndex(log[n]) \/ "reboots" \in Parts
                   /\ Restart(n, synced[n])
 
-(* The leader logs a change of the members.                                *)
-NewMembers(n)  == /\ Has("members") /\ HasRoom(n) /\ role[n] = "leader"
+(* The leader logs a change of the members.  It logs a new voter only when *)
+(* that node has the first step of its promotion.                          *)
+NewMembers(n)  == /\ Has("members") /\ MayAppend(n) /\ role[n] = "leader"
                   /\ \E c \in ChangesOf(Members(n), KnownTo(n)) :
                         /\ Cardinality(c.voters) > 1 \/ "one voter" \in Parts
+                        /\ "no removals" \in Parts => c.voters \cup c.promoting = Nodes
+                        /\ IsCalm => term[n] < Terms /\ IsMajority(Remaining, c)
+                        /\ \A m \in Members(n).promoting \cap c.voters :
+                              acked[term[n]][m] >= ConfigurationIndex(log[n])
                         /\ ChangeMembers(n, LastIndex(log[n]) + 1, c)
 
 (* A node loses its data folder, or gets an old copy of it.                *)
 LostFolder(n)  == /\ Has("folders")
-                  /\ IsCalm => /\ IsMajority(Remaining \ {n}, FirstMembers)
+                  /\ IsCalm => /\ \A m \in Nodes : IsMajority(Remaining \ {n}, Members(m))
                                /\ role[n] = "leader" => term[n] < Terms
                   /\ IF FoldersAreChecked THEN LoseFolder(n, 0, -1)
                      ELSE \E t \in 0 .. Terms, last \in {-1} \cup Indices : LoseFolder(n, t, last)
@@ -631,7 +684,7 @@ AcknowledgedStay ==
 (* leader, whatever has happened to the other nodes.                       *)
 LeaderIsPossible ==
     \A ns \in SUBSET Remaining :
-        (ns # {} /\ \A n \in ns : IsMajority(ns, Members(n))) => \E n \in ns : CanWin(n, ns)
+        (ns # {} /\ \A n \in ns : IsMajority(ns, Members(n))) => \E n \in ns : WouldWin(n, ns)
 
 (* A leader that can confirm a read must know of all entries that were     *)
 (* acknowledged.                                                           *)
@@ -713,6 +766,10 @@ GoesOn(n) ==
     \/ HearsLeader(n) /\ (Replication(n) \/ HeardCommit(n))
 
 FairSpec == Spec /\ WF_View(\E n \in Nodes : GoesOn(n))
+
+(* A majority must elect a leader that commits an entry in the end, at     *)
+(* whichever step of a change of the members the last leader was lost.     *)
+LeaderIsElected == <>[]\E n \in Remaining : IsReady(n) /\ \A m \in Nodes : term[m] <= term[n]
 
 (* If a majority can reach each other, it must elect a leader in the end,  *)
 (* and each of its nodes must get all entries, however long it was silent. *)

@@ -9,7 +9,8 @@ ASSUME Without \subseteq
       "reads confirmed", "ready leader reads", "new nodes count", "two steps", "one at a time",
       "folders checked", "votes stay", "damage repaired", "one call at a time",
       "longer log stays", "answers durable", "previous entry checked",
-      "commit limited", "truncation counts" }
+      "commit limited", "truncation counts", "newcomers vote", "any candidate",
+      "ties broken", "only ties" }
 
 \* A node votes only for a candidate whose log is as new as its own.
 LongestLogWins == "longest log wins" \notin Without
@@ -62,6 +63,18 @@ ReadyLeaderReads == "ready leader reads" \notin Without
 
 \* A learner stops being one before it becomes a voter.
 TwoSteps == "two steps" \notin Without
+
+\* A newcomer votes from the first step of its promotion on.
+NewcomersVote == "newcomers vote" \notin Without
+
+\* A node also votes for a candidate that is not yet a voter in its own log.
+AnyCandidate == "any candidate" \notin Without
+
+\* The node that joins or leaves may vote for a log that is shorter than its own.
+TiesAreBroken == "ties broken" \notin Without
+
+\* It does so only if the number of voters, with that node, is even.
+OnlyTiesAreBroken == "only ties" \notin Without
 
 \* One voter comes or goes at a time.
 OneAtATime == "one at a time" \notin Without

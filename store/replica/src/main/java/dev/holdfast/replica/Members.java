@@ -21,8 +21,9 @@ public interface Members {
   /// before is not made again.
   ///
   /// The future fails with [dev.holdfast.replica.membership.MembershipRefusedException] when a rule
-  /// refuses it, with [NotLeaderException] at other nodes and when leadership had to be transferred
-  /// first, and with [OutcomeUnknownException] when leadership was lost on the way.
+  /// refuses it, with [NotLeaderException] at other nodes, when leadership had to be transferred
+  /// first and while another change waits for its commit, and with [OutcomeUnknownException] when
+  /// leadership was lost on the way.
   ///
   /// @param expectedVersion makes the change only if the configuration has this version
   CompletableFuture<Configuration> change(MembershipChange change, Optional<Long> expectedVersion);

@@ -9,6 +9,7 @@ import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.MembershipRefusedException;
 import dev.holdfast.replica.membership.Progress;
 import dev.holdfast.replica.storage.StorageException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,7 +181,9 @@ class MembershipTest {
     cluster.stop(first);
     put(0, 30);
     assertThat(leading().configuration().promoting()).contains(cluster.member("n4"));
-    Configuration voting = cluster.change(new MembershipChange.Promote("n4"));
+    // A client repeats its request with the version from before the first step.
+    Configuration voting =
+        cluster.change(new MembershipChange.Promote("n4"), Optional.of(learning.version()));
 
     assertThat(voting.voters().keySet()).containsExactly("n1", "n2", "n3", "n4");
     assertThat(voting.promoting()).isEmpty();
@@ -212,6 +216,67 @@ class MembershipTest {
     put(3, 6);
     assertThat(cluster.hashes()).hasSize(1);
     assertThat(cluster.halts).isEmpty();
+  }
+
+  @Test
+  void aNodeThatIsLostDuringItsPromotionCanBeRemovedAndOtherLearnersContinue() {
+    cluster.join("n5");
+    cluster.change(new MembershipChange.Add(cluster.member("n5")));
+    beginPromotion("n4");
+    cluster.stop("n4");
+    assertRefused("not-heard-of", () -> cluster.change(new MembershipChange.Promote("n4")));
+
+    cluster.change(new MembershipChange.Remove("n4"));
+
+    assertThat(leading().configuration().promoting()).isEmpty();
+    assertThat(leading().configuration().removed()).containsExactly("n4");
+    put(0, 3);
+    assertThat(cluster.hashes()).hasSize(1);
+    assertThat(cluster.change(new MembershipChange.Promote("n5")).voters()).hasSize(4);
+  }
+
+  /// The node stands for election if it has a second step that a later leader has taken back.
+  @Test
+  void aLeaderDoesNotStopACandidateWhosePromotionIsUnfinished() throws IOException {
+    beginPromotion("n4");
+
+    assertThat(isAskedToStop("n4")).isFalse();
+    cluster.change(new MembershipChange.Remove("n4"));
+    assertThat(isAskedToStop("n4")).isTrue();
+  }
+
+  private void beginPromotion(String node) {
+    cluster.join(node);
+    Configuration learning = cluster.change(new MembershipChange.Add(cluster.member(node)));
+    cluster.node(cluster.leader()).raftMembers().step(learning.promoting(node)).join();
+  }
+
+  private boolean isAskedToStop(String candidate) throws IOException {
+    RaftServer.Division leader = cluster.node(cluster.leader()).division();
+    return cluster
+        .node(candidate)
+        .division()
+        .getRaftServer()
+        .getServerRpc()
+        .requestVote(new SimulatedLeader(candidate, 1, leader).voteForAnEmptyLog())
+        .getShouldShutdown();
+  }
+
+  @Test
+  void aRepeatedCallDoesNotSucceedBeforeTheChangeIsCommitted() {
+    cluster.settle();
+    Members leader = leading();
+    var removal = new MembershipChange.Remove(cluster.followers().getFirst());
+
+    // The remaining follower takes no message while this thread holds its monitor.
+    synchronized (cluster.node(cluster.followers().getLast()).division()) {
+      leader.change(removal, Optional.empty());
+      assertThat(leader.configuration().removed()).containsExactly(removal.id());
+
+      assertThat(leader.change(removal, Optional.empty())).failsWithin(ENOUGH);
+    }
+
+    assertThat(cluster.change(removal).voters()).hasSize(2);
   }
 
   /// Otherwise a node lost long ago would appear to have answered at the leader change.

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
       "Replaces a member with a new node, whether the old one still runs or not.",
       "Start the new node first, with 'join: true' in its configuration. The command"
           + " adds that node, makes it a voter when it has caught up, and then removes the old"
-          + " member permanently.",
+          + " member permanently. If the old member does not answer, the command removes it before"
+          + " the new node becomes a voter.",
       "If the command is interrupted, run it again. It continues where it stopped."
     },
     footer = {
@@ -72,6 +73,12 @@ final class ReplaceMember extends MemberCommand {
                 "%s is not a member and never was. Nothing was changed.\n%s"
                     .formatted(old, MembersText.of(seen)));
         case DONE -> {
+          // The leader also lists members that are not committed yet. A repeated removal changes
+          // nothing, and returns only when they are.
+          remove(client, seen);
+          if (client.membership().members().getVersion() != seen.getVersion()) {
+            continue;
+          }
           console.show(
               seen,
               () ->
@@ -87,17 +94,21 @@ final class ReplaceMember extends MemberCommand {
         case PROMOTE -> promote(client, console, seen, request.getNodeId(), deadline);
         case REMOVE -> {
           console.note("Removing %s.".formatted(old));
-          client
-              .membership()
-              .remove(
-                  RemoveMemberRequest.newBuilder()
-                      .setHeader(header())
-                      .setNodeId(old)
-                      .setIfVersion(seen.getVersion())
-                      .build());
+          remove(client, seen);
         }
       }
     }
+  }
+
+  private void remove(HoldfastClient client, Membership seen) {
+    client
+        .membership()
+        .remove(
+            RemoveMemberRequest.newBuilder()
+                .setHeader(header())
+                .setNodeId(old)
+                .setIfVersion(seen.getVersion())
+                .build());
   }
 
   /// A newcomer that is not there yet, or not far enough, is waited for.

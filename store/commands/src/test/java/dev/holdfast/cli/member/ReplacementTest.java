@@ -23,6 +23,27 @@ class ReplacementTest {
   }
 
   @Test
+  void aLostMemberIsRemovedBeforeARunningNewcomerIsPromoted() {
+    Membership.Builder members =
+        with(
+            "n3",
+            MemberProgress.Standing.STANDING_VOTER,
+            "n4",
+            MemberProgress.Standing.STANDING_LEARNER);
+
+    members.getMembersBuilder(0).getHeardAgoBuilder().setSeconds(3);
+    assertThat(replacement.next(members.build()))
+        .as("between two heartbeats")
+        .isEqualTo(Replacement.Step.PROMOTE);
+    members.getMembersBuilder(0).setLag(2);
+    assertThat(replacement.next(members.build())).isEqualTo(Replacement.Step.REMOVE);
+    members.getMembersBuilder(1).getUnheardForBuilder().setSeconds(3);
+    assertThat(replacement.next(members.build()))
+        .as("with a silent newcomer")
+        .isEqualTo(Replacement.Step.PROMOTE);
+  }
+
+  @Test
   void theNextStepFollowsFromTheStandingsOfBothNodes() {
     var voter = MemberProgress.Standing.STANDING_VOTER;
     var learner = MemberProgress.Standing.STANDING_LEARNER;

@@ -53,6 +53,10 @@ public record Configuration(
     return voters.containsKey(id);
   }
 
+  public boolean isPromoting(String id) {
+    return promoting.filter(member -> member.id().equals(id)).isPresent();
+  }
+
   /// How many voters have to agree.
   public int majority() {
     return majorityOf(voters.size());

@@ -38,7 +38,7 @@ public final class MembershipRules {
   ///
   /// @throws MembershipRefusedException if a rule refuses the change
   public List<Configuration> steps(MembershipChange change, Optional<Long> expectedVersion) {
-    expectedVersion.ifPresent(this::requireVersion);
+    expectedVersion.filter(version -> !wasBegunAt(version, change)).ifPresent(this::requireVersion);
     requireNoneUnderWay(change);
     return switch (change) {
       case MembershipChange.Add add -> {
@@ -103,6 +103,14 @@ public final class MembershipRules {
                 "0",
                 "no other voter was heard of within %d ms, so nobody can take the lead"
                     .formatted(health.lately().toMillis())));
+  }
+
+  /// The first step of a promotion raises the version. That must not refuse a repeat of the same
+  /// request, as a client sends it after an election.
+  private boolean wasBegunAt(long version, MembershipChange change) {
+    return change instanceof MembershipChange.Promote promote
+        && now.isPromoting(promote.id())
+        && version == now.version() - 1;
   }
 
   private void requireVersion(long expected) {

@@ -45,6 +45,7 @@ public final class EmbeddedRaft implements AutoCloseable {
   private final CommitNotifier commits;
   private final RaftPortThreads portThreads;
   private final RaftCallSerializer serializer = new RaftCallSerializer();
+  private final RatisInternals internals = new RatisInternals();
   private final ConsensusObserver observer;
   private volatile RaftServer server;
   private volatile Optional<RaftServer.Division> division = Optional.empty();
@@ -84,6 +85,8 @@ public final class EmbeddedRaft implements AutoCloseable {
     LogSync sync = new LogSync(folder, () -> division.map(RaftServer.Division::getRaftLog), halt);
     logSync = Optional.of(sync);
     machine.useLogHooks(sync);
+    ConfirmedRemoval removal =
+        new ConfirmedRemoval(() -> division, internals, config.timing().electionMax());
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -95,7 +98,10 @@ public final class EmbeddedRaft implements AutoCloseable {
             sync,
             lostNothing,
             machine::mayVote,
-            observer));
+            observer,
+            new TransitionVotes(
+                () -> division, internals, lostNothing, config.timing().electionMin()),
+            removal));
     config
         .tls()
         .map(tls -> new GrpcTlsConfig(tls.key(), tls.trust(), true))
@@ -117,6 +123,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
     division = Optional.of(started);
+    removal.check();
     sync.started();
     renewal = Optional.of(new ConnectionRenewal(server, started, commits::followers));
     return started;
@@ -160,7 +167,8 @@ public final class EmbeddedRaft implements AutoCloseable {
   }
 
   public RatisMembers members(Executor completions) {
-    return new RatisMembers(config, server, division.orElseThrow(), commits, client, completions);
+    return new RatisMembers(
+        config, server, division.orElseThrow(), commits, internals, client, completions);
   }
 
   /// The newest term this node knows; empty before it has started.

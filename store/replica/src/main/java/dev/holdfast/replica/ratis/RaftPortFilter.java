@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -27,6 +28,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName();
   private static final String VOTE =
       RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName();
+  private static final String SNAPSHOT =
+      RaftServerProtocolServiceGrpc.getInstallSnapshotMethod().getFullMethodName();
 
   private final RaftPortThreads portThreads;
   private final List<ServerServiceDefinition> own;
@@ -37,6 +40,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final BooleanSupplier lostNothing;
   private final BooleanSupplier mayVote;
   private final ConsensusObserver observer;
+  private final TransitionVotes votes;
+  private final ConfirmedRemoval removal;
 
   /// @param portThreads the threads that serve the port
   /// @param own the services offered beside Raft
@@ -46,6 +51,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param lostNothing whether this node's folder is known to be complete
   /// @param mayVote whether this node answers requests for its vote
   /// @param observer records how Ratis has processed the entries
+  /// @param votes gives the votes that Ratis withholds during a change of the members
+  /// @param removal keeps this node running until its removal is committed
   RaftPortFilter(
       RaftPortThreads portThreads,
       List<ServerServiceDefinition> own,
@@ -54,7 +61,9 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       LogSync logSync,
       BooleanSupplier lostNothing,
       BooleanSupplier mayVote,
-      ConsensusObserver observer) {
+      ConsensusObserver observer,
+      TransitionVotes votes,
+      ConfirmedRemoval removal) {
     this.portThreads = portThreads;
     this.own = List.copyOf(own);
     this.ownNames =
@@ -67,6 +76,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     this.lostNothing = lostNothing;
     this.mayVote = mayVote;
     this.observer = observer;
+    this.votes = votes;
+    this.removal = removal;
   }
 
   @Override
@@ -104,12 +115,26 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     }
     if (method.equals(APPEND)) {
       ServerCall.Listener<Q> ratis =
-          next.startCall(new SyncedReplies<>(call, logSync::synced), headers);
+          fromLeader(next.startCall(new SyncedReplies<>(call, logSync::synced), headers));
       return failureDetector.follow(
           serializer.before(observer.follow(new CommitLimit<>(ratis, logSync::unreplaced))));
     }
-    return method.equals(VOTE)
-        ? serializer.before(next.startCall(new FirstVotes<>(call, lostNothing), headers))
-        : next.startCall(call, headers);
+    if (method.equals(VOTE)) {
+      ServerCall<Q, R> replies = new FirstVotes<>(removal.sparingMembers(call), lostNothing);
+      return serializer.before(votes.before(call, next.startCall(replies, headers)));
+    }
+    ServerCall.Listener<Q> ratis = next.startCall(call, headers);
+    return method.equals(SNAPSHOT) ? fromLeader(ratis) : ratis;
+  }
+
+  private <Q> ServerCall.Listener<Q> fromLeader(ServerCall.Listener<Q> ratis) {
+    return new SimpleForwardingServerCallListener<>(ratis) {
+      @Override
+      public void onMessage(Q message) {
+        super.onMessage(message);
+        votes.leaderCalled();
+        removal.check();
+      }
+    };
   }
 }

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
@@ -49,6 +50,7 @@ public final class RatisMembers implements Members {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final CommitNotifier commits;
+  private final RatisInternals internals;
   private final ClientId client;
   private final Executor completions;
   private final AtomicLong calls = new AtomicLong();
@@ -64,12 +66,14 @@ public final class RatisMembers implements Members {
       RaftServer server,
       RaftServer.Division division,
       CommitNotifier commits,
+      RatisInternals internals,
       ClientId client,
       Executor completions) {
     this.config = config;
     this.server = server;
     this.division = division;
     this.commits = commits;
+    this.internals = internals;
     this.client = client;
     this.completions = completions;
   }
@@ -111,13 +115,13 @@ public final class RatisMembers implements Members {
       MembershipChange change, Optional<Long> expectedVersion) {
     try {
       requireLead();
-      Configuration now = filledIn(configuration());
-      if (MembershipRules.isMade(change, now)) {
-        return CompletableFuture.completedFuture(now);
-      }
       Optional<UnderWay> same = underWay.get().filter(it -> it.change().equals(change));
       if (same.isPresent()) {
         return same.get().made();
+      }
+      Configuration now = filledIn(committed());
+      if (MembershipRules.isMade(change, now)) {
+        return CompletableFuture.completedFuture(now);
       }
       List<Configuration> steps = new MembershipRules(now, health()).steps(change, expectedVersion);
       return change instanceof MembershipChange.Remove remove && remove.id().equals(config.node())
@@ -132,6 +136,17 @@ public final class RatisMembers implements Members {
     if (!division.getInfo().isLeaderReady()) {
       throw new NotLeaderException("%s does not lead".formatted(config.node()));
     }
+  }
+
+  /// The newest members, if they are committed. A later leader can take back any others, so they do
+  /// not show that a change has been made.
+  private Configuration committed() {
+    RaftConfiguration newest = division.getRaftConf();
+    if (!newest.getPreviousPeers().isEmpty()
+        || newest.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex()) {
+      throw new NotLeaderException("the previous change of the members is not committed yet");
+    }
+    return RaftPeers.configuration(newest);
   }
 
   /// Completes when the new member can be reached.
@@ -216,6 +231,7 @@ public final class RatisMembers implements Members {
   /// Changes the members from the current configuration to `next`.
   public CompletableFuture<Configuration> step(Configuration next) {
     RaftConfiguration now = division.getRaftConf();
+    keepAppenders(now);
     SetConfigurationRequest request =
         new SetConfigurationRequest(
             client,
@@ -226,7 +242,7 @@ public final class RatisMembers implements Members {
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(List.copyOf(now.getAllPeers(RaftPeerRole.FOLLOWER)))
                 .setListenersInCurrentConf(List.copyOf(now.getAllPeers(RaftPeerRole.LISTENER)))
-                .setServersInNewConf(RaftPeers.voters(next))
+                .setServersInNewConf(voters(next, now))
                 .setListenersInNewConf(RaftPeers.learners(next))
                 .build());
     LOG.info("Changing the members to configuration {}: {}", next.version(), next);
@@ -245,6 +261,30 @@ public final class RatisMembers implements Members {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(explained(e, newcomers(next, now)));
     }
+  }
+
+  /// Ratis treats a learner as a newcomer for as long as the leader that added it leads. If another
+  /// newcomer then fails to catch up, Ratis would stop sending entries to both.
+  private void keepAppenders(RaftConfiguration now) {
+    commits.followers().stream()
+        .filter(it -> now.getPeer(it.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null)
+        .forEach(internals::markCaughtUp);
+  }
+
+  /// The voters of `next`, all with the same priority.
+  ///
+  /// Ratis reports success without logging a configuration whose ids and priorities are unchanged.
+  /// The removal of a node in the middle of its promotion changes no id, so it raises the priority.
+  private static List<RaftPeer> voters(Configuration next, RaftConfiguration now) {
+    boolean endsPromotion =
+        RaftPeers.configuration(now)
+            .promoting()
+            .filter(it -> next.removed().contains(it.id()))
+            .isPresent();
+    int priority = now.getCurrentPeers().iterator().next().getPriority() + (endsPromotion ? 1 : 0);
+    return RaftPeers.voters(next).stream()
+        .map(voter -> RaftPeer.newBuilder(voter).setPriority(priority).build())
+        .toList();
   }
 
   /// The members that Raft does not send anything to yet.

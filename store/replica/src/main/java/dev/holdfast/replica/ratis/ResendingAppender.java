@@ -2,6 +2,7 @@ package dev.holdfast.replica.ratis;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -22,6 +23,8 @@ import org.apache.ratis.util.Timestamp;
 /// A node can be elected while a truncation of its log is still queued. Ratis would then count the
 /// leader's own disk for entries that it lacks, as [LogSync] explains. So this appender sends only
 /// heartbeats until the truncation is done.
+///
+/// The appender also sends nothing to a node that has left the configuration, as [#start] explains.
 final class ResendingAppender extends GrpcLogAppender {
 
   private static final long TRUNCATION_POLL_MILLIS = 5;
@@ -32,8 +35,31 @@ final class ResendingAppender extends GrpcLogAppender {
 
   private Timestamp noticed = Timestamp.currentTime();
 
+  private final boolean wasInConfiguration;
+
   ResendingAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     super(server, state, follower);
+    wasInConfiguration = isInConfiguration();
+  }
+
+  /// A leader that is elected during a change creates appenders for the old members too, and then
+  /// completes the change with its first entry. `LeaderStateImpl` never removes these appenders. A
+  /// removed node would keep running, and a promotion would fail because its node has an appender
+  /// already. Ratis' `restart` removes an appender, and creates a new one only for a member.
+  @Override
+  public void start() {
+    if (wasInConfiguration && !isInConfiguration()) {
+      getLeaderState().restart(this);
+    } else {
+      super.start();
+    }
+  }
+
+  private boolean isInConfiguration() {
+    return getServer()
+            .getRaftConf()
+            .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+        != null;
   }
 
   /// Ratis calls this before each message, on the thread that sends the messages.
@@ -70,12 +96,15 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /// Applies [CommitLimit] at the leader too, for followers of a release that lacks it.
+  ///
+  /// Ratis stops the appender of a leaving voter just before it logs the end of the change. That
+  /// entry must not reach the voter, or [TransitionVotes] could no longer break a tie there.
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request =
         super.newAppendEntriesRequest(callId, heartbeat || isTruncating());
-    return request == null ? null : CommitLimit.toMatchingEntries(request);
+    return request == null || !isRunning() ? null : CommitLimit.toMatchingEntries(request);
   }
 
   @Override

@@ -26,6 +26,11 @@ public record Voters(Set<String> current, Set<String> previous) {
     return all;
   }
 
+  /// Whether the change that is under way adds or removes the voter `id`.
+  boolean joinsOrLeaves(String id) {
+    return !previous.isEmpty() && current.contains(id) != previous.contains(id);
+  }
+
   /// Whether `nodes` are enough to elect a leader or to commit an entry. During a change of
   /// members, they must be a majority of both the old and the new voters.
   public boolean areMajority(Set<String> nodes) {
