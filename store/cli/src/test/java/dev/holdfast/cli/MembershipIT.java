@@ -6,6 +6,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /// Processes are restarted, lost and replaced by the commands an operator would give, while a
 /// client writes and none of its calls fails.
+///
+/// The small size restarts only the leader, and its callers pause between their writes.
 @Tag("long")
 class MembershipIT {
 
@@ -35,7 +39,7 @@ class MembershipIT {
     try (Cluster cluster = Cluster.start(ClusterOptions.small("members"))) {
       run(cluster, "zone", "create", ZONE, "--name-server", "ns1.example.");
       try (Load load = new Load(cluster)) {
-        for (NodeProcess node : cluster.nodes()) {
+        for (NodeProcess node : TestSize.choose(List.of(leader(cluster)), cluster.nodes())) {
           load.awaitMore();
           node.stop();
           load.awaitMore();
@@ -62,6 +66,16 @@ class MembershipIT {
     }
   }
 
+  private static NodeProcess leader(Cluster cluster) {
+    try (HoldfastClient client = cluster.client("operator")) {
+      String id = client.membership().members().getLeaderId();
+      return cluster.nodes().stream()
+          .filter(node -> node.id().equals(id))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
   private static String logs(Cluster cluster) throws IOException {
     StringBuilder logs = new StringBuilder();
     for (NodeProcess node : cluster.nodes()) {
@@ -82,12 +96,20 @@ class MembershipIT {
     Awaitility.await()
         .atMost(TIMEOUT)
         .until(() -> Files.readString(next.logFile()).contains("takes calls at"));
+    try (HoldfastClient client = cluster.client("operator")) {
+      Awaitility.await("the leader counts c as lost")
+          .atMost(TIMEOUT)
+          .until(
+              () -> client.membership().members().getMembers(2),
+              c -> c.hasUnheardFor() || c.getHeardAgo().getSeconds() >= 2);
+    }
     Cli itself = Cli.run("cluster", "replace", "d", "--config", next.configFile().toString());
     assertThat(itself.exitCode()).isEqualTo(2);
     assertThat(itself.err()).contains("d cannot replace itself");
 
     Cli replaced =
         run(cluster, "cluster", "replace", "c", "--config", next.configFile().toString());
+    assertThat(replaced.err()).containsSubsequence("Removing c.", "Making d a voter.");
     assertThat(replaced.out())
         .contains("d has replaced c.")
         .contains("3 voters: a majority is 2, so 1 may fail. Removed permanently: c.");
@@ -161,7 +183,8 @@ class MembershipIT {
   /// Several callers, each of which sends one write after the other through the client.
   private static final class Load implements AutoCloseable {
 
-    private static final int CALLERS = 4;
+    private static final int CALLERS = TestSize.choose(2, 4);
+    private static final Duration PAUSE = TestSize.choose(Duration.ofMillis(250), Duration.ZERO);
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final AtomicInteger done = new AtomicInteger();
@@ -192,6 +215,7 @@ class MembershipIT {
                               .addValues("192.0.2." + (1 + i % 200)))
                       .build());
           done.incrementAndGet();
+          LockSupport.parkNanos(PAUSE.toNanos());
         } catch (RuntimeException failure) {
           failures.add(failure);
         }
