@@ -28,7 +28,7 @@ class SaturatedClusterIT {
   @BeforeAll
   static void start() {
     nodes =
-        ThreeNodes.start(config ->
+        ThreeNodes.startWithLastingLeader(config ->
             TestConfigs.with(config, new NodeConfig.Limits(12, 8, 4 << 20, 256, 1_000, 100_000)));
     Planner planner = new Planner(nodes.leader(), ZONE);
     planner.importZone(address(ENDPOINT, "192.0.2.1"));

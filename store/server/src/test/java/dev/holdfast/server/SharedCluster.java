@@ -15,7 +15,10 @@ final class SharedCluster implements BeforeAllCallback {
         context
             .getRoot()
             .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
-            .getOrComputeIfAbsent("nodes", key -> new Shared(ThreeNodes.start()), Shared.class)
+            .getOrComputeIfAbsent(
+                "nodes",
+                key -> new Shared(ThreeNodes.startWithLastingLeader(config -> config)),
+                Shared.class)
             .nodes();
   }
 

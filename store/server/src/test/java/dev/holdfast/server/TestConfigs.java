@@ -26,10 +26,17 @@ final class TestConfigs {
   static final NodeConfig.Limits LIMITS =
       new NodeConfig.Limits(200, 50, 64 << 20, 256, 1_000, 100_000);
 
+  static final Duration ELECTION = Duration.ofMillis(1500);
+
   private TestConfigs() {}
 
   /// Configurations of all nodes, `n1` and so on, of a new cluster.
   static List<NodeConfig> cluster(int nodes, Path folder) {
+    return cluster(nodes, folder, ELECTION);
+  }
+
+  /// @param election the shortest election timeout
+  static List<NodeConfig> cluster(int nodes, Path folder, Duration election) {
     List<MemberConfig> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       members.add(
@@ -41,10 +48,11 @@ final class TestConfigs {
               at(FreePorts.next()),
               false));
     }
-    return members.stream().map(member -> config(member, members, folder)).toList();
+    return members.stream().map(member -> config(member, members, folder, election)).toList();
   }
 
-  private static NodeConfig config(MemberConfig member, List<MemberConfig> members, Path folder) {
+  private static NodeConfig config(
+      MemberConfig member, List<MemberConfig> members, Path folder, Duration election) {
     return new NodeConfig(
         "test",
         member.id(),
@@ -53,8 +61,8 @@ final class TestConfigs {
         false,
         members,
         new NodeConfig.Replication(
-            Duration.ofMillis(1500),
-            Duration.ofSeconds(3),
+            election,
+            election.multipliedBy(2),
             1_000,
             50_000,
             32L << 20,

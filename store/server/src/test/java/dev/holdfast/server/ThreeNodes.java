@@ -29,9 +29,9 @@ final class ThreeNodes implements AutoCloseable {
   private final Path folder;
   private final List<NodeConfig> configs;
 
-  private ThreeNodes(Path folder, UnaryOperator<NodeConfig> choices) {
+  private ThreeNodes(Path folder, Duration election, UnaryOperator<NodeConfig> choices) {
     this.folder = folder;
-    this.configs = TestConfigs.cluster(3, folder).stream().map(choices).toList();
+    this.configs = TestConfigs.cluster(3, folder, election).stream().map(choices).toList();
   }
 
   /// A new cluster, ready.
@@ -43,8 +43,19 @@ final class ThreeNodes implements AutoCloseable {
   ///
   /// @param choices changes the default configurations
   static ThreeNodes start(UnaryOperator<NodeConfig> choices) {
+    return start(TestConfigs.ELECTION, choices);
+  }
+
+  /// A cluster that keeps its leader even if a busy machine stalls it for seconds. It is for tests
+  /// that stop no node, and that call a node directly, without the retries of the client.
+  static ThreeNodes startWithLastingLeader(UnaryOperator<NodeConfig> choices) {
+    return start(Duration.ofSeconds(6), choices);
+  }
+
+  private static ThreeNodes start(Duration election, UnaryOperator<NodeConfig> choices) {
     try {
-      ThreeNodes nodes = new ThreeNodes(Files.createTempDirectory("holdfast-server"), choices);
+      ThreeNodes nodes =
+          new ThreeNodes(Files.createTempDirectory("holdfast-server"), election, choices);
       nodes.startStopped();
       return nodes;
     } catch (IOException failed) {

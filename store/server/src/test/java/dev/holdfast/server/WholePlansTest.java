@@ -47,7 +47,8 @@ class WholePlansTest {
     Planner planner = new Planner(cluster.nodes().follower(), "whole.");
     planner.importZone(marked(1));
     AtomicBoolean done = new AtomicBoolean();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    try {
       List<Future<List<Integer>>> observers = new ArrayList<>();
       for (RunningNode node : cluster.nodes().all()) {
         observers.add(threads.submit(() -> observe(node.dig(), done)));
@@ -59,6 +60,9 @@ class WholePlansTest {
       for (Future<List<Integer>> observer : observers) {
         assertThat(observer.get()).hasSizeGreaterThan(PLANS).isSorted();
       }
+    } finally {
+      // After a failed enactment, the observers would wait for the last plan for ever.
+      threads.shutdownNow();
     }
   }
 
