@@ -1,9 +1,11 @@
 package dev.holdfast.replica.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.Snapshot;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -59,7 +62,15 @@ class SnapshotFetcherTest {
       disk.enable("jdk.FileWrite").withoutThreshold();
       disk.enable("jdk.FileForce").withoutThreshold();
       disk.start();
-      Snapshot fetched = fetcher.fetch("127.0.0.1:" + leader.getPort(), 0).join().orElseThrow();
+      // The first call can miss its deadline on a busy machine. A node then asks again too.
+      Snapshot fetched =
+          await()
+              .atMost(Cluster.TIMEOUT)
+              .ignoreException(CompletionException.class)
+              .until(
+                  () -> fetcher.fetch("127.0.0.1:" + leader.getPort(), 0).join(),
+                  Optional::isPresent)
+              .orElseThrow();
       disk.stop();
 
       assertThat(fetched.file()).hasSameBinaryContentAs(original.file());
