@@ -82,6 +82,7 @@ class TransitionVotesTest {
     startNewcomer();
 
     assertThat(votes("c", 3, 2)).as("again in that term").isFalse();
+    assertThat(votes("b", 3, 2)).as("for the same candidate").isTrue();
     assertThat(votes("c", 2, 2)).as("in an older term").isFalse();
     assertThat(votes("c", 4, 2)).isTrue();
   }
