@@ -8,6 +8,7 @@ import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.HoldfastException;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
@@ -29,9 +30,17 @@ final class AcknowledgedWrites implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+  /// How many acknowledged writes count as progress.
+  private static final int PROGRESS = 20;
+
+  /// At the small size, the writers run at full speed only during [#awaitProgress] and shortly
+  /// after it. Otherwise they would take the processors from the nodes that are starting.
+  private static final Duration IDLE_PAUSE = TestSize.choose(Duration.ofMillis(400), Duration.ZERO);
+
   private final HoldfastClient client;
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final AtomicInteger next = new AtomicInteger();
+  private volatile int fullSpeedUntilCount;
   private volatile boolean closed;
 
   AcknowledgedWrites(Cluster cluster) {
@@ -62,6 +71,9 @@ final class AcknowledgedWrites implements AutoCloseable {
       try {
         put(name, "A", "192.0.2.1");
         acknowledged.add(name);
+        if (acknowledged.size() > fullSpeedUntilCount) {
+          LockSupport.parkNanos(IDLE_PAUSE.toNanos());
+        }
       } catch (HoldfastException notAcknowledged) {
         // Refused or unknown: the name may exist or not.
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -86,7 +98,9 @@ final class AcknowledgedWrites implements AutoCloseable {
   /// Waits until writes are acknowledged again.
   void awaitProgress() {
     int before = acknowledged.size();
-    await().atMost(TIMEOUT).until(() -> acknowledged.size() > before + 20);
+    fullSpeedUntilCount = Integer.MAX_VALUE;
+    await().atMost(TIMEOUT).until(() -> acknowledged.size() > before + PROGRESS);
+    fullSpeedUntilCount = acknowledged.size() + PROGRESS;
   }
 
   /// Checks by linearizable reads that every acknowledged write exists.
@@ -98,7 +112,7 @@ final class AcknowledgedWrites implements AutoCloseable {
             .list(ListRecordSetsRequest.getDefaultInstance())
             .map(LiveEndpoint::getName)
             .collect(Collectors.toSet());
-    assertThat(owed).hasSizeGreaterThan(20);
+    assertThat(owed).hasSizeGreaterThan(PROGRESS);
     assertThat(found).containsAll(owed);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.spec.trace.consensus.ConsensusCheck;
 import dev.holdfast.spec.trace.consensus.ConsensusReport;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.mutation.Edit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,8 +86,10 @@ class ConsensusBugsIT {
 
   @TempDir private Path folder;
 
+  /// The small size has the bug that needs only one node.
   static Stream<Bug> bugs() {
-    return Stream.of(UNSYNCED_VOTE, UNCONFIRMED_READ, COUNTED_LEARNER);
+    return TestSize.choose(
+        Stream.of(UNSYNCED_VOTE), Stream.of(UNSYNCED_VOTE, UNCONFIRMED_READ, COUNTED_LEARNER));
   }
 
   @ParameterizedTest

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.judge.Finding;
+import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.mutation.ChangedClasses;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,14 +29,35 @@ class SeededBugsIT {
 
   private static final List<String> TABLE = new ArrayList<>();
 
+  /// The bugs of the small size: one each for the search for an order, the check of watches and the
+  /// check of the log. Every bug needs nodes of its own, which cannot use the class cache.
+  private static final Set<String> SAMPLE =
+      Set.of(
+          "request ids are ignored",
+          "a watch drops what came while it was away",
+          "an fsync is skipped");
+
   @TempDir Path folder;
 
   static List<SeededBug> bugs() {
     return Stream.concat(SeededBugs.alone().stream(), SeededBugs.together().stream()).toList();
   }
 
+  static List<SeededBug> bugsToRun() {
+    List<SeededBug> sample = bugs().stream().filter(bug -> SAMPLE.contains(bug.name())).toList();
+    assertThat(sample).hasSameSizeAs(SAMPLE);
+    return TestSize.choose(sample, bugs());
+  }
+
   @ParameterizedTest
   @MethodSource("bugs")
+  void everyBugCompiles(SeededBug bug) throws IOException {
+    assertThat(ChangedClasses.of(bug.edits(), folder, System.getProperty("java.class.path")))
+        .isNotEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugsToRun")
   @Timeout(value = 180, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void everyBugIsFound(SeededBug bug) throws Exception {
     ChangedNodes changes = new ChangedNodes(folder);
@@ -54,7 +79,7 @@ class SeededBugsIT {
 
   @Test
   void oneNodeWithoutABugIsClean() throws Exception {
-    assertClean(SeededBugs.alone());
+    assertClean(bugsToRun().stream().filter(bug -> bug.nodes() == 1).toList());
   }
 
   @Test

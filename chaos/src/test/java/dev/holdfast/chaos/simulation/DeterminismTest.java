@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,9 +17,15 @@ class DeterminismTest {
 
   private static final int SEEDS = 12;
 
+  private static Map<Long, Verdict> once;
+
+  @BeforeAll
+  static void runWithOneWorker() throws InterruptedException {
+    once = run(1);
+  }
+
   @Test
   void theSameSeedGivesTheSameRunWithAnyNumberOfWorkers() throws InterruptedException {
-    Map<Long, Verdict> once = run(1);
     Map<Long, Verdict> again = run(3);
 
     assertThat(once).hasSize(SEEDS);
@@ -32,8 +39,8 @@ class DeterminismTest {
   }
 
   @Test
-  void differentSeedsAreDifferentRuns() throws InterruptedException {
-    assertThat(run(2).values()).extracting(Verdict::fingerprint).doesNotHaveDuplicates();
+  void differentSeedsAreDifferentRuns() {
+    assertThat(once.values()).extracting(Verdict::fingerprint).doesNotHaveDuplicates();
   }
 
   @Test
@@ -42,7 +49,7 @@ class DeterminismTest {
     Thread.ofVirtual().start(() -> logged[0] = Run.of(Run.schedule(1), true)).join();
 
     assertThat(logged[0].story()).isNotEmpty();
-    assertThat(logged[0].fingerprint()).isEqualTo(run(1).get(1L).fingerprint());
+    assertThat(logged[0].fingerprint()).isEqualTo(once.get(1L).fingerprint());
   }
 
   private static Map<Long, Verdict> run(int workers) throws InterruptedException {

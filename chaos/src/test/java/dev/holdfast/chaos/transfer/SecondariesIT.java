@@ -10,6 +10,7 @@ import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.chaos.measure.Series;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestSize;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
@@ -50,6 +51,7 @@ import org.xbill.DNS.ZoneTransferIn;
 
 /// Goal: BIND, Knot and NSD follow a zone while it changes, nodes fail and the leader moves. In the
 /// end all have equal records, and no serial went back.
+@Tag("long")
 class SecondariesIT {
 
   private static final Logger LOG = LoggerFactory.getLogger(SecondariesIT.class);
@@ -77,20 +79,18 @@ class SecondariesIT {
   @TempDir private Path folder;
   private final Random random = new Random(1);
 
+  /// The full size runs for 10 minutes, or as many as `-Dsecondaries.minutes` says, and logs
+  /// delays. There each secondary is away once, until the nodes have forgotten the changes since.
   @Test
-  @Tag("thorough")
   void secondariesFollowThroughFailures() throws Exception {
-    run(Duration.ofSeconds(5), 1, 0);
-  }
-
-  /// Runs for 10 minutes, or as many as `-Dsecondaries.minutes` says, and logs delays. Each
-  /// secondary is away once, until the nodes have forgotten the changes since.
-  @Test
-  @Tag("long")
-  void secondariesFollowForMinutes() throws Exception {
-    Duration time = Duration.ofMinutes(Integer.getInteger("secondaries.minutes", 10));
-    int rounds = SecondaryServer.Kind.values().length;
-    run(time.dividedBy(4L * rounds), rounds, PLANS_BEYOND_HISTORY);
+    if (TestSize.isFull()) {
+      Duration time = Duration.ofMinutes(Integer.getInteger("secondaries.minutes", 10));
+      int rounds = SecondaryServer.Kind.values().length;
+      run(time.dividedBy(4L * rounds), rounds, PLANS_BEYOND_HISTORY);
+    } else {
+      // Each phase is long enough for one plan.
+      run(BETWEEN_CHANGES.multipliedBy(CHANGES_A_PLAN + 20), 1, 0);
+    }
   }
 
   private void run(Duration phase, int rounds, int plansWhileAway) throws Exception {
@@ -100,9 +100,10 @@ class SecondariesIT {
     }
     String notify =
         ports.values().stream().map("127.0.0.1:%d"::formatted).collect(Collectors.joining(", "));
+    ClusterOptions small = ClusterOptions.small("secondaries");
     ClusterOptions options =
-        ClusterOptions.small("secondaries")
-            .withJvm(JVM)
+        small
+            .withJvm(TestSize.choose(small.jvm(), JVM))
             .withSetting(
                 "dns: {transfer_to: [127.0.0.0/8], notify: ['%s'], catalog: catalog.invalid.}"
                     .formatted(notify));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// The six guarantees of a watch, checked on three watches that started at different nodes and
 /// continued after the leader was killed.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("thorough")
 class WatchPromisesIT {
 
   private static final Duration LONG = Duration.ofSeconds(60);

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.bench.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ class ApplyBenchmarksIT {
             .mode(Mode.SingleShotTime)
             .forks(0)
             .warmupIterations(0)
-            .measurementIterations(3)
+            .measurementIterations(TestSize.choose(1, 3))
             .build();
 
     RunResult result = new Runner(once).runSingle();
@@ -42,14 +43,14 @@ class ApplyBenchmarksIT {
 
   @Test
   void theStoreDoesNotGrowWithTheNumberOfDeletedNames() throws IOException {
-    List<Deletions.Row> rows = Deletions.measure(200_000);
+    List<Deletions.Row> rows = Deletions.measure(TestSize.choose(100_000, 200_000));
 
     assertThat(rows.getLast().octets()).isLessThan(rows.get(1).octets() * 11 / 10);
   }
 
   @Test
   void anEndpointWithFourAddressesOfEachFamilyTakesAtMostOneKibibyte() {
-    HeapPerEndpoint.Weights weights = HeapPerEndpoint.measure(50_000);
+    HeapPerEndpoint.Weights weights = HeapPerEndpoint.measure(TestSize.choose(20_000, 50_000));
 
     assertThat(weights.live()).isBetween(300L, 1_024L);
   }
