@@ -9,13 +9,15 @@ public final class FirstBrokenSeed {
 
   private FirstBrokenSeed() {}
 
+  /// Runs one seed at a time, so that the result is the same on every machine.
+  ///
   /// @return the promise, then on separate lines the seed and the failure; empty if no seed breaks
   ///   one
   public static String hunt(long first, long seeds) throws InterruptedException {
     AtomicReference<String> found = new AtomicReference<>("");
     ParallelRuns.run(
         LongStream.range(first, first + seeds),
-        2,
+        1,
         verdict -> {
           verdict
               .breach()

@@ -34,19 +34,21 @@ final class FoundFaults {
                     "if (octets > most) {"))
             .from(54),
         Mutation.of(
-            "a full disk empties the file with the vote",
-            List.of("no node stops", "committed stays committed"),
-            edit(
-                SIMULATION + "disk/Disk.java",
-                "if (isFull()) {",
-                "if (isFull()) { term = 0; votedFor = NOBODY;")),
+                "a full disk empties the file with the vote",
+                List.of("no node stops", "committed stays committed"),
+                edit(
+                    SIMULATION + "disk/Disk.java",
+                    "if (isFull()) {",
+                    "if (isFull()) { term = 0; votedFor = NOBODY;"))
+            .from(20),
         Mutation.of(
-            "a leader that appears silences DNS",
-            List.of("answers outlive the quorum"),
-            edit(
-                SERVER + "NodeReadiness.java",
-                "    dnsHasBegun = true;\n    return true;",
-                "    return true;")),
+                "a leader that appears silences DNS",
+                List.of("answers outlive the quorum"),
+                edit(
+                    SERVER + "NodeReadiness.java",
+                    "    dnsHasBegun = true;\n    return true;",
+                    "    return true;"))
+            .from(3),
         Mutation.of(
                 "a forgotten request is carried out again",
                 List.of("exactly once"),
@@ -64,16 +66,17 @@ final class FoundFaults {
                     "own"))
             .from(17),
         Mutation.of(
-            "a change that changes nothing is an entry in the history",
-            List.of("a roll-back undoes"),
-            edit(
-                PROTOCOL + "protocol/write/LiveWriter.java",
-                "contents.equals(name.contents());",
-                "contents.equals(name.contents()) && name.owner().isRoot();"),
-            edit(
-                PROTOCOL + "protocol/plans/RollBackTransition.java",
-                "state.has(Feature.ONLY_REAL_CHANGES)",
-                "false")),
+                "a change that changes nothing is an entry in the history",
+                List.of("a roll-back undoes"),
+                edit(
+                    PROTOCOL + "protocol/write/LiveWriter.java",
+                    "contents.equals(name.contents());",
+                    "contents.equals(name.contents()) && name.owner().isRoot();"),
+                edit(
+                    PROTOCOL + "protocol/plans/RollBackTransition.java",
+                    "state.has(Feature.ONLY_REAL_CHANGES)",
+                    "false"))
+            .from(19),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),
@@ -81,7 +84,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "if (!state.has(Feature.FLOORS_BY_ZONE)) {",
                     "if (last > 0) {"))
-            .from(9),
+            .from(20),
         Mutation.of(
                 "open plans are never given up",
                 List.of("no wedge"),
@@ -89,7 +92,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/plans/PlanRoom.java",
                     "return plan.isIdle(state.clock(), Limits.IDLE_PLAN);",
                     "return plan.generation() < 0;"))
-            .from(5),
+            .from(10),
         Mutation.of(
             "a name grows without a limit",
             List.of("limits hold"),
@@ -98,22 +101,23 @@ final class FoundFaults {
                 "state.has(Feature.SIZE_LIMITS)",
                 "name.owner().isRoot()")),
         Mutation.of(
-            "a node takes part from an old copy of its folder",
-            List.of(
-                "forward only",
-                "never empty",
-                "committed stays committed",
-                "equal copies",
-                "no node stops"),
-            edit(
-                REPLICA + "storage/FolderState.java",
-                "return seen.start > start",
-                "return start < 0 && seen.start > start"),
-            edit(
-                REPLICA + "storage/FolderState.java",
-                "|| seen.start == start",
-                "|| start < 0 && seen.start == start"),
-            edit(REPLICA + "storage/FolderState.java", "|| seen.term > term", ""),
-            edit(REPLICA + "storage/FolderState.java", "|| seen.index > index", "")));
+                "a node takes part from an old copy of its folder",
+                List.of(
+                    "forward only",
+                    "never empty",
+                    "committed stays committed",
+                    "equal copies",
+                    "no node stops"),
+                edit(
+                    REPLICA + "storage/FolderState.java",
+                    "return seen.start > start",
+                    "return start < 0 && seen.start > start"),
+                edit(
+                    REPLICA + "storage/FolderState.java",
+                    "|| seen.start == start",
+                    "|| start < 0 && seen.start == start"),
+                edit(REPLICA + "storage/FolderState.java", "|| seen.term > term", ""),
+                edit(REPLICA + "storage/FolderState.java", "|| seen.index > index", ""))
+            .from(2));
   }
 }

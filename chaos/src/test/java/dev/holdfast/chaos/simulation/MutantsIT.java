@@ -35,6 +35,7 @@ class MutantsIT {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
       String found = mutant.hunt(mutation.firstSeed(), SEEDS);
 
+      // If this seed is later than the mutation's first one, pass it to Mutation#from.
       System.out.println(mutation + " -> " + found.replace(System.lineSeparator(), ", "));
       assertThat(found.lines().findFirst())
           .as("what is found of '%s': %s", mutation, found)

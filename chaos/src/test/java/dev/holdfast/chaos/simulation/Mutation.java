@@ -18,7 +18,7 @@ record Mutation(String name, List<String> promises, List<Edit> edits, long first
     return new Mutation(name, promises, List.of(edits), 1);
   }
 
-  /// For a bug that few seeds find: skips those that are known to find nothing.
+  /// Starts the search at a seed that is known to find the bug.
   Mutation from(long seed) {
     return new Mutation(name, promises, edits, seed);
   }

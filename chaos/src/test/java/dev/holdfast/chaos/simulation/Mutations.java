@@ -40,7 +40,7 @@ final class Mutations {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "deleted = deleted.with(name, state.zones().find(name).orElseThrow().serial());",
                     ""))
-            .from(9),
+            .from(15),
         Mutation.of(
             "never-empty lets everything pass",
             List.of("never empty"),
@@ -79,26 +79,47 @@ final class Mutations {
                 "if (freeze.isPresent()) {",
                 "if (freeze.isPresent() && mode == Command.Mode.ATOMIC) {")),
         Mutation.of(
-            "velocity counts each change by itself",
-            List.of("velocity holds"),
-            edit(
-                PROTOCOL + "protocol/write/CountedRemovals.java",
-                "of(name).within(limit.window(), state.clock())",
-                "0")),
+                "velocity counts each change by itself",
+                List.of("velocity holds"),
+                edit(
+                    PROTOCOL + "protocol/write/CountedRemovals.java",
+                    "of(name).within(limit.window(), state.clock())",
+                    "0"))
+            .from(15),
         Mutation.of(
-            "a budget that forgets earlier changes",
-            List.of("the zone guard holds"),
-            edit(
-                PROTOCOL + "guard/MaxEndpointsChanged.java",
-                "if (spent + endpoints <= allowed) {",
-                "if (endpoints <= allowed) {")),
+                "the zone guard judges each slice by itself",
+                List.of("the zone guard holds"),
+                edit(
+                    PROTOCOL + "protocol/write/ChangeLimit.java",
+                    "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
+                    "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))"))
+            .from(19),
         Mutation.of(
-            "deleted names forgotten although late plans have them",
-            List.of("forward only"),
-            edit(
-                PROTOCOL + "protocol/write/DeletedNames.java",
-                "!isNeeded(zone, it.getKey(), it.getValue())",
-                "it != null")),
+                "enactors leave out a zone whose guards would let the plan pass",
+                List.of("as wanted or listed"),
+                edit(
+                    SIMULATION + "actor/SimulatedPlans.java",
+                    "zone -> zone.generationAt(owner)",
+                    "zone -> zone.name().equals(SimulatedNames.RECONCILED)"
+                        + " && zone.settings().guards().guardsEndpoints()"
+                        + " ? generation : zone.generationAt(owner)"))
+            .from(10),
+        Mutation.of(
+                "a budget that forgets earlier changes",
+                List.of("the zone guard holds"),
+                edit(
+                    PROTOCOL + "guard/MaxEndpointsChanged.java",
+                    "if (spent + endpoints <= allowed) {",
+                    "if (endpoints <= allowed) {"))
+            .from(25),
+        Mutation.of(
+                "deleted names forgotten although late plans have them",
+                List.of("forward only"),
+                edit(
+                    PROTOCOL + "protocol/write/DeletedNames.java",
+                    "!isNeeded(zone, it.getKey(), it.getValue())",
+                    "it != null"))
+            .from(6),
         Mutation.of(
             "an atomic change carried out in part",
             List.of("whole plans", "never empty"),
@@ -151,14 +172,15 @@ final class Mutations {
                     SIMULATION + "cluster/Followers.java",
                     "match[member.id()] = disk.synced();",
                     "match[member.id()] = disk.last();"))
-            .from(12),
+            .from(23),
         Mutation.of(
-            "a vote for every candidate",
-            List.of("committed stays committed", "no node stops", "equal copies"),
-            edit(
-                SIMULATION + "cluster/Consensus.java",
-                "ask.term() == disk.term() && member.hasVote() && newEnough && free;",
-                "ask.term() == disk.term();")),
+                "a vote for every candidate",
+                List.of("committed stays committed", "no node stops", "equal copies"),
+                edit(
+                    SIMULATION + "cluster/Consensus.java",
+                    "ask.term() == disk.term() && member.hasVote() && newEnough && free;",
+                    "ask.term() == disk.term();"))
+            .from(3),
         Mutation.of(
                 "reads that nobody confirms",
                 List.of("linearizable reads"),

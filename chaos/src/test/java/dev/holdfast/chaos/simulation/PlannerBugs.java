@@ -15,12 +15,13 @@ final class PlannerBugs {
   static List<Mutation> all() {
     return List.of(
         Mutation.of(
-            "what a planner has proposed counts as live",
-            DRIFTS,
-            edit(
-                PLANNER + "Findings.java",
-                "if (!verdict.isSettled()) {",
-                "if (verdict.drift().isPresent()) {")),
+                "what a planner has proposed counts as live",
+                DRIFTS,
+                edit(
+                    PLANNER + "Findings.java",
+                    "if (!verdict.isSettled()) {",
+                    "if (verdict.drift().isPresent()) {"))
+            .from(3),
         Mutation.of(
             "a plan for a name that has left the files stays",
             DRIFTS,
@@ -32,6 +33,13 @@ final class PlannerBugs {
                 PLANNER + "Reconciler.java",
                 "isSame(name, wish.beside(edit.planned()), edit.planned())",
                 "true")),
+        Mutation.of(
+            "a planner blames guards that allow the removal",
+            DRIFTS,
+            edit(
+                Mutation.PROTOCOL + "protocol/reports/EndpointStatus.java",
+                "int allowed = addresses - guards.minAddresses().orElse(0);",
+                "int allowed = guards.equals(GuardSettings.NONE) ? addresses : 0;")),
         Mutation.of(
             "a planner undoes a change by hand",
             List.of("hand edits stay"),

@@ -1,12 +1,18 @@
 package dev.holdfast.chaos.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
+import dev.holdfast.testing.TestSize;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs of the whole system break no promise, and include enough faults to prove something.
 /// [MutantsIT] shows that such runs find bugs.
@@ -24,22 +30,17 @@ class SimulationIT {
     simulate(1, 20);
   }
 
-  @Test
-  @Tag("thorough")
-  void noPromiseIsBrokenInTheNext230Seeds() throws InterruptedException {
-    assertEverythingHappened(simulate(21, 230));
+  /// The first seed and the number of seeds of each batch.
+  static List<Arguments> batches() {
+    return TestSize.choose(
+        List.of(arguments(21, 230)), List.of(arguments(251, 1000), arguments(1251, 1000)));
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("batches")
   @Tag("long")
-  void noPromiseIsBrokenInSeeds251To1250() throws InterruptedException {
-    assertEverythingHappened(simulate(251, 1000));
-  }
-
-  @Test
-  @Tag("long")
-  void noPromiseIsBrokenInSeeds1251To2250() throws InterruptedException {
-    assertEverythingHappened(simulate(1251, 1000));
+  void noPromiseIsBrokenInFurtherSeeds(long first, long seeds) throws InterruptedException {
+    assertEverythingHappened(simulate(first, seeds));
   }
 
   private static SimulationReport simulate(long first, long seeds) throws InterruptedException {

@@ -39,7 +39,7 @@ final class OperatorProgram implements Process.Program {
       create(me, client, zone);
     }
     try {
-      setGuards(client, me.chance());
+      setGuards(me, client);
     } catch (UnreachableException trouble) {
       me.log(() -> "leaves the zone without guards: no node answered");
     }
@@ -62,7 +62,7 @@ final class OperatorProgram implements Process.Program {
     switch (chance.below(15)) {
       case 0, 1 -> freeze(me, client);
       case 2, 3 -> rollBack(client, chance);
-      case 4, 11 -> setGuards(client, chance);
+      case 4, 11 -> setGuards(me, client);
       case 5, 13, 14 -> retire(client, chance);
       case 6, 7 -> remakeSpare(client, chance);
       case 12 -> importZone(client, chance);
@@ -102,9 +102,22 @@ final class OperatorProgram implements Process.Program {
     }
   }
 
-  private static void setGuards(Client client, SeededRandom chance) {
-    client.call(
-        new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards(chance)), "");
+  private static void setGuards(Process me, Client client) {
+    GuardSettings guards =
+        me.environment().habits().guardsOnlyShare() ? onlyShare(me.chance()) : guards(me.chance());
+    client.call(new Command.SetGuards(SimulatedNames.PLANNED, Optional.empty(), guards), "");
+  }
+
+  private static GuardSettings onlyShare(SeededRandom chance) {
+    GuardSettings none = GuardSettings.NONE;
+    return new GuardSettings(
+        none.minAddresses(),
+        none.maxRemovalPercent(),
+        none.velocity(),
+        OptionalInt.of(20 + chance.below(50)),
+        none.ttlRange(),
+        none.bothFamilies(),
+        none.allowedNetworks());
   }
 
   static GuardSettings guards(SeededRandom chance) {

@@ -12,6 +12,7 @@ public final class ProcessBehaviour {
   private final boolean atomic;
   private final int sliceSize;
   private final int keepPlans;
+  private final boolean guardsOnlyShare;
 
   public ProcessBehaviour(SeededRandom chance) {
     this.thinkMicros = chance.between(200_000, 4_000_000);
@@ -20,6 +21,7 @@ public final class ProcessBehaviour {
     this.atomic = chance.happens(0.3);
     this.sliceSize = 1 + chance.below(4);
     this.keepPlans = 1 + chance.below(3);
+    this.guardsOnlyShare = chance.happens(0.15);
   }
 
   /// The longest pause of a process between two actions.
@@ -35,6 +37,12 @@ public final class ProcessBehaviour {
   /// The probability that a submitter leaves its plan open.
   double abandoning() {
     return abandoning;
+  }
+
+  /// Whether the operator always sets `max-endpoints-changed` without a budget, and no other guard.
+  /// Among random guards, another one nearly always stops a plan before it has exceeded its share.
+  boolean guardsOnlyShare() {
+    return guardsOnlyShare;
   }
 
   boolean isAtomic() {

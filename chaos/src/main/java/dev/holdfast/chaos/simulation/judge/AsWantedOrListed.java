@@ -7,12 +7,14 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -273,7 +275,8 @@ public final class AsWantedOrListed implements CommandListener {
     }
     return switch (listed.get()) {
       case CHANGED_BY_HAND -> !next.equals(name.wish.get()) && differsByHand(next, name);
-      case REMOVAL_LIMITED -> !next.equals(name.wish.get()) && hasGuards(live);
+      case REMOVAL_LIMITED ->
+          !next.equals(name.wish.get()) && limitsRemoval(state, live, name.wish.get());
       case NOT_PROPOSED -> refused.contains(planner);
       // In the end all planners have the same valid files, and results for all backends.
       case NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
@@ -290,8 +293,61 @@ public final class AsWantedOrListed implements CommandListener {
                     edit.left().equals(contents.find(type)) && edit.wishes().contains(wish)));
   }
 
-  /// Whether something can keep enactors from making a plan live here.
+  /// Whether a guard forbids removing all unwanted addresses of the name in one step.
+  private static boolean limitsRemoval(State state, NameState live, RecordSets wish) {
+    GuardSettings guards = live.settings();
+    Set<Rdata> held = VelocityHolds.addresses(live.contents());
+    Set<Rdata> wanted = VelocityHolds.addresses(wish);
+    long lost = held.stream().filter(address -> !wanted.contains(address)).count();
+    if (lost == 0) {
+      return false;
+    }
+    boolean isTooFast =
+        guards
+            .velocity()
+            .filter(limit -> {
+              int lately =
+                  live.endpoint().orElseThrow().removals().within(limit.window(), state.clock());
+              return 100 * (lost + lately) > (long) limit.percent() * (held.size() + lately);
+            })
+            .isPresent();
+    return isTooFast
+        || 100 * lost > (long) guards.maxRemovalPercent().orElse(100) * held.size()
+        || held.size() - lost < guards.minAddresses().orElse(0);
+  }
+
+  /// Whether a freeze or a guard keeps enactors from making the newest waiting plan live here. The
+  /// mere presence of a guard is no excuse: the store must refuse the write if it is sent.
   private boolean isHeldBack(State state, NameState live) {
+    Plan.Sealed plan = waiting(state, live).findFirst().orElseThrow();
+    return isFrozenOrGuarded(state, live)
+        && !Protocol.apply(
+                state, Request.of("judge", enactment(state, plan, live.owner())), state.clock())
+            .reply()
+            .outcome()
+            .refusals()
+            .isEmpty();
+  }
+
+  /// The write that an enactor owes to this name. An atomic enactor writes all names together at
+  /// which the plan is the newest, unless the plan is a fail-over.
+  private Command enactment(State state, Plan.Sealed plan, DomainName owner) {
+    boolean isTogether = isAtomic && !plan.isOfHealth();
+    List<DomainName> owners =
+        isTogether
+            ? names.keySet().stream()
+                .filter(
+                    name -> waiting(state, state.zones().at(name)).limit(1).anyMatch(plan::equals))
+                .toList()
+            : List.of(owner);
+    return new Command.EnactPlan(
+        plan.generation(),
+        new Command.Scope.Named(owners),
+        isTogether ? Command.Mode.ATOMIC : Command.Mode.INDEPENDENT,
+        List.of());
+  }
+
+  private boolean isFrozenOrGuarded(State state, NameState live) {
     Freezes freezes = state.freezes();
     return live.zone().isEmpty()
         || hasGuards(live)

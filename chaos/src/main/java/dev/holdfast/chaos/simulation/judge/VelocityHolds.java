@@ -87,7 +87,7 @@ final class VelocityHolds implements Promise {
     }
   }
 
-  private static Set<Rdata> addresses(RecordSets contents) {
+  static Set<Rdata> addresses(RecordSets contents) {
     Set<Rdata> addresses = new HashSet<>();
     for (RecordSet set : contents) {
       if (set.type().isAddress()) {
