@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A running cluster in a temporary folder.
 public final class Cluster implements AutoCloseable {
@@ -33,7 +34,7 @@ public final class Cluster implements AutoCloseable {
   private final ClusterOptions options;
   private final NodeHosts ground;
   private final TemporaryFolder folder;
-  private final List<NodeProcess> nodes = new ArrayList<>();
+  private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<AgentProcess> agents = new ArrayList<>();
   private final Optional<ClusterCertificates> certificates;
   private final HttpClient http;
@@ -168,8 +169,11 @@ public final class Cluster implements AutoCloseable {
     long deadline = System.nanoTime() + options.timeout().toNanos();
     for (NodeProcess node : nodes) {
       while (!node.isReady()) {
-        if (!node.isAlive()) {
-          throw new ClusterException("node %s ended by itself%n%s".formatted(node.id(), tails()));
+        boolean isAlive = node.isAlive();
+        // This node may be waiting for another one that has failed.
+        requireNoFailure();
+        if (!isAlive) {
+          throw new ClusterException("node %s is not running%n%s".formatted(node.id(), tails()));
         }
         if (System.nanoTime() > deadline) {
           throw new ClusterException(
@@ -177,6 +181,16 @@ public final class Cluster implements AutoCloseable {
                   .formatted(node.id(), options.timeout().toSeconds(), tails()));
         }
         Thread.sleep(LOOK_EVERY);
+      }
+    }
+  }
+
+  /// @throws ClusterException with the node's error, if a node has ended unexpectedly
+  public void requireNoFailure() {
+    for (NodeProcess node : nodes) {
+      Optional<String> failure = node.failure();
+      if (failure.isPresent()) {
+        throw new ClusterException(failure.get());
       }
     }
   }

@@ -34,6 +34,7 @@ public final class NodeProcess {
   private final HttpClient http;
   private final Optional<ClusterCertificates> certificates;
   private ChildProcess process;
+  private boolean isExitExpected;
 
   NodeProcess(
       String id,
@@ -111,6 +112,7 @@ public final class NodeProcess {
     }
     try {
       process = Program.of(command).logTo(logFile()).start();
+      isExitExpected = false;
     } catch (IOException problem) {
       throw new ClusterException("cannot start node " + id, problem);
     }
@@ -132,8 +134,24 @@ public final class NodeProcess {
     return process;
   }
 
+  /// Declares that the end of the running process is intended, and so is no [#failure].
+  public synchronized void expectExit() {
+    isExitExpected |= isAlive();
+  }
+
+  /// The exit code and the end of the log, if the last process has ended unexpectedly.
+  synchronized Optional<String> failure() {
+    if (process == null || process.isAlive() || isExitExpected) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "node %s ended by itself with exit code %d%n%s"
+            .formatted(id, process.exitCode(), LogTail.withoutFrames("node " + id, logFile())));
+  }
+
   /// Stops it, and waits for its end.
   public synchronized void stop() {
+    expectExit();
     if (isAlive() && !process.stop(GRACE)) {
       throw new ClusterException(
           "node %s did not stop within %d s and was killed%n%s"
@@ -143,6 +161,7 @@ public final class NodeProcess {
 
   /// Ends it as `kill -9` does, and waits until the process is gone.
   public synchronized void kill() {
+    expectExit();
     if (isAlive()) {
       process.kill();
     }

@@ -2,6 +2,7 @@ package dev.holdfast.chaos.run;
 
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
@@ -14,6 +15,7 @@ import dev.holdfast.chaos.judge.log.LogArchive;
 import dev.holdfast.chaos.net.Network;
 import dev.holdfast.chaos.report.Check;
 import dev.holdfast.chaos.report.FaultBar;
+import dev.holdfast.chaos.report.RunReport;
 import dev.holdfast.chaos.rollout.StagedRun;
 import dev.holdfast.chaos.run.client.DnsAnswers;
 import dev.holdfast.chaos.run.client.DnsChecker;
@@ -28,14 +30,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// One run: starts a cluster and its clients, injects the faults, restores a quorum, restores all
-/// nodes, and stops the clients.
+/// nodes, and stops the clients. A node that fails ends the run at once.
 final class ClusterRun {
 
   /// How long a plan may take until it is answered after a quorum, or all nodes, were restored. An
@@ -44,6 +54,10 @@ final class ClusterRun {
   static final Duration BOUND = Duration.ofSeconds(120);
 
   private static final int MOST_STRETCHES = 400;
+  private static final Duration CHECK_NODES_EVERY = Duration.ofMillis(100);
+
+  /// How long an aborted run waits for the faults in progress to be interrupted.
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Schedule schedule;
   private final Optional<Network> network;
@@ -54,7 +68,11 @@ final class ClusterRun {
   private final Consumer<String> output;
   private final History history = new History();
   private final Duration stretch;
-  private final List<String> broken = new ArrayList<>();
+  private final Set<FaultBar> faults =
+      new ConcurrentSkipListSet<>(Comparator.comparing(FaultBar::number));
+
+  /// The clients and servers beside the cluster, which an aborted run has to close.
+  private final List<AutoCloseable> started = new CopyOnWriteArrayList<>();
 
   /// @param withRegion whether to add the load of a region
   /// @param folder for traces and clocks
@@ -99,12 +117,19 @@ final class ClusterRun {
       List<Check> additions,
       List<String> broken) {}
 
-  interface Judging<T> {
-    T judge(Recorded recorded, Cluster cluster) throws Exception;
+  /// What is known of a run that a failed node has ended.
+  ///
+  /// @param error names the node, and has the end of its log
+  record Aborted(String error, List<FaultBar> faults, Duration time, Duration stretch) {}
+
+  interface Judging {
+    RunReport judge(Recorded recorded) throws Exception;
   }
 
-  /// @param judging receives the records while the nodes are stopped and their folders still exist
-  <T> T run(Judging<T> judging) throws Exception {
+  /// @param judging makes the report of a complete run, and `aborting` that of an aborted one
+  /// @param kept receives the records if the run has not passed
+  RunReport run(Judging judging, Function<Aborted, RunReport> aborting, Optional<KeptFiles> kept)
+      throws Exception {
     NodeHosts ground = network.<NodeHosts>map(it -> it).orElse(NodeHosts.LOOPBACK);
     boolean set =
         schedule.faults().stream().anyMatch(it -> it.fault().needs().contains(Need.FAKETIME));
@@ -117,15 +142,67 @@ final class ClusterRun {
             .withSetting("replication.log_segment: 64KiB")
             .withTraces(folder);
     output.accept("starting three nodes");
-    try (Cluster cluster = Cluster.start(options, clocks.<NodeHosts>map(it -> it).orElse(ground))) {
-      return judging.judge(
-          perform(cluster, clocks, LogArchive.in(folder.resolve("logs"))), cluster);
+    Stopwatch starting = Stopwatch.start();
+    Cluster cluster;
+    try {
+      cluster = Cluster.start(options, clocks.<NodeHosts>map(it -> it).orElse(ground));
+    } catch (ClusterException failure) {
+      return aborting.apply(abort(failure, starting));
+    }
+    try (cluster) {
+      Stopwatch stopwatch = Stopwatch.start();
+      RunReport report;
+      try {
+        report = judging.judge(whileNodesRun(cluster, () -> perform(cluster, clocks, stopwatch)));
+      } catch (ClusterException failure) {
+        cluster.nodes().forEach(NodeProcess::kill);
+        report = aborting.apply(abort(failure, stopwatch));
+      }
+      if (!report.passed() && kept.isPresent()) {
+        kept.get().keep(history, cluster, folder);
+      }
+      return report;
     }
   }
 
-  private Recorded perform(Cluster cluster, Optional<Clocks> clocks, LogArchive archive)
+  /// Runs `work` in another thread, because most of its steps would wait minutes for a failed node.
+  ///
+  /// @throws ClusterException as soon as a node has failed
+  private static Recorded whileNodesRun(Cluster cluster, Callable<Recorded> work) throws Exception {
+    FutureTask<Recorded> task = new FutureTask<>(work);
+    Thread thread = Thread.ofPlatform().daemon().name("chaos-run").start(task);
+    try {
+      boolean isDone;
+      do {
+        isDone = thread.join(CHECK_NODES_EVERY);
+        cluster.requireNoFailure();
+      } while (!isDone);
+      return task.get();
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof Exception cause ? cause : failed;
+    } finally {
+      thread.interrupt();
+      thread.join(ABORT_TIMEOUT);
+    }
+  }
+
+  private Aborted abort(ClusterException failure, Stopwatch stopwatch) {
+    Aborted aborted =
+        new Aborted(failure.getMessage(), List.copyOf(faults), stopwatch.elapsed(), stretch);
+    output.accept("a node has failed, so the run ends here");
+    for (AutoCloseable each : started.reversed()) {
+      try {
+        each.close();
+      } catch (Exception problem) {
+        output.accept("a client of the run did not close: " + problem);
+      }
+    }
+    return aborted;
+  }
+
+  private Recorded perform(Cluster cluster, Optional<Clocks> clocks, Stopwatch stopwatch)
       throws Exception {
-    Stopwatch stopwatch = Stopwatch.start();
+    LogArchive archive = LogArchive.in(folder.resolve("logs"));
     Samples samples = new Samples(stopwatch, stretch);
     RecordedClients callers = new RecordedClients(cluster, history, stopwatch);
     try (HoldfastClient operator = callers.anywhere("operator")) {
@@ -133,6 +210,8 @@ final class ClusterRun {
     }
     WorkloadClients crowd = new WorkloadClients(callers, samples, schedule.seed());
     DnsChecker dns = new DnsChecker(stopwatch, stretch);
+    started.add(dns);
+    started.add(crowd::abort);
     try (RunFaultContext stage =
             new RunFaultContext(cluster, network, clocks, crowd, dns, stopwatch, output);
         LogArchiver archivist = LogArchiver.start(cluster, archive)) {
@@ -140,13 +219,16 @@ final class ClusterRun {
       cluster.nodes().forEach(dns::welcome);
       Optional<RegionRun> region = startRegion(cluster, callers);
       region.ifPresent(stage::add);
+      region.ifPresent(started::add);
       Optional<OutsideRun> outside = startOutside(cluster, stopwatch);
       outside.ifPresent(stage::add);
+      outside.ifPresent(started::add);
       Optional<SignedRun> signed = startSigning(cluster, schedule.seed());
       signed.ifPresent(stage::add);
+      signed.ifPresent(started::add);
       Optional<StagedRun> staged = startStaged(cluster, callers);
-      List<FaultBar> faults = new Injector(stage, stopwatch, output).run(schedule);
-      findEnded(cluster);
+      staged.ifPresent(started::add);
+      new Injector(stage, stopwatch, output, faults::add).run(schedule);
       Convergence convergence = new Convergence(dns, stopwatch);
       NodeProcess away = cluster.nodes().getLast();
       away.kill();
@@ -167,9 +249,10 @@ final class ClusterRun {
       if (staged.isPresent()) {
         additions.add(staged.get().stop());
       }
-      broken.addAll(crowd.stop());
+      List<String> broken = crowd.stop();
       Duration time = stopwatch.elapsed();
       dns.close();
+      started.clear();
       States states = new States(cluster, callers);
       States.Held stopped = states.await();
       cluster.stopAll();
@@ -183,7 +266,7 @@ final class ClusterRun {
           log,
           samples,
           dns.answers(),
-          faults,
+          List.copyOf(faults),
           time,
           stretch,
           quorum,
@@ -241,14 +324,5 @@ final class ClusterRun {
     Map<String, Path> folders = new TreeMap<>();
     cluster.nodes().forEach(node -> folders.put(node.id(), node.dataFolder()));
     return CommittedLog.of(folders, archive);
-  }
-
-  private void findEnded(Cluster cluster) {
-    for (NodeProcess node : cluster.nodes()) {
-      if (!node.isAlive()) {
-        broken.add("node %s ended by itself".formatted(node.id()));
-        node.start();
-      }
-    }
   }
 }

@@ -8,7 +8,6 @@ import dev.holdfast.chaos.fault.schedule.ScheduledFault;
 import dev.holdfast.chaos.report.FaultBar;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,20 +32,24 @@ final class Injector {
   private final FaultContext world;
   private final Stopwatch stopwatch;
   private final Consumer<String> output;
-  private final List<FaultBar> happened = new ArrayList<>();
+  private final Consumer<FaultBar> happened;
 
-  Injector(FaultContext world, Stopwatch stopwatch, Consumer<String> output) {
+  /// @param happened receives each fault at its end, from several threads
+  Injector(
+      FaultContext world,
+      Stopwatch stopwatch,
+      Consumer<String> output,
+      Consumer<FaultBar> happened) {
     this.world = world;
     this.stopwatch = stopwatch;
     this.output = output;
+    this.happened = happened;
   }
 
   /// Returns when all faults are undone. Each single fault, and each group of overlapping faults,
   /// begins when the nodes have recovered from the one before. If that takes longer than scheduled,
   /// everything after it is delayed.
-  ///
-  /// @return the injected faults, in order of the schedule
-  List<FaultBar> run(Schedule schedule) throws InterruptedException {
+  void run(Schedule schedule) throws InterruptedException {
     Duration begin = stopwatch.elapsed();
     Map<Integer, List<ScheduledFault>> parts = new TreeMap<>();
     for (ScheduledFault planned : schedule.faults()) {
@@ -63,16 +66,15 @@ final class Injector {
       happen(part, begin);
     }
     sleepUntil(begin.plus(schedule.time()));
-    synchronized (happened) {
-      return happened.stream().sorted(Comparator.comparing(FaultBar::number)).toList();
-    }
   }
 
   private void happen(List<ScheduledFault> part, Duration begin) throws InterruptedException {
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       part.forEach(planned -> each.submit(() -> happen(planned, begin)));
       each.shutdown();
-      if (!each.awaitTermination(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      try {
+        each.awaitTermination(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      } finally {
         each.shutdownNow();
       }
     }
@@ -118,9 +120,7 @@ final class Injector {
             from,
             stopwatch.elapsed(),
             trouble);
-    synchronized (happened) {
-      happened.add(bar);
-    }
+    happened.accept(bar);
   }
 
   private static String describe(ScheduledFault planned, Duration at, String what) {

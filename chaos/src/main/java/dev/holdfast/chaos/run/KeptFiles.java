@@ -2,6 +2,7 @@ package dev.holdfast.chaos.run;
 
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.history.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +14,9 @@ import java.util.stream.Stream;
 /// data.
 record KeptFiles(Path folder) {
 
-  void keep(ClusterRun.Recorded recorded, Cluster cluster, Path traces) throws IOException {
+  void keep(History history, Cluster cluster, Path traces) throws IOException {
     Files.createDirectories(folder);
-    recorded.history().write(folder.resolve("history.jsonl"));
+    history.write(folder.resolve("history.jsonl"));
     copy(traces, folder);
     for (NodeProcess node : cluster.nodes()) {
       copy(node.configFile().getParent(), folder.resolve(node.id()));

@@ -41,7 +41,7 @@ final class NamespaceLauncher {
       boolean passed =
           RunInNamespaces.hasPassed(process.waitFor(), () -> LogTail.of("the run", log));
       if (!passed && options.keep().isPresent()) {
-        Path kept = options.keep().get().resolve("clients.log");
+        Path kept = Files.createDirectories(options.keep().get()).resolve("clients.log");
         Files.copy(log, kept, StandardCopyOption.REPLACE_EXISTING);
       }
       return passed;

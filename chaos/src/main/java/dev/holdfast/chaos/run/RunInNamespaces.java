@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -88,13 +89,10 @@ final class RunInNamespaces {
                   options.staged(),
                   folder.path(),
                   output)
-              .run((recorded, cluster) -> {
-                RunReport judged = judge(recorded, faults, folder.path());
-                if (!judged.passed() && options.keep().isPresent()) {
-                  new KeptFiles(options.keep().get()).keep(recorded, cluster, folder.path());
-                }
-                return judged;
-              });
+              .run(
+                  recorded -> judge(recorded, faults, folder.path()),
+                  aborted -> report(aborted, faults),
+                  options.keep().map(KeptFiles::new));
       write(report);
       output.accept(report.text());
       output.accept("Report: " + options.report());
@@ -127,6 +125,30 @@ final class RunInNamespaces {
         recorded.dns().series(),
         checks,
         leftOut());
+  }
+
+  /// The other checks need a cluster that has recovered, so the failed node is the only finding.
+  private RunReport report(ClusterRun.Aborted aborted, List<Fault> faults) {
+    Check nodes =
+        Check.of(
+            "running nodes",
+            "Every node starts, and ends only when the run or a fault ends it.",
+            Map.of(),
+            aborted.error().lines().toList());
+    return new RunReport(
+        options.seed(),
+        command(faults),
+        startedAt.toString(),
+        aborted.time(),
+        aborted.stretch(),
+        aborted.faults(),
+        List.of(),
+        List.of(),
+        List.of(nodes),
+        Stream.concat(
+                leftOut().stream(),
+                Stream.of("the remaining faults and all other checks, because a node failed"))
+            .toList());
   }
 
   private String command(List<Fault> faults) {

@@ -75,6 +75,7 @@ public record BrokenDisk(Kind kind) implements Fault {
 
   private Optional<ActiveFault> breakUnder(NodeProcess node) throws Exception {
     Broken broken = new Broken(node);
+    node.expectExit();
     broken.look();
     return Optional.of(
         new ActiveFault(

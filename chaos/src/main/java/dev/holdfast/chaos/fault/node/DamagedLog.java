@@ -42,6 +42,7 @@ public record DamagedLog() implements Fault {
     log.flip(middle);
     long logged = Files.size(node.logFile());
     node.start();
+    node.expectExit();
     return Optional.of(
         new ActiveFault(
             "%s, octet %d".formatted(node.id(), middle),

@@ -171,6 +171,15 @@ public final class WorkloadClients implements Agents {
     repeats = on;
   }
 
+  /// Ends all clients without waiting for their calls, which a failed cluster may never answer.
+  public synchronized void abort() {
+    going = false;
+    steady.forEach(ClientLoop::interrupt);
+    endless.forEach(ClientLoop::interrupt);
+    echoes.shutdownNow();
+    clients.forEach(HoldfastClient::close);
+  }
+
   /// Stops all clients.
   ///
   /// @return those that failed
