@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.holdfast.chaos.fault.outside.OutsideFault;
+import dev.holdfast.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// shows that they happened.
 class ChaosRunIT {
 
-  private static final List<String> FAULTS =
-      List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor");
+  /// The small size stands in for the other runs of this class too: it has a region, a staged zone
+  /// and an outside server. Starting and checking a run costs more than its faults do.
+  private static final boolean HAS_ALL_LOADS = !TestSize.isFull();
 
+  private static final List<String> FAULTS =
+      TestSize.choose(
+          List.of("power-cut-node", "cut-one-way", "hold-enactor", "target-edited"),
+          List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor"));
   private static final long SEED = 3;
 
   @TempDir private Path folder;
@@ -34,11 +40,12 @@ class ChaosRunIT {
     RunOptions options =
         new RunOptions(
             SEED,
-            Duration.ofSeconds(50),
+            Duration.ofSeconds(TestSize.choose(37, 50)),
             FAULTS,
             folder.resolve("run.html"),
-            false,
+            HAS_ALL_LOADS,
             true,
+            HAS_ALL_LOADS,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -53,25 +60,20 @@ class ChaosRunIT {
     assertThat(json.get("passed").getAsBoolean()).isTrue();
     assertThat(strings(json, "faults", "name")).containsExactlyInAnyOrderElementsOf(FAULTS);
     assertThat(strings(json, "faults", "where")).doesNotContain("");
-    assertThat(strings(json, "checks", "name"))
-        .containsExactly(
-            "log witness",
-            "search",
-            "watches",
-            "sessions",
-            "state sums",
-            "DNS answers",
-            "DNSSEC",
-            "equal states",
-            "convergence",
-            "traces",
-            "consensus",
-            "enough happened");
-    assertThat(options.report()).content().contains("Every check held.", "kill-leader");
+    List<String> checks =
+        new ArrayList<>(
+            List.of("log witness", "search", "watches", "sessions", "state sums", "DNS answers"));
+    checks.addAll(
+        HAS_ALL_LOADS
+            ? List.of("region", "outside server", "DNSSEC", "roll-outs")
+            : List.of("DNSSEC"));
+    checks.addAll(List.of("equal states", "convergence", "traces", "consensus", "enough happened"));
+    assertThat(strings(json, "checks", "name")).isEqualTo(checks);
+    assertThat(options.report()).content().contains("Every check held.").contains(FAULTS);
   }
 
   @Test
-  @Tag("long")
+  @Tag("full-only")
   void aRegionAndAStagedZoneKeepTheirPromisesWhileEnactorsAreLateAndLeadersDie() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -91,7 +93,7 @@ class ChaosRunIT {
 
   /// It needs `named` on the PATH. Each fault ends only when the server has a newer plan.
   @Test
-  @Tag("long")
+  @Tag("full-only")
   void anotherDnsServerIsCurrentAfterEachOfItsFaults() throws Exception {
     RunOptions options =
         new RunOptions(
@@ -115,7 +117,7 @@ class ChaosRunIT {
 
   /// The fault itself measures how long the node takes to be current again.
   @Test
-  @Tag("long")
+  @Tag("full-only")
   void aNodeIsCurrentSoonAfterTwoMinutesOfLostPackets() throws Exception {
     RunOptions options =
         new RunOptions(

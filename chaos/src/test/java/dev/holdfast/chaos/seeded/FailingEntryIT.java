@@ -89,6 +89,7 @@ class FailingEntryIT {
   }
 
   @Test
+  @Tag("full-only")
   void anExhaustedHeapLeavesDnsRunningUntilABackupIsRestored() throws Exception {
     // The pause outlasts an election timeout, as the collections of a large heap do.
     String exhaustion =
