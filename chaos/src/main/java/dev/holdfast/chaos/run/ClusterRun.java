@@ -205,7 +205,7 @@ final class ClusterRun {
     LogArchive archive = LogArchive.in(folder.resolve("logs"));
     Samples samples = new Samples(stopwatch, stretch);
     RecordedClients callers = new RecordedClients(cluster, history, stopwatch);
-    try (HoldfastClient operator = callers.anywhere("operator")) {
+    try (HoldfastClient operator = callers.forSetUp("operator")) {
       Zone.create(operator);
     }
     WorkloadClients crowd = new WorkloadClients(callers, samples, schedule.seed());

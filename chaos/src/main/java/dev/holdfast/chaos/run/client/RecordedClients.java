@@ -25,6 +25,15 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
     return connect(name, cluster.grpcAddresses(), LONG_TIMEOUTS);
   }
 
+  /// A client for the calls that prepare a run. They must succeed, and the first calls to a new
+  /// cluster take many seconds on a busy machine.
+  public HoldfastClient forSetUp(String name) {
+    return connect(
+        name,
+        cluster.grpcAddresses(),
+        LONG_TIMEOUTS.withDeadline(Duration.ofMinutes(2)).withTryTimeout(Duration.ofSeconds(20)));
+  }
+
   /// A client that begins at this node, and uses others only if it does not answer.
   HoldfastClient first(String name, NodeProcess node) {
     List<String> addresses = new ArrayList<>(cluster.grpcAddresses());
