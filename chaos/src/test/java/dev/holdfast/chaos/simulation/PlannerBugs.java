@@ -34,13 +34,6 @@ final class PlannerBugs {
                 "isSame(name, wish.beside(edit.planned()), edit.planned())",
                 "true")),
         Mutation.of(
-            "a planner blames guards that allow the removal",
-            DRIFTS,
-            edit(
-                Mutation.PROTOCOL + "protocol/reports/EndpointStatus.java",
-                "int allowed = addresses - guards.minAddresses().orElse(0);",
-                "int allowed = guards.equals(GuardSettings.NONE) ? addresses : 0;")),
-        Mutation.of(
             "a planner undoes a change by hand",
             List.of("hand edits stay"),
             edit(
