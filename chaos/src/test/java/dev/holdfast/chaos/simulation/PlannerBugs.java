@@ -23,16 +23,18 @@ final class PlannerBugs {
                     "if (verdict.drift().isPresent()) {"))
             .from(3),
         Mutation.of(
-            "a plan for a name that has left the files stays",
-            DRIFTS,
-            edit(PLANNER + "Planner.java", "withdrawals.add(generation);", "")),
+                "a plan for a name that has left the files stays",
+                DRIFTS,
+                edit(PLANNER + "Planner.java", "withdrawals.add(generation);", ""))
+            .from(17),
         Mutation.of(
-            "a change by hand outlasts a change of the files",
-            DRIFTS,
-            edit(
-                PLANNER + "Reconciler.java",
-                "isSame(name, wish.beside(edit.planned()), edit.planned())",
-                "true")),
+                "a change by hand outlasts a change of the files",
+                DRIFTS,
+                edit(
+                    PLANNER + "Reconciler.java",
+                    "isSame(name, wish.beside(edit.planned()), edit.planned())",
+                    "true"))
+            .from(4),
         Mutation.of(
             "a planner undoes a change by hand",
             List.of("hand edits stay"),
