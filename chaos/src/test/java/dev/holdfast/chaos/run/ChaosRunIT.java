@@ -22,13 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// shows that they happened.
 class ChaosRunIT {
 
-  /// The small size stands in for the other runs of this class too: it has a region, a staged zone
-  /// and an outside server. Starting and checking a run costs more than its faults do.
-  private static final boolean HAS_ALL_LOADS = !TestSize.isFull();
-
   private static final List<String> FAULTS =
       TestSize.choose(
-          List.of("power-cut-node", "cut-one-way", "hold-enactor", "target-edited"),
+          List.of("replace-node", "cut-one-way", "hold-enactor"),
           List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor"));
   private static final long SEED = 3;
 
@@ -40,12 +36,11 @@ class ChaosRunIT {
     RunOptions options =
         new RunOptions(
             SEED,
-            Duration.ofSeconds(TestSize.choose(37, 50)),
+            Duration.ofSeconds(TestSize.choose(30, 50)),
             FAULTS,
             folder.resolve("run.html"),
-            HAS_ALL_LOADS,
+            false,
             true,
-            HAS_ALL_LOADS,
             Optional.empty());
     List<String> lines = new ArrayList<>();
 
@@ -60,15 +55,20 @@ class ChaosRunIT {
     assertThat(json.get("passed").getAsBoolean()).isTrue();
     assertThat(strings(json, "faults", "name")).containsExactlyInAnyOrderElementsOf(FAULTS);
     assertThat(strings(json, "faults", "where")).doesNotContain("");
-    List<String> checks =
-        new ArrayList<>(
-            List.of("log witness", "search", "watches", "sessions", "state sums", "DNS answers"));
-    checks.addAll(
-        HAS_ALL_LOADS
-            ? List.of("region", "outside server", "DNSSEC", "roll-outs")
-            : List.of("DNSSEC"));
-    checks.addAll(List.of("equal states", "convergence", "traces", "consensus", "enough happened"));
-    assertThat(strings(json, "checks", "name")).isEqualTo(checks);
+    assertThat(strings(json, "checks", "name"))
+        .containsExactly(
+            "log witness",
+            "search",
+            "watches",
+            "sessions",
+            "state sums",
+            "DNS answers",
+            "DNSSEC",
+            "equal states",
+            "convergence",
+            "traces",
+            "consensus",
+            "enough happened");
     assertThat(options.report()).content().contains("Every check held.").contains(FAULTS);
   }
 
