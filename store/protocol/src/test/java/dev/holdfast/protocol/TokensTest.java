@@ -79,7 +79,9 @@ class TokensTest {
 
   @Test
   void limitsTokensWithoutCountingExpiredOnes() {
-    for (int i = 0; i < Limit.TOKENS.usual(); i++) {
+    int most = 100;
+    store.limit(Limit.TOKENS, most);
+    for (int i = 0; i < most; i++) {
       store.apply(
           new Command.AddToken(
               "ci-" + i,
