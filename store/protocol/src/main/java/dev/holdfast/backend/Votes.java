@@ -1,10 +1,12 @@
 package dev.holdfast.backend;
 
+import dev.holdfast.record.Rdata;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /// What several planners say about one backend. Each caller has one vote, however many planners it
@@ -69,5 +71,11 @@ public record Votes(SortedMap<String, CheckResult> results) {
         .filter(weight -> weight > 0)
         .findFirst()
         .orElse(0);
+  }
+
+  /// The addresses of a name for all planners: those of the first one by name that has found any
+  /// list.
+  public Optional<List<Rdata>> found() {
+    return results.values().stream().flatMap(it -> it.found().stream()).findFirst();
   }
 }

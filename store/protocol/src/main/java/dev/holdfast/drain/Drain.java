@@ -2,9 +2,12 @@ package dev.holdfast.drain;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.zone.Zones;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,20 +18,31 @@ import java.util.Optional;
 /// @param id the revision at which it was made
 /// @param scopes the names at which it counts
 /// @param until when it ends by itself; absent if it lasts until an operator ends it
+/// @param isForced whether it also takes the last healthy address of a name
 public record Drain(
-    long id, List<Network> networks, List<Scope> scopes, Optional<Instant> until, Change by) {
+    long id,
+    List<Network> networks,
+    List<Scope> scopes,
+    Optional<Instant> until,
+    Change by,
+    @Since(Feature.DEFINITIONS) boolean isForced) {
 
   public static final int MAX_NETWORKS = 256;
   public static final int MAX_SCOPES = 1_000;
   public static final Duration LONGEST = Duration.ofDays(366);
 
-  /// The most names that the store changes itself when a drain begins. All other changes wait
-  /// meanwhile, so planners change the rest.
+  /// The most names of planners of earlier releases that the store changes when a drain begins. All
+  /// other changes wait meanwhile, so those planners change the rest.
   public static final int MOST_NAMES_AT_ONCE = 200_000;
 
   public Drain {
     networks = networks.stream().sorted().distinct().toList();
     scopes = scopes.stream().sorted().distinct().toList();
+  }
+
+  public Drain(
+      long id, List<Network> networks, List<Scope> scopes, Optional<Instant> until, Change by) {
+    this(id, networks, scopes, until, by, false);
   }
 
   /// @throws IllegalArgumentException if no drain can have these values
@@ -64,6 +78,15 @@ public record Drain(
   public boolean holds(Rdata address) {
     for (Network network : networks) {
       if (network.holds(address)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public boolean covers(DomainName owner, Zones zones) {
+    for (Scope scope : scopes) {
+      if (scope.covers(owner, zones)) {
         return true;
       }
     }

@@ -1,5 +1,5 @@
 /// Drains: networks that operators have taken out of all pools.
 ///
-/// [dev.holdfast.protocol] begins and ends them. The start of a drain only ever removes addresses
-/// from names that keep others. Planners do the rest through ordinary health plans.
+/// A drain is a fact, as the health of a backend is. It changes nothing that is wanted, and answers
+/// follow its start and its end through the same refresh as in a fail-over.
 package dev.holdfast.drain;

@@ -1,5 +1,6 @@
 package dev.holdfast.endpoint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,22 +34,38 @@ public record Endpoint(
   /// @throws IllegalStateException if `next` is not newer than what is live: a broken invariant of
   ///   the store, since a command that asks for this is refused before
   public Endpoint enact(Live next, int historyLimit) {
-    requireNewer(next.generation());
+    requireNewer(next.generation(), live.generation());
+    if (!next.change().isRefresh()) {
+      requireNewer(next.fence(), live.fence());
+    }
     return new Endpoint(next, past(historyLimit), removals, provenance, pools);
   }
 
   /// This endpoint with the same contents under a newer generation. Nothing changed, so history,
   /// author and time stay.
   public Endpoint keep(long generation) {
-    requireNewer(generation);
-    return new Endpoint(
-        new Live(generation, live.contents(), live.change()), history, removals, provenance, pools);
+    requireNewer(generation, live.fence());
+    boolean isNewest = generation > live.generation();
+    return with(
+        new Live(
+            isNewest ? generation : live.generation(),
+            live.contents(),
+            live.change(),
+            live.basis().withFence(isNewest ? 0 : generation)));
   }
 
-  private void requireNewer(long generation) {
-    if (generation <= live.generation()) {
+  public Endpoint with(Basis basis) {
+    return with(new Live(live.generation(), live.contents(), live.change(), basis));
+  }
+
+  private Endpoint with(Live restated) {
+    return new Endpoint(restated, history, removals, provenance, pools);
+  }
+
+  private static void requireNewer(long generation, long replaced) {
+    if (generation <= replaced) {
       throw new IllegalStateException(
-          "generation %d would replace generation %d".formatted(generation, live.generation()));
+          "generation %d would replace generation %d".formatted(generation, replaced));
     }
   }
 
@@ -56,12 +73,35 @@ public record Endpoint(
     if (limit == 0) {
       return List.of();
     }
-    Live[] past = new Live[Math.min(history.size() + 1, limit)];
-    past[0] = live;
-    for (int i = 1; i < past.length; i++) {
-      past[i] = history.get(i - 1);
+    List<Live> past = new ArrayList<>(history.size() + 1);
+    past.add(live);
+    past.addAll(history);
+    while (past.size() > limit) {
+      past.remove(leastNeeded(past, limit));
     }
-    return List.of(past);
+    return past;
+  }
+
+  /// The oldest entry goes first, but edits keep half of the room. Otherwise a flapping backend
+  /// would push out everything that a roll-back could restore.
+  private static int leastNeeded(List<Live> past, int limit) {
+    int edits = 0;
+    int oldestRefresh = past.size() - 1;
+    for (int i = 0; i < past.size(); i++) {
+      if (past.get(i).change().isRefresh()) {
+        oldestRefresh = i;
+      } else {
+        edits++;
+      }
+    }
+    return edits <= Math.max(2, limit / 2) ? oldestRefresh : past.size() - 1;
+  }
+
+  /// The entry that brought what is wanted; the live one if the history no longer has it.
+  public Live lastEdit() {
+    return live.change().isRefresh()
+        ? history.stream().filter(past -> !past.change().isRefresh()).findFirst().orElse(live)
+        : live;
   }
 
   public Endpoint with(Removals counted) {
@@ -89,20 +129,20 @@ public record Endpoint(
     return history.stream().findFirst();
   }
 
-  /// The newest earlier contents that differ from the present ones, if any.
+  /// The last answer from the time when something else was wanted, if any.
   public Optional<Live> previousOther() {
-    return history.stream().filter(past -> !past.contents().equals(live.contents())).findFirst();
+    return history.stream().filter(past -> !past.wanted().isSameAs(live.wanted())).findFirst();
   }
 
   /// The contents of `generation` if they are live or still in the history.
   public Optional<Live> at(long generation) {
-    if (live.generation() == generation) {
+    if (live.generation() == generation || live.fence() == generation) {
       return Optional.of(live);
     }
-    // Newest first: behind an older one there is none.
+
     for (Live past : history) {
-      if (past.generation() <= generation) {
-        return past.generation() == generation ? Optional.of(past) : Optional.empty();
+      if (past.generation() == generation || past.fence() == generation) {
+        return Optional.of(past);
       }
     }
     return Optional.empty();

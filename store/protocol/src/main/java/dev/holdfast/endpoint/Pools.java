@@ -4,6 +4,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The values among which health checks and drains may move an endpoint. They arrive with a plan
-/// that the zone's guard has judged, so the store can tell a fail-over from any other change
-/// without trusting the plan that makes it.
+/// The values among which a planner of release 0.2.0 may move an endpoint with a health plan. They
+/// arrive with a plan that the zone's guard has judged. Later planners state a [Definition]
+/// instead.
 ///
 /// @param inOrder the pools of each type and variant in the order of preference; a record's own
 ///   values are the last pool of each variant
@@ -52,6 +54,23 @@ public record Pools(List<Pool> inOrder) {
 
   public Pools {
     inOrder = List.copyOf(inOrder);
+  }
+
+  /// The pools that such a planner has for the same files.
+  public static Pools of(Definition definition) {
+    List<Pool> pools = new ArrayList<>();
+    for (PooledSet set : definition.pooled()) {
+      int ttl = set.lastResort().ttlSeconds();
+      for (int variant = 0; variant <= set.rules().size(); variant++) {
+        for (var pool : set.poolsOf(variant)) {
+          if (!pool.values().isEmpty()) {
+            pools.add(new Pool(set.type(), ttl, pool.values(), variant));
+          }
+        }
+        pools.add(new Pool(set.type(), ttl, set.lastResort().rdata(), variant));
+      }
+    }
+    return new Pools(pools);
   }
 
   public boolean isEmpty() {

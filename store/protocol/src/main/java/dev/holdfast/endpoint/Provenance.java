@@ -1,12 +1,10 @@
 package dev.holdfast.endpoint;
 
-import dev.holdfast.record.InvalidRecordException;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Wanted;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Whether the live contents of an endpoint are a planner's, or were changed by hand afterwards.
 /// Planners need no memory of their own to tell the two apart.
@@ -16,6 +14,13 @@ public sealed interface Provenance {
 
   /// The files of the planner that last asked for something here.
   FilesVersion files();
+
+  /// The provenance of a name that wants `live`, where planners ask for `planned`.
+  static Provenance of(FilesVersion files, Wanted planned, List<RecordType> byHand, Wanted live) {
+    return planned.isSameAs(live)
+        ? new Planned(files)
+        : new ByHand(files, planned.contents(), byHand, planned.definition());
+  }
 
   /// No planner is known to have written the endpoint.
   record Unknown() implements Provenance {
@@ -35,27 +40,22 @@ public sealed interface Provenance {
   /// @param planned what planners had last asked for when that happened. As long as they ask for
   ///   the same, the change by hand is the later one
   /// @param types of the record sets that were changed by hand, in ascending order
-  record ByHand(FilesVersion files, RecordSets planned, List<RecordType> types)
+  /// @param definition that planners had asked for with `planned`
+  record ByHand(
+      FilesVersion files, RecordSets planned, List<RecordType> types, Definition definition)
       implements Provenance {
 
     public ByHand {
       types = types.stream().distinct().sorted().toList();
     }
 
-    /// What the endpoint has once both changes are live: the planner's record sets, and the live
-    /// ones where the change was by hand. This differs from `live` only if the change by hand has
-    /// overtaken a waiting plan.
-    ///
-    /// @return empty if one of the two has a CNAME, which cannot stand beside the other's
-    public Optional<RecordSets> merged(RecordSets live) {
-      Stream<RecordSet> ofPlanner =
-          planned.asList().stream().filter(set -> !types.contains(set.type()));
-      Stream<RecordSet> byHand = live.asList().stream().filter(set -> types.contains(set.type()));
-      try {
-        return Optional.of(RecordSets.of(Stream.concat(ofPlanner, byHand).toList()));
-      } catch (InvalidRecordException _) {
-        return Optional.empty();
-      }
+    public ByHand(FilesVersion files, RecordSets planned, List<RecordType> types) {
+      this(files, planned, types, Definition.NONE);
+    }
+
+    /// What planners had last asked for.
+    public Wanted wanted() {
+      return new Wanted(planned, definition);
     }
   }
 }

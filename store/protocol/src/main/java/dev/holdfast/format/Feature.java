@@ -93,7 +93,11 @@ public enum Feature {
   /// A signed zone can change its validity, answer NXDOMAIN, and ignore outside targets.
   SIGNING_OPTIONS(6),
   /// Signed zones can move between signers: with RSA keys, a common CDS, and no stale ZONEMD.
-  SIGNER_MIGRATION(6);
+  SIGNER_MIGRATION(6),
+  /// The store keeps what each name wants, selects its answer, and undoes edits by record set.
+  DEFINITIONS(7),
+  /// A planner reports only where it may plan, and shared limits leave room for other callers.
+  FAIR_SHARES(7);
 
   private final int format;
 

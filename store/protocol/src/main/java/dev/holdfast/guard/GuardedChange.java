@@ -57,4 +57,20 @@ public record GuardedChange(
     return new GuardedChange(
         settings, live, next, returned, reachable, Math.max(0, lostLately - back.size()));
   }
+
+  /// This change as if the endpoint also led to `more` afterwards.
+  public GuardedChange withAlso(List<Rdata> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    List<Rdata> all =
+        Stream.concat(reachable.addresses().stream(), more.stream()).distinct().toList();
+    return new GuardedChange(
+        settings,
+        live,
+        next,
+        reached,
+        new ReachableAddresses(all, reachable.outside()),
+        lostLately);
+  }
 }

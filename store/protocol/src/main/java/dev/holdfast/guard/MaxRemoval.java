@@ -30,4 +30,9 @@ public final class MaxRemoval implements Guard {
     }
     return Optional.of(new Violation.TooManyRemoved(percent, lost, before));
   }
+
+  /// How many of so many addresses one change may remove.
+  public static int room(GuardSettings settings, int addresses) {
+    return addresses * settings.maxRemovalPercent().orElse(100) / 100;
+  }
 }

@@ -54,6 +54,17 @@ public record Spending(List<Step> oldestFirst) {
     return new Spending(steps);
   }
 
+  /// These changes without one that was made at `time`, because it has been undone.
+  public Spending refunded(Instant time, Duration window) {
+    List<Step> steps = new ArrayList<>(oldestFirst);
+    steps.replaceAll(step ->
+        !time.isAfter(step.end()) && time.plus(window.dividedBy(STEPS)).isAfter(step.end())
+            ? new Step(step.end(), step.endpoints() - 1)
+            : step);
+    steps.removeIf(step -> step.endpoints() == 0);
+    return new Spending(steps);
+  }
+
   private List<Step> current(Duration window, Instant now) {
     List<Step> steps = new ArrayList<>(oldestFirst);
     steps.removeIf(step -> !step.end().plus(window).isAfter(now));

@@ -37,4 +37,10 @@ public final class Velocity implements Guard {
             new Violation.RemovedTooFast(
                 limit.percent(), limit.window(), lostLately, before, change.lostLately()));
   }
+
+  /// How many of so many addresses may be removed, after `lately` others within the window.
+  public static int room(GuardSettings settings, int addresses, int lately) {
+    int percent = settings.velocity().map(VelocityLimit::percent).orElse(100);
+    return Math.max(0, (addresses + lately) * percent / 100 - lately);
+  }
 }

@@ -84,9 +84,19 @@ public sealed interface Plan {
       this(generation, opened, sealed, contents, Optional.empty());
     }
 
+    public boolean statesDefinitions() {
+      return stated.isPresent() && stated.get().statesDefinitions();
+    }
+
+    /// Whether a planner has made it that states all that its files want, and leaves health to the
+    /// store.
+    public boolean isOfDefiningPlanner() {
+      return statesDefinitions() && origin().isPlanner();
+    }
+
     /// Whether the plan claims to follow health checks. The store checks that claim name by name.
     public boolean isOfHealth() {
-      return states(PlanOrigin.Source.HEALTH);
+      return states(PlanOrigin.Source.HEALTH) && !statesDefinitions();
     }
 
     /// The pools that an endpoint has once this plan is live there. A health plan cannot change

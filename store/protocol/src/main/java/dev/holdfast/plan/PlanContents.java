@@ -8,6 +8,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.Variant;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,15 +25,18 @@ import java.util.SortedMap;
 /// @param octets what names, record sets and values take in wire form: what staging is bounded by
 /// @param digest see [PlanDigest]
 /// @param pools of the endpoints that have any; they are not part of the digest
+/// @param intents likewise
 public record PlanContents(
     SortedTable<DomainName, RecordSets> endpoints,
     long recordSets,
     long octets,
     Digest digest,
-    SortedTable<DomainName, Pools> pools) {
+    SortedTable<DomainName, Pools> pools,
+    SortedTable<DomainName, Intent> intents) {
 
   public static final PlanContents NONE =
-      new PlanContents(SortedTable.empty(), 0, 0, PlanDigest.EMPTY, SortedTable.empty());
+      new PlanContents(
+          SortedTable.empty(), 0, 0, PlanDigest.EMPTY, SortedTable.empty(), SortedTable.empty());
 
   /// Octets of a record set beside its values: type, TTL, and number of values.
   private static final int SET_OCTETS = 10;
@@ -64,7 +69,8 @@ public record PlanContents(
         recordSets + moreSets,
         octets + moreOctets,
         extended.digest(),
-        pools);
+        pools,
+        intents);
   }
 
   /// These contents with the pools of more of their endpoints. Equal pools are stored once.
@@ -80,7 +86,35 @@ public record PlanContents(
         recordSets,
         octets + values.stream().mapToLong(Pools::octets).sum(),
         digest,
-        pools.plusAll(List.copyOf(staged.keySet()), values));
+        pools.plusAll(List.copyOf(staged.keySet()), values),
+        intents);
+  }
+
+  /// These contents with the intents of more of their endpoints. Equal ones are stored once.
+  public PlanContents withIntents(SortedMap<DomainName, Intent> staged) {
+    if (staged.isEmpty()) {
+      return this;
+    }
+    Map<Intent, Intent> shared = new HashMap<>();
+    List<Intent> values =
+        staged.values().stream().map(one -> shared.computeIfAbsent(one, it -> it)).toList();
+    return new PlanContents(
+        endpoints,
+        recordSets,
+        octets + values.stream().mapToLong(Intent::octets).sum(),
+        digest,
+        pools,
+        intents.plusAll(List.copyOf(staged.keySet()), values));
+  }
+
+  public Intent intent(DomainName owner) {
+    Intent intent = intents.get(owner);
+    return intent == null ? Intent.NONE : intent;
+  }
+
+  /// What the plan states for one of its names, without the types that it keeps.
+  public Wanted wanted(DomainName owner) {
+    return new Wanted(endpoints.get(owner), intent(owner).definition());
   }
 
   /// What one endpoint adds to [#octets].

@@ -2,6 +2,8 @@ package dev.holdfast.plan;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,8 +15,14 @@ import java.util.regex.Pattern;
 /// @param files from which the planner made it
 /// @param keepsHandEdits whether it only repeats changes that were overtaken by changes by hand,
 ///   and leaves those in force
+/// @param statesDefinitions whether its maker knows definitions, so that a name without one is
+///   static
 public record PlanOrigin(
-    Source source, String planner, FilesVersion files, boolean keepsHandEdits) {
+    Source source,
+    String planner,
+    FilesVersion files,
+    boolean keepsHandEdits,
+    @Since(value = Feature.DEFINITIONS, dispensable = true) boolean statesDefinitions) {
 
   /// The origin of a plan that no planner made.
   public static final PlanOrigin OTHER =
@@ -31,6 +39,10 @@ public record PlanOrigin(
     HEALTH,
     /// A person or another program. Planners treat such a plan as a change by hand.
     OTHER
+  }
+
+  public PlanOrigin(Source source, String planner, FilesVersion files, boolean keepsHandEdits) {
+    this(source, planner, files, keepsHandEdits, false);
   }
 
   /// The origin of a plan that was opened by this change.

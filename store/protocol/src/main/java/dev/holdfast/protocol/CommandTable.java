@@ -12,6 +12,7 @@ import dev.holdfast.protocol.plans.Enactment;
 import dev.holdfast.protocol.plans.PlanTransitions;
 import dev.holdfast.protocol.plans.RollBackTransition;
 import dev.holdfast.protocol.plans.TargetTransitions;
+import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
 import dev.holdfast.protocol.reports.PlannerTransitions;
 import dev.holdfast.protocol.state.AuditEntry;
@@ -19,6 +20,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.protocol.zones.DirectWrites;
 import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
@@ -57,6 +59,8 @@ final class CommandTable {
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
+      case Command.Refresh refresh -> Refreshes.refresh(state, refresh);
+      case Command.GiveBack give -> Provenances.giveBack(state, give);
       case Command.Undrain undrain -> DrainTransitions.undrain(state, undrain);
       case Command.SetRollOutPolicy set -> RollOutTransitions.setPolicy(state, set, change);
       case Command.ReportGate report -> RollOutTransitions.reportGate(state, report, change);
@@ -121,6 +125,8 @@ final class CommandTable {
       case Command.Unfreeze unfreeze -> held(unfreeze.held());
       case Command.Drain drain ->
           few(Stream.concat(drain.networks().stream(), drain.scopes().stream()).toArray());
+      case Command.Refresh refresh -> few(refresh.names(), DomainName::toString);
+      case Command.GiveBack give -> few(give.names(), DomainName::toString);
       case Command.Undrain undrain -> few("drain " + undrain.drain());
       case Command.SetRollOutPolicy set -> few("zone " + set.zone());
       case Command.ReportGate report -> few("zone " + report.zone(), "step " + report.step());

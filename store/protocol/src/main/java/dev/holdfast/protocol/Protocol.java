@@ -3,6 +3,7 @@ package dev.holdfast.protocol;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -16,6 +17,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.PlanEffects;
+import dev.holdfast.protocol.write.Provenances;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,12 @@ import java.util.Optional;
 public final class Protocol {
 
   private Protocol() {}
+
+  /// The state once an entry of `format` is in the log.
+  public static State reaching(State state, int format) {
+    return (Feature.DEFINITIONS.isIn(format) ? Provenances.withStoredMarks(state) : state)
+        .reaching(format);
+  }
 
   /// Applies one request.
   ///
@@ -54,7 +62,7 @@ public final class Protocol {
   }
 
   private static Transition carryOut(State state, Command command, Change change) {
-    Transition done = CommandTable.carryOut(state, command, change);
+    Transition done = Refreshes.withAliases(state, CommandTable.carryOut(state, command, change));
     State counted = PlanEffects.updated(state, done.state(), command);
     return counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
   }
@@ -112,7 +120,8 @@ public final class Protocol {
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome, boolean changed) {
     if (outcome instanceof Outcome.BackendsReported(int upOrDown) && upOrDown == 0
-        || outcome instanceof Outcome.PlannerReported) {
+        || outcome instanceof Outcome.PlannerReported
+        || outcome instanceof Outcome.Refreshed && !changed) {
       return after;
     }
     Object command =

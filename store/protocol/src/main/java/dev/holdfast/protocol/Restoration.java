@@ -106,7 +106,7 @@ public final class Restoration {
           endpoints.put(
               owner,
               new Endpoint(
-                  new Live(generation(), live.contents(), live.change()),
+                  new Live(generation(), live.contents(), live.change(), live.basis().withFence(0)),
                   endpoint.history(),
                   endpoint.removals(),
                   endpoint.provenance(),

@@ -65,6 +65,22 @@ public record Network(Rdata base, int prefixBits) implements Comparable<Network>
     }
   }
 
+  /// The network with a prefix of this length that holds `address`.
+  public static Network around(Rdata address, int prefixBits) {
+    return new Network(masked(address, prefixBits), prefixBits);
+  }
+
+  /// How many leading bits the first address shares with `address`, which is of the same family.
+  public int bitsSharedWith(Rdata address) {
+    for (int i = 0; i < base.length(); i++) {
+      int differing = base.octetAt(i) ^ address.octetAt(i);
+      if (differing != 0) {
+        return 8 * i + Integer.numberOfLeadingZeros(differing << 24);
+      }
+    }
+    return 8 * base.length();
+  }
+
   public boolean holds(Rdata address) {
     if (address.length() != base.length()) {
       return false;

@@ -5,6 +5,8 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Wanted;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,7 +32,16 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
     RESUMED
   }
 
-  public record Copy(RecordSets contents, Pools pools) {}
+  /// What an endpoint wanted, with the answer that it had then.
+  public record Copy(RecordSets contents, Pools pools, Definition definition) {
+    public Copy(RecordSets contents, Pools pools) {
+      this(contents, pools, Definition.NONE);
+    }
+
+    public Wanted wanted() {
+      return new Wanted(contents, definition);
+    }
+  }
 
   /// A roll-out without its copies.
   ///
@@ -51,9 +62,9 @@ public record RollOut(Progress progress, SortedTable<DomainName, Copy> copies) {
   /// @param files the digest of a planner's files; 0 for any other plan
   public record Source(long plan, long files) {
 
-    /// A planner repeats a change in a new plan after each fail-over. Plans from the same files
-    /// therefore count as one, or fail-overs would keep a roll-out at its first stage.
-    boolean continues(Source other) {
+    /// A planner repeats a change in a new plan when something overtakes it. Plans from the same
+    /// files therefore count as one, or that would keep a roll-out at its first stage.
+    public boolean continues(Source other) {
       return plan == other.plan || files != 0 && files == other.files;
     }
   }

@@ -1,24 +1,26 @@
 package dev.holdfast.zone;
 
+import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/// An index from names to the endpoints whose CNAME leads there, so that guards can check those
-/// endpoints when the name changes.
+/// An index from names to the endpoints whose CNAME or ALIAS leads there, so that guards can check
+/// those endpoints when the name changes.
 ///
 /// @param byTarget target of the CNAME -> owner names; no empty sets
-public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget) {
+/// @param followers how many of the owners have their targets from a definition
+public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget, int followers) {
 
   /// How many CNAMEs are followed one after the other.
   public static final int LONGEST_CHAIN = 8;
 
-  public static final Aliases NONE = new Aliases(TreePMap.empty());
+  public static final Aliases NONE = new Aliases(TreePMap.empty(), 0);
 
   /// The endpoints that lead to `target` and through no other.
   public Collection<DomainName> leadingTo(DomainName target) {
@@ -45,13 +47,14 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget) {
   }
 
   /// These aliases after the contents of `owner` went from `before` to `after`.
-  Aliases moved(DomainName owner, RecordSets before, RecordSets after) {
-    List<DomainName> from = before.aliasTargets();
-    List<DomainName> to = after.aliasTargets();
-    if (from.equals(to)) {
+  Aliases moved(DomainName owner, Optional<Endpoint> before, Optional<Endpoint> after) {
+    List<DomainName> from = before.isPresent() ? before.get().live().targets() : List.of();
+    List<DomainName> to = after.isPresent() ? after.get().live().targets() : List.of();
+    int more = follows(after) - follows(before);
+    if (from.equals(to) && more == 0) {
       return this;
     }
-    Aliases moved = this;
+    Aliases moved = new Aliases(byTarget, followers + more);
     for (DomainName target : from) {
       moved = moved.without(target, owner);
     }
@@ -61,21 +64,26 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget) {
     return moved;
   }
 
+  private static int follows(Optional<Endpoint> endpoint) {
+    return endpoint.isPresent() && endpoint.get().live().definition().hasTargets() ? 1 : 0;
+  }
+
   private Aliases with(DomainName target, DomainName owner) {
     TreePSet<DomainName> owners = byTarget.getOrDefault(target, TreePSet.empty());
-    return new Aliases(byTarget.plus(target, owners.plus(owner)));
+    return new Aliases(byTarget.plus(target, owners.plus(owner)), followers);
   }
 
   private Aliases without(DomainName target, DomainName owner) {
     TreePSet<DomainName> left = byTarget.getOrDefault(target, TreePSet.empty()).minus(owner);
-    return new Aliases(left.isEmpty() ? byTarget.minus(target) : byTarget.plus(target, left));
+    return new Aliases(
+        left.isEmpty() ? byTarget.minus(target) : byTarget.plus(target, left), followers);
   }
 
   /// These aliases and those of `zone` at and below `top`.
   Aliases withAll(Zone zone, DomainName top, Zones zones) {
     Aliases all = this;
-    for (Map.Entry<DomainName, RecordSets> entry : contents(zone, top, zones)) {
-      all = all.moved(entry.getKey(), RecordSets.NONE, entry.getValue());
+    for (Map.Entry<DomainName, Endpoint> entry : contents(zone, top, zones)) {
+      all = all.moved(entry.getKey(), Optional.empty(), Optional.of(entry.getValue()));
     }
     return all;
   }
@@ -83,19 +91,18 @@ public record Aliases(TreePMap<DomainName, TreePSet<DomainName>> byTarget) {
   /// These aliases less those of `zone` at and below `top`.
   Aliases withoutAll(Zone zone, DomainName top, Zones zones) {
     Aliases left = this;
-    for (Map.Entry<DomainName, RecordSets> entry : contents(zone, top, zones)) {
-      left = left.moved(entry.getKey(), entry.getValue(), RecordSets.NONE);
+    for (Map.Entry<DomainName, Endpoint> entry : contents(zone, top, zones)) {
+      left = left.moved(entry.getKey(), Optional.of(entry.getValue()), Optional.empty());
     }
     return left;
   }
 
   /// What holds an alias, but for names that a zone within this one answers for.
-  private static List<Map.Entry<DomainName, RecordSets>> contents(
+  private static List<Map.Entry<DomainName, Endpoint>> contents(
       Zone zone, DomainName top, Zones zones) {
     return zone.endpoints().tailMap(top, true).entrySet().stream()
         .takeWhile(entry -> entry.getKey().isWithin(top))
-        .map(entry -> Map.entry(entry.getKey(), entry.getValue().live().contents()))
-        .filter(entry -> entry.getValue().aliasTarget().isPresent())
+        .filter(entry -> !entry.getValue().live().targets().isEmpty())
         .filter(entry -> zones.enclosing(entry.getKey()).orElseThrow().name().equals(zone.name()))
         .toList();
   }

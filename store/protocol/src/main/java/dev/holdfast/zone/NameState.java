@@ -1,12 +1,16 @@
 package dev.holdfast.zone;
 
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Wanted;
 import java.util.Optional;
 
 /// A name with its zone and endpoint. Lookups in a large zone are expensive, so a change looks each
@@ -21,11 +25,27 @@ public record NameState(DomainName owner, Optional<Zone> zone, Optional<Endpoint
     return endpoint.isPresent() ? endpoint.get().live().contents() : RecordSets.NONE;
   }
 
+  public Basis basis() {
+    return endpoint.isPresent() ? endpoint.get().live().basis() : Basis.NONE;
+  }
+
+  public Definition definition() {
+    return basis().definition();
+  }
+
+  public Wanted wanted() {
+    return new Wanted(contents(), definition());
+  }
+
+  public Provenance provenance() {
+    return endpoint.isPresent() ? endpoint.get().provenance() : Provenance.UNKNOWN;
+  }
+
   public Pools pools() {
     return endpoint.isPresent() ? endpoint.get().pools() : Pools.NONE;
   }
 
-  /// The generation that a change must exceed; 0 where no zone holds the name.
+  /// The fence: the generation that an edit must exceed; 0 where no zone holds the name.
   public long generation() {
     return zone.isPresent() ? zone.get().generationAt(owner, endpoint) : 0;
   }

@@ -167,7 +167,7 @@ public record Zone(
 
   /// The generation that a change must exceed at `owner`, where `endpoint` stands now, or none.
   long generationAt(DomainName owner, Optional<Endpoint> endpoint) {
-    long known = endpoint.isEmpty() ? floor : endpoint.get().live().generation();
+    long known = endpoint.isEmpty() ? floor : endpoint.get().live().fence();
     return Math.max(known, floorsBelow.at(owner));
   }
 
@@ -185,7 +185,7 @@ public record Zone(
 
   /// What an endpoint of this zone becomes with `next` live.
   Endpoint enact(NameState standing, Live next) {
-    requireAboveFloor(standing.owner(), next.generation());
+    requireAboveFloor(standing.owner(), next.fence());
     return standing.endpoint().isPresent()
         ? standing.endpoint().get().enact(next, settings.historyLimit())
         : Endpoint.first(next);

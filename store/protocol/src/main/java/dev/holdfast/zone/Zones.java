@@ -108,7 +108,8 @@ public record Zones(
     for (EndpointUpdate change : changes) {
       byZone.computeIfAbsent(change.zone().name(), _ -> new ArrayList<>()).add(change);
       if (!change.owner().isOuterSide()) {
-        moved = moved.moved(change.owner(), change.before().contents(), change.contents());
+        moved =
+            moved.moved(change.owner(), change.before().endpoint(), Optional.of(change.after()));
       }
     }
     SortedTable<DomainName, Zone> written = byName;

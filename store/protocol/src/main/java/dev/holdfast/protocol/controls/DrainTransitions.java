@@ -26,7 +26,14 @@ public final class DrainTransitions {
       return Transition.refused(state, tooMany.get());
     }
     Optional<Instant> until = command.validFor().map(state.clock()::plus);
-    Drain drain = new Drain(change.revision(), command.networks(), command.scopes(), until, change);
+    Drain drain =
+        new Drain(
+            change.revision(),
+            command.networks(),
+            command.scopes(),
+            until,
+            change,
+            command.isForced());
     State stored = state.with(others.with(drain));
     LiveWriter.Result written = DrainedNames.write(stored, drain, change);
     Outcome outcome = new Outcome.Drained(drain.id(), until, written.enacted());

@@ -1,6 +1,5 @@
 package dev.holdfast.protocol.controls;
 
-import dev.holdfast.access.Scope;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
@@ -25,16 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Removes the addresses of a new drain from the names that have other addresses in their answers.
-/// That needs neither plan files nor health checks, so the store does it in the step that begins
-/// the drain. This is `DrainedAtOnce` in `Drains.tla`.
+/// Removes the addresses of a new drain from the names of planners of earlier releases, which have
+/// pools but no definition. It changes only names that have other addresses in their answers.
 ///
 /// Planners drain all other names, and only they bring addresses back. So a name is changed here
 /// only if a planner runs for its zone, and has it exactly as it wants it.
 final class DrainedNames {
   private final State state;
   private final Drain drain;
-  private final List<Drain> inForce;
+
   private final LiveWriter writer;
 
   /// The sealed plans, which the drain must not overtake: that could cut a plan that
@@ -47,7 +45,7 @@ final class DrainedNames {
     State drawn = state.drawingGeneration();
     this.state = state;
     this.drain = drain;
-    this.inForce = state.drains().inForce(state.clock());
+
     this.sealed = new Coverage(state.plans(), Drain.MOST_NAMES_AT_ONCE);
     this.writer =
         new LiveWriter(
@@ -62,7 +60,7 @@ final class DrainedNames {
   /// Changes the names under one new generation. Freezes and guards apply to each name as they do
   /// in a fail-over, and a name that they refuse is left to the planners.
   ///
-  /// @param state has the drain already
+  /// @param state has the drain already, and none that has expired
   static LiveWriter.Result write(State state, Drain drain, Change change) {
     DrainedNames names = new DrainedNames(state, drain, change);
     for (Zone zone : state.zones().all()) {
@@ -88,7 +86,7 @@ final class DrainedNames {
       Endpoint endpoint = entry.getValue();
       if (isInPools(endpoint.pools()) && endpoint.provenance() instanceof Provenance.Planned) {
         NameState name = new NameState(entry.getKey(), Optional.of(zone), Optional.of(endpoint));
-        if (covers(drain, name.owner())
+        if (drain.covers(name.owner(), state.zones())
             && isAnsweredBy(zone, name.owner())
             && isAtRest(name, planners)) {
           propose(name);
@@ -109,15 +107,6 @@ final class DrainedNames {
   private boolean holdsAny(List<Rdata> addresses) {
     for (Rdata address : addresses) {
       if (drain.holds(address)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean covers(Drain any, DomainName owner) {
-    for (Scope scope : any.scopes()) {
-      if (scope.covers(owner, state.zones())) {
         return true;
       }
     }
@@ -164,11 +153,6 @@ final class DrainedNames {
   }
 
   private boolean isDrained(DomainName owner, Rdata address) {
-    for (Drain any : inForce) {
-      if (any.holds(address) && covers(any, owner)) {
-        return true;
-      }
-    }
-    return false;
+    return state.drains().holding(address).stream().anyMatch(it -> it.covers(owner, state.zones()));
   }
 }

@@ -74,6 +74,8 @@ final class NeededRoles {
       case Command.Unfreeze unfreeze -> List.of(over(unfreeze.held()));
       case Command.Drain drain ->
           List.of(new Need(OPERATOR, drain.scopes().stream().map(Area.All::new)));
+      case Command.Refresh _ -> List.of();
+      case Command.GiveBack give -> List.of(Need.at(OPERATOR, give.names()));
       case Command.Undrain undrain -> List.of(new Need(OPERATOR, drained(state, undrain)));
       case Command.SetRollOutPolicy set -> List.of(Need.of(ADMIN, governed(set)));
       case Command.ReportGate report -> List.of(Need.of(ENACTOR, Area.zone(report.zone())));

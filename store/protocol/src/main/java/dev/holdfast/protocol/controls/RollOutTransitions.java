@@ -2,12 +2,14 @@ package dev.holdfast.protocol.controls;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Edit;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
@@ -117,7 +119,25 @@ public final class RollOutTransitions {
 
   private static Transition pass(State state, Zone zone, RollOut rollOut, Change change) {
     RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
+    if (state.has(Feature.DEFINITIONS)
+        && rollOut.stage().changed() == 0
+        && hasMore(state, zone, rollOut)) {
+      // The gate has judged nothing, and an end would drop the copies that an abort needs.
+      return moved(state, zone, rollOut, false);
+    }
     return moved(state, zone, rollOut.passed(policy, change), true);
+  }
+
+  /// Whether the newest plan of the roll-out's source would still change names of the zone.
+  private static boolean hasMore(State state, Zone zone, RollOut rollOut) {
+    return state.plans().sealedNewestFirst().stream()
+        .filter(plan ->
+            new RollOut.Source(plan.generation(), plan.origin().files().digest())
+                .continues(rollOut.stage().source()))
+        .flatMap(plan -> state.plans().effect(plan.generation(), zone.name()).stream())
+        .findFirst()
+        .filter(effect -> effect.waiting() > 0)
+        .isPresent();
   }
 
   /// An abort can be repeated while some endpoints are not restored, for example after an unfreeze.
@@ -141,7 +161,12 @@ public final class RollOutTransitions {
     List<Event> events = new ArrayList<>();
     SortedTable<DomainName, RollOut.Copy> left = rollOut.copies();
     for (int round = 0; round < RESTORE_ROUNDS && !left.isEmpty(); round++) {
-      LiveWriter.Result written = restore(restored, zone.name(), left, change);
+      LiveWriter.Result written =
+          restore(restored, zone.name(), left, Command.Mode.INDEPENDENT, change);
+      if (written.enacted() == 0 && state.has(Feature.DEFINITIONS)) {
+        // New names with a common parent give way to a wildcard only together.
+        written = restore(restored, zone.name(), left, Command.Mode.ATOMIC, change);
+      }
       if (written.enacted() == 0) {
         break;
       }
@@ -167,18 +192,17 @@ public final class RollOutTransitions {
   }
 
   private static LiveWriter.Result restore(
-      State state, DomainName apex, Map<DomainName, RollOut.Copy> copies, Change change) {
+      State state,
+      DomainName apex,
+      Map<DomainName, RollOut.Copy> copies,
+      Command.Mode mode,
+      Change change) {
     LiveWriter writer =
         new LiveWriter(
-            state,
-            new Writer.Abort(),
-            state.lastGeneration(),
-            Command.Mode.INDEPENDENT,
-            OverrideUse.none(),
-            change);
+            state, new Writer.Abort(), state.lastGeneration(), mode, OverrideUse.none(), change);
     Zones zones = state.zones();
     copies.forEach((owner, copy) ->
-        writer.write(zones.at(zones.nameIn(apex, owner)), copy.contents(), copy.pools()));
+        writer.write(zones.at(zones.nameIn(apex, owner)), new Edit(copy.wanted(), copy.pools())));
     return writer.conclude();
   }
 

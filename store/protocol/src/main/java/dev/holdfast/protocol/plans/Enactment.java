@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.plans;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
@@ -8,6 +9,8 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Edit;
+import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
@@ -16,6 +19,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -68,11 +72,18 @@ public final class Enactment {
         new LiveWriter(state, Writer.of(plan), generation, command.mode(), overrides, change);
     NameLookup names = new NameLookup(state.zones());
     Predicate<DomainName> isSelected = command.wantedOnly() ? wanted(state, plan) : _ -> true;
+    // The apex is a zone's most important name, so it must not be the first to try a change.
+    List<NameState> apexes = new ArrayList<>();
     BiConsumer<DomainName, RecordSets> writeIfSelected =
         (owner, contents) -> {
           if (isSelected.test(owner)) {
             NameState name = names.at(owner);
-            writer.write(name, contents, plan.poolsAfter(owner, name.pools()));
+            if (state.has(Feature.DEFINITIONS)
+                && name.zone().filter(it -> it.isStaged() && it.name().equals(owner)).isPresent()) {
+              apexes.add(name);
+            } else {
+              write(writer, plan, owner, contents, name);
+            }
           }
         };
     switch (command.scope()) {
@@ -89,7 +100,21 @@ public final class Enactment {
         }
       }
     }
+    apexes.forEach(apex ->
+        write(writer, plan, apex.owner(), plan.contents().endpoints().get(apex.owner()), apex));
     return writer.conclude();
+  }
+
+  private static void write(
+      LiveWriter writer, Plan.Sealed plan, DomainName owner, RecordSets stated, NameState name) {
+    Optional<Edit> edit = Edit.of(plan, owner, stated, name);
+    if (edit.isEmpty() && Fence.admits(plan.generation(), name)) {
+      writer.refuse(
+          new Refusal.CnameNotAlone(
+              name.owner(), "a CNAME must be alone, and the plan keeps other record sets"));
+    } else {
+      writer.write(name, edit.orElseGet(() -> Edit.of(name, name.wanted())));
+    }
   }
 
   /// Selects the endpoints that wait for the plan, and that no newer plan names.

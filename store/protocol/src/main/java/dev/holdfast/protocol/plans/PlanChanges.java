@@ -3,20 +3,27 @@ package dev.holdfast.protocol.plans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// The endpoints that a plan has changed, as far as their histories show it. A plan does not change
 /// an endpoint that it only restates, although the endpoint takes its generation.
 ///
-/// @param current those that nothing has changed since. A roll-back of the plan restores these
+/// @param current those with a record set that no edit has changed since. A roll-back restores
+///   these
 /// @param replaced those that something else has changed since
 /// @param unknown those that the plan may have changed before format version 6, and that a later
 ///   plan has restated
@@ -34,7 +41,9 @@ public record PlanChanges(
                 state,
                 plan,
                 (owner, endpoint) -> {
-                  if (author(state, endpoint) == generation) {
+                  if (author(state, endpoint) == generation
+                      || state.has(Feature.DEFINITIONS)
+                          && undone(endpoint, generation).isPresent()) {
                     found.current.add(owner);
                   } else if (wasChangedBy(endpoint, plan)) {
                     found.replaced.add(owner);
@@ -50,7 +59,7 @@ public record PlanChanges(
   /// Contents from before format version 6 do not record it. They count as the doing of the plan
   /// that is live there only if they were written after that plan was sealed.
   public static long author(State state, Endpoint endpoint) {
-    Change change = endpoint.live().change();
+    Change change = endpoint.lastEdit().change();
     if (change.generation() > 0 || hasAlwaysBeenEmpty(endpoint)) {
       return change.generation();
     }
@@ -60,6 +69,39 @@ public record PlanChanges(
         .filter(plan -> isAfterSealing(change, plan))
         .map(Plan::generation)
         .orElse(0L);
+  }
+
+  /// What the endpoint wants without the plan's change, at the record sets that no later edit has
+  /// changed. It is empty if there is no such record set, or if the history does not show the
+  /// change.
+  public static Optional<Wanted> undone(Endpoint endpoint, long generation) {
+    Set<RecordType> editedSince = new HashSet<>();
+    Live later = endpoint.live();
+    for (Live earlier : endpoint.history()) {
+      List<RecordType> types = later.wanted().differing(earlier.wanted());
+      if (later.change().generation() == generation) {
+        List<RecordType> untouched =
+            types.stream().filter(type -> !editedSince.contains(type)).toList();
+        return untouched.isEmpty()
+            ? Optional.empty()
+            : endpoint.live().wanted().taking(untouched, earlier.wanted());
+      }
+      editedSince.addAll(types);
+      later = earlier;
+    }
+    return Optional.empty();
+  }
+
+  /// Whether nothing was wanted at the name before the plan, as far as its history shows.
+  public static boolean isAdded(NameState name, long generation) {
+    Endpoint endpoint = name.endpoint().orElseThrow();
+    return endpoint.history().stream()
+        .filter(past -> past.fence() < generation)
+        .findFirst()
+        .map(past -> past.wanted().isEmpty())
+        .orElse(
+            name.zone().orElseThrow().settings().historyLimit()
+                > (endpoint.live().change().isRefresh() ? 1 : 0));
   }
 
   private static boolean hasAlwaysBeenEmpty(Endpoint endpoint) {

@@ -8,9 +8,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.PlannedChange;
-import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zones;
@@ -23,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// What enacting a plan would do at each name, for a caller with every role. A preview runs the
@@ -53,15 +52,17 @@ public final class PlanPreview {
   }
 
   private final Zones zones;
-  private final Writer.OfPlan writer;
+  private final Plan.Sealed plan;
+  private final Function<DomainName, PlannedChange> changes;
   private final Map<DomainName, List<Refusal>> refused = new HashMap<>();
   private final List<Refusal> ofWholeChange = new ArrayList<>();
   private int alreadyLive;
   private int overtaken;
 
-  private PlanPreview(Zones zones, Plan.Sealed plan) {
-    this.zones = zones;
-    this.writer = Writer.of(plan);
+  private PlanPreview(State state, Plan.Sealed plan) {
+    this.zones = state.zones();
+    this.plan = plan;
+    this.changes = PlannedChange.reader(state, plan);
   }
 
   /// The reasons why `command` has no preview: its plan is not sealed, one of its overrides is not
@@ -83,7 +84,7 @@ public final class PlanPreview {
   public static PlanPreview of(State before, Command.EnactPlan command, Instant now) {
     State state = before.at(now);
     Plan.Sealed plan = Enactment.plan(state, command);
-    PlanPreview preview = new PlanPreview(state.zones(), plan);
+    PlanPreview preview = new PlanPreview(state, plan);
     List<DomainName> waiting =
         preview.passFence(
             switch (command.scope()) {
@@ -161,7 +162,7 @@ public final class PlanPreview {
   }
 
   private long generation() {
-    return writer.plan().generation();
+    return plan.generation();
   }
 
   /// The verdict on one name in the command's scope. A name that passes still stays as it is if
@@ -178,18 +179,11 @@ public final class PlanPreview {
     if (refused.containsKey(owner)) {
       return new Verdict.Refused(refused.get(owner));
     }
-    return changeAt(owner, name).isEmpty()
-        ? new Verdict.Unchanged(false)
-        : new Verdict.WouldChange();
+    return changeAt(owner).isEmpty() ? new Verdict.Unchanged(false) : new Verdict.WouldChange();
   }
 
-  public PlannedChange changeAt(DomainName owner) {
-    return changeAt(owner, zones.at(owner));
-  }
-
-  private PlannedChange changeAt(DomainName owner, NameState name) {
-    RecordSets planned = writer.plan().contents().endpoints().get(owner);
-    return PlannedChange.of(zones, writer, owner, planned, name);
+  public synchronized PlannedChange changeAt(DomainName owner) {
+    return changes.apply(owner);
   }
 
   /// The refusals that stop all names, and that belong to none of them.

@@ -15,6 +15,7 @@ import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Intent;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -67,15 +68,23 @@ public final class PlanTransitions {
     }
     SequencedMap<DomainName, RecordSets> staged = new LinkedHashMap<>();
     SortedMap<DomainName, Pools> pools = new TreeMap<>();
+    SortedMap<DomainName, Intent> intents = new TreeMap<>();
     for (Command.Desired desired : command.endpoints()) {
       boolean twice = staged.putIfAbsent(desired.owner(), desired.contents()) != null;
       if (twice || plan.contents().covers(desired.owner())) {
         return Transition.refused(
             state, new Refusal.EndpointTwice(desired.owner(), plan.generation(), command.chunk()));
       }
+      if (desired.intent().isPresent() && !plan.origin().statesDefinitions()) {
+        return Transition.refused(
+            state,
+            new Refusal.BadRecordSet(
+                desired.owner(), "the plan was not opened as one that states definitions"));
+      }
+      desired.intent().ifPresent(its -> intents.put(desired.owner(), its));
       desired.pools().ifPresent(its -> pools.put(desired.owner(), its));
     }
-    PlanContents contents = plan.contents().withAll(staged).withPools(pools);
+    PlanContents contents = plan.contents().withAll(staged).withPools(pools).withIntents(intents);
     if (contents.endpoints().size() > state.most(Limit.PLAN_ENDPOINTS)) {
       return Transition.refused(
           state,

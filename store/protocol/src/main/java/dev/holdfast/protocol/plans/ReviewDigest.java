@@ -13,8 +13,8 @@ import java.util.Collection;
 /// each endpoint it would change.
 ///
 /// SHA-256 over the plan's generation (8 octets) and digest, then for each endpoint in the order of
-/// the scope its name in wire form and its live generation (8 octets; 0 where nothing was ever
-/// live). The live generation identifies the live contents of an endpoint.
+/// the scope its name in wire form and its fence (8 octets; 0 where nothing was ever live). The
+/// fence identifies what an endpoint wants, so a fail-over voids no review.
 public final class ReviewDigest {
 
   private ReviewDigest() {}
@@ -38,7 +38,7 @@ public final class ReviewDigest {
   }
 
   private static long liveGeneration(State state, DomainName owner) {
-    return state.zones().at(owner).endpoint().map(found -> found.live().generation()).orElse(0L);
+    return state.zones().at(owner).endpoint().map(found -> found.live().fence()).orElse(0L);
   }
 
   private static byte[] number(long value) {

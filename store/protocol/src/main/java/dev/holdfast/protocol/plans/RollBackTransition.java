@@ -11,13 +11,17 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Edit;
 import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.protocol.write.OverrideUse;
 import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// RollBack.
@@ -38,14 +42,52 @@ public final class RollBackTransition {
           rollBack(state, endpoints, command, change);
       case Command.Selection.LiveFrom(long generation) ->
           isKnownCleaned(state, generation)
-              ? rollBack(state, liveFrom(state, generation), command, change)
+              ? rollBackPlan(state, generation, command, change)
               : switch (PlanLookup.sealed(state, generation)) {
                 case PlanLookup.Found<Plan.Sealed>(Plan.Sealed plan) ->
-                    rollBack(state, liveFrom(state, plan.generation()), command, change);
+                    rollBackPlan(state, plan.generation(), command, change);
                 case PlanLookup.Missing<Plan.Sealed>(Refusal refusal) ->
                     Transition.refused(state, refusal);
               };
     };
+  }
+
+  /// The names that the plan has added stay, because deleting them would leave them empty. They go
+  /// only if a wildcard then answers for them as it did before.
+  private static Transition rollBackPlan(
+      State state, long plan, Command.RollBack command, Change change) {
+    List<DomainName> all = liveFrom(state, plan);
+    if (undonePlan(state, command).isEmpty()) {
+      return rollBack(state, all, command, change);
+    }
+    Predicate<DomainName> isOld = owner -> !PlanChanges.isAdded(state.zones().at(owner), plan);
+    List<DomainName> old = all.stream().filter(isOld).toList();
+    List<DomainName> most =
+        all.stream()
+            .filter(
+                isOld.or(owner -> NewNames.wildcardOver(state.zones().at(owner), plan).isPresent()))
+            .toList();
+    Transition done = rollBack(state, most.isEmpty() ? all : most, command, change);
+    return done.outcome() instanceof Outcome.Refused && !old.isEmpty() && old.size() < most.size()
+        ? rollBack(state, old, command, change)
+        : done;
+  }
+
+  /// The plan whose change the command takes back by record set, if it does.
+  private static Optional<Long> undonePlan(State state, Command.RollBack command) {
+    return state.has(Feature.DEFINITIONS)
+            && command.destination() instanceof Command.Destination.Previous
+            && command.selection() instanceof Command.Selection.LiveFrom(long plan)
+        ? Optional.of(plan)
+        : Optional.empty();
+  }
+
+  private static Optional<Wanted> without(long plan, NameState name) {
+    return PlanChanges.undone(name.endpoint().orElseThrow(), plan)
+        .or(() ->
+            NewNames.wildcardOver(name, plan)
+                .filter(_ -> PlanChanges.isAdded(name, plan))
+                .map(_ -> Wanted.NONE));
   }
 
   /// The endpoints that the roll-back of a plan restores; none where no such plan is known.
@@ -81,7 +123,12 @@ public final class RollBackTransition {
             change);
     List<DomainName> distinct = endpoints.stream().distinct().toList();
     for (DomainName owner : distinct) {
-      propose(state, owner, command.destination(), writer);
+      NameState name = state.zones().at(owner);
+      undonePlan(state, command)
+          .flatMap(plan -> without(plan, name))
+          .ifPresentOrElse(
+              wanted -> writer.write(name, Edit.of(name, wanted)),
+              () -> propose(state, name, command.destination(), writer));
     }
     LiveWriter.Result written = writer.conclude();
     if (written.refused()) {
@@ -105,8 +152,7 @@ public final class RollBackTransition {
   }
 
   private static void propose(
-      State state, DomainName owner, Command.Destination destination, LiveWriter writer) {
-    NameState found = state.zones().at(owner);
+      State state, NameState found, Command.Destination destination, LiveWriter writer) {
     Optional<Endpoint> endpoint = found.endpoint();
     Optional<Live> content =
         switch (destination) {
@@ -119,7 +165,7 @@ public final class RollBackTransition {
               endpoint.flatMap(there -> there.at(generation));
         };
     if (content.isPresent()) {
-      writer.write(found, content.get().contents());
+      writer.write(found, Edit.of(found, content.get().wanted()));
     } else {
       writer.refuse(notInHistory(found, destination));
     }

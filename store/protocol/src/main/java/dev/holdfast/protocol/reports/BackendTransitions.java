@@ -39,7 +39,8 @@ public final class BackendTransitions {
       boolean isSame = last.filter(result -> result.isDown() == isDown).isPresent();
       Instant since = isSame ? last.get().since() : now;
       CheckResult result =
-          new CheckResult(backend.problem(), backend.weight(), backend.pools(), since);
+          new CheckResult(
+              backend.problem(), backend.weight(), backend.pools(), since, backend.found());
       // Nodes find changes by identity. A whole report repeats most results, while a planner waits
       // for the agreed result of each backend in a part.
       sent.put(

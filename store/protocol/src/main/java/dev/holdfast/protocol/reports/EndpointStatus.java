@@ -5,7 +5,8 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.guard.MaxRemoval;
+import dev.holdfast.guard.Velocity;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.plans.PlanPreview;
@@ -18,6 +19,9 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
 import dev.holdfast.zone.Zone;
@@ -41,6 +45,7 @@ import java.util.function.Function;
 /// @param zone the apex of the zone that the name is in
 /// @param isStaged whether plans change its zone in stages
 /// @param restorablePools those that an abort of the zone's roll-out would bring back
+/// @param countsPlans whether its zone judges plans as a whole, by a guard or by stages
 public record EndpointStatus(
     DomainName owner,
     long generation,
@@ -55,7 +60,9 @@ public record EndpointStatus(
     int leastAddresses,
     Optional<DomainName> zone,
     boolean isStaged,
-    Pools restorablePools) {
+    Pools restorablePools,
+    Definition definition,
+    boolean countsPlans) {
 
   /// A sealed plan that is not live at the endpoint yet.
   ///
@@ -70,18 +77,23 @@ public record EndpointStatus(
       PlanOrigin origin,
       RecordSets contents,
       Pools pools,
-      boolean isHeld) {}
+      boolean isHeld,
+      Intent intent) {}
+
+  public Wanted wanted() {
+    return new Wanted(live, definition);
+  }
 
   /// Reads the status of endpoints from one state.
   public static Function<DomainName, EndpointStatus> reader(State state, Instant now) {
     Provenances provenances = new Provenances(state);
     return owner -> {
       NameState name = state.zones().at(owner);
-      Pools pools = name.pools();
+      Pools pools = name.definition().isEmpty() ? name.pools() : Pools.of(name.definition());
       return new EndpointStatus(
           owner,
           name.generation(),
-          name.endpoint().map(it -> it.live().change().revision()).orElse(0L),
+          name.endpoint().map(it -> it.lastEdit().change().revision()).orElse(0L),
           name.contents(),
           provenances.of(name),
           provenances
@@ -92,8 +104,11 @@ public record EndpointStatus(
                       plan.opened().revision(),
                       plan.origin(),
                       plan.contents().endpoints().get(owner),
-                      plan.poolsAfter(owner, pools),
-                      isHeld(state, plan, name, now))),
+                      plan.statesDefinitions()
+                          ? Pools.of(plan.contents().intent(owner).definition())
+                          : plan.poolsAfter(owner, pools),
+                      !plan.statesDefinitions() && isHeld(state, plan, name, now),
+                      plan.contents().intent(owner))),
           name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
@@ -105,7 +120,9 @@ public record EndpointStatus(
               .flatMap(Zone::rollOut)
               .map(rollOut -> rollOut.copies().get(owner.plain()))
               .map(RollOut.Copy::pools)
-              .orElse(Pools.NONE));
+              .orElse(Pools.NONE),
+          name.definition(),
+          name.zone().filter(Zone::countsPlans).isPresent());
     };
   }
 
@@ -134,15 +151,12 @@ public record EndpointStatus(
   private static int removable(Endpoint endpoint, GuardSettings guards, Instant now) {
     int addresses = ReachableAddresses.direct(endpoint.live().contents()).size();
     int allowed = addresses - guards.minAddresses().orElse(0);
-    if (guards.maxRemovalPercent().isPresent()) {
-      allowed = Math.min(allowed, addresses * guards.maxRemovalPercent().getAsInt() / 100);
-    }
-    if (guards.velocity().isPresent()) {
-      VelocityLimit limit = guards.velocity().get();
-      int lately = endpoint.removals().within(limit.window(), now);
-      allowed = Math.min(allowed, (addresses + lately) * limit.percent() / 100 - lately);
-    }
-    return Math.max(0, allowed);
+    int lately =
+        guards.velocity().map(limit -> endpoint.removals().within(limit.window(), now)).orElse(0);
+    return Math.clamp(
+        allowed,
+        0,
+        Math.min(MaxRemoval.room(guards, addresses), Velocity.room(guards, addresses, lately)));
   }
 
   private static List<RecordType> ownedByNodes(State state, Zone zone, NameState name) {

@@ -1,7 +1,11 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.Stored;
 import java.util.List;
+import java.util.Optional;
 
 /// The health of one backend, as a planner reports it.
 ///
@@ -9,8 +13,17 @@ import java.util.List;
 /// @param problem why the check fails; empty while the backend is up
 /// @param weight that the backend reports of itself; 0 if it reports none
 /// @param pools the pools it belongs to, as people know them
+/// @param found the addresses of a name that the planner has looked up; absent while it is unsure
 public record Backend(
-    String check, String problem, @Stored(4) int weight, @Stored(3) List<String> pools) {
+    String check,
+    String problem,
+    @Stored(4) int weight,
+    @Stored(3) List<String> pools,
+    @Since(value = Feature.DEFINITIONS, dispensable = true) Optional<List<Rdata>> found) {
+  public Backend(String check, String problem, int weight, List<String> pools) {
+    this(check, problem, weight, pools, Optional.empty());
+  }
+
   public Backend(String check, String problem, List<String> pools) {
     this(check, problem, 0, pools);
   }
@@ -25,5 +38,15 @@ public record Backend(
     }
     pools.forEach(pool -> Limits.checkText("the name of a pool", pool, 1, Limits.POOL_NAME));
     pools = List.copyOf(pools);
+    found = found.map(List::copyOf);
+    if (found
+        .filter(all ->
+            all.size() > Limits.FOUND_ADDRESSES
+                || all.stream().anyMatch(it -> it.length() != 4 && it.length() != 16))
+        .isPresent()) {
+      throw new IllegalArgumentException(
+          "a lookup finds at most %d values, all of them addresses"
+              .formatted(Limits.FOUND_ADDRESSES));
+    }
   }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
+import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -22,6 +23,8 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.ZoneSettings;
@@ -319,8 +322,17 @@ public sealed interface Command {
   @Stored(33)
   @Since(Feature.DRAINS)
   record Drain(
-      List<Network> networks, List<dev.holdfast.access.Scope> scopes, Optional<Duration> validFor)
+      List<Network> networks,
+      List<dev.holdfast.access.Scope> scopes,
+      Optional<Duration> validFor,
+      @Since(Feature.DEFINITIONS) boolean isForced)
       implements Command, Urgent {
+    public Drain(
+        List<Network> networks,
+        List<dev.holdfast.access.Scope> scopes,
+        Optional<Duration> validFor) {
+      this(networks, scopes, validFor, false);
+    }
 
     public Drain {
       dev.holdfast.drain.Drain.check(networks, scopes, validFor);
@@ -331,6 +343,18 @@ public sealed interface Command {
   @Stored(34)
   @Since(Feature.DRAINS)
   record Undrain(long drain) implements Command, Bookkeeping, Urgent {}
+
+  /// Selects the answers of names anew, from the facts of this step. Only the leader proposes it.
+  ///
+  /// @param names none to remove the drains that have expired
+  @Stored(40)
+  @Since(Feature.DEFINITIONS)
+  record Refresh(List<DomainName> names) implements Command, Urgent {}
+
+  /// Ends the changes by hand at names. Their planner then plans them as it would any edit.
+  @Stored(41)
+  @Since(Feature.DEFINITIONS)
+  record GiveBack(List<DomainName> names) implements Command, Bookkeeping, AddsNothing {}
 
   /// Sets how plans may change a zone. A running roll-out goes on at its first stage.
   ///
@@ -500,10 +524,23 @@ public sealed interface Command {
   record Desired(
       DomainName owner,
       RecordSets contents,
-      @Since(value = Feature.POOLS, dispensable = true) Optional<Pools> pools) {
-
+      @Since(value = Feature.POOLS, dispensable = true) Optional<Pools> pools,
+      @Since(Feature.DEFINITIONS) Optional<Intent> intent) {
     public Desired {
       pools = pools.filter(it -> !it.isEmpty());
+      intent = intent.filter(it -> !it.equals(Intent.NONE));
+      if (intent.isPresent() && !new Wanted(contents, intent.get().definition()).isValid()) {
+        throw new InvalidRecordException(
+            "a CNAME stands beside other record sets; it must be alone");
+      }
+    }
+
+    public Desired(DomainName owner, RecordSets contents, Optional<Pools> pools) {
+      this(owner, contents, pools, Optional.empty());
+    }
+
+    public Desired(DomainName owner, RecordSets contents, Intent intent) {
+      this(owner, contents, Optional.empty(), Optional.of(intent));
     }
 
     public Desired(DomainName owner, RecordSets contents) {

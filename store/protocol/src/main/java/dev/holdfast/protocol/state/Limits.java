@@ -2,6 +2,7 @@ package dev.holdfast.protocol.state;
 
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.HealthCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -42,7 +43,11 @@ public final class Limits {
   /// The characters of texts in a report.
   public static final int PLANNER_NAME = 255;
 
-  public static final int CHECK = 1_000;
+  public static final int CHECK = HealthCheck.LONGEST_KEY;
+
+  /// The most addresses that a planner reports for one name.
+  public static final int FOUND_ADDRESSES = 1_000;
+
   public static final int PROBLEM = 200;
   public static final int POOL_NAME = 400;
 

@@ -1,6 +1,8 @@
 package dev.holdfast.protocol.state;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -12,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// The result of a command: one past participle per command, or [Refused].
 public sealed interface Outcome {
@@ -85,6 +88,8 @@ public sealed interface Outcome {
               + drained.until().map(end -> ", until " + end).orElse("")
               + (drained.changed() == 0 ? "" : ", %d changed at once".formatted(drained.changed()));
       case Undrained _ -> "ended";
+      case Refreshed refreshed -> refreshed.text();
+      case GivenBack given -> given.names().size() + " names given back";
       case RollOutPolicySet set -> set.policy().map(RollOutPolicySet::text).orElse("stages off");
       case RollOutMoved moved -> moved.text();
       case GuardsSet _ -> "guards set";
@@ -204,6 +209,28 @@ public sealed interface Outcome {
 
   @Stored(35)
   record Undrained(long drain) implements Outcome {}
+
+  /// @param reasons the first few of those that the histories have
+  /// @param expired the drains that were removed
+  @Stored(38)
+  @Since(Feature.DEFINITIONS)
+  record Refreshed(int changed, List<String> reasons, List<Long> expired) implements Outcome {
+    private String text() {
+      return expired.isEmpty()
+          ? changed
+              + (changed == 1 ? " answer" : " answers")
+              + " changed: "
+              + String.join("; ", reasons)
+          : expired.stream()
+              .map(id -> "drain " + id + " has expired")
+              .collect(Collectors.joining("; "));
+    }
+  }
+
+  /// @param names those that had been changed by hand
+  @Stored(39)
+  @Since(Feature.DEFINITIONS)
+  record GivenBack(List<DomainName> names) implements Outcome {}
 
   @Stored(36)
   record RollOutPolicySet(DomainName zone, Optional<RollOutPolicy> policy) implements Outcome {

@@ -5,6 +5,8 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Guards;
@@ -1274,6 +1276,17 @@ public sealed interface Refusal {
     public Text text() {
       return new Text(
           Rule.TOO_MANY_TOKENS, "access", "at most " + most + " tokens", found + " already");
+    }
+  }
+
+  /// The plan waits at the name until planners have checked its new backends.
+  @Stored(137)
+  @Since(Feature.DEFINITIONS)
+  record Unchecked(DomainName name, int checks) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.UNCHECKED, name.toString(), "a result of each new check", checks + " without one");
     }
   }
 

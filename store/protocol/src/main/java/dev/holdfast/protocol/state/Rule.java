@@ -116,6 +116,9 @@ public final class Rule {
   public static final String TOO_MANY_GRANTS = "too-many-grants";
   public static final String TOO_MANY_TOKENS = "too-many-tokens";
 
+  /// A plan waits for the results of its new health checks.
+  public static final String UNCHECKED = "unchecked";
+
   /// The rules that limit how much the store holds at a time. A request that they refuse may pass
   /// later, for example after plans were sealed or cleaned up.
   public static final Set<String> OF_PLENTY =

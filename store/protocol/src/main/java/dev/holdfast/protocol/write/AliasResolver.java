@@ -2,12 +2,12 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Aliases;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.HashMap;
@@ -37,6 +37,15 @@ public final class AliasResolver {
 
   public static ReachableAddresses of(Zones zones, RecordSets contents) {
     return new AliasResolver(zones, zones).from(contents, 0);
+  }
+
+  /// The name itself, or the wildcard that answers for it; empty if the store does not answer for
+  /// it.
+  static Optional<NameState> answering(Zones zones, DomainName name) {
+    return zones
+        .enclosing(name)
+        .filter(zone -> !leaves(zone, name))
+        .map(zone -> answer(zone, name));
   }
 
   /// Whether `contents` lead to something in `live` that a delegation or DNAME hides in `after`.
@@ -74,7 +83,7 @@ public final class AliasResolver {
     if (zone.isEmpty() || leaves(cut.find(zone.get().name()).orElseThrow(), target)) {
       return ReachableAddresses.OUTSIDE;
     }
-    return from(answer(zone.get(), target), hop);
+    return from(answer(zone.get(), target).contents(), hop);
   }
 
   /// Whether a delegation or a DNAME at or above `name` sends resolvers elsewhere.
@@ -91,19 +100,11 @@ public final class AliasResolver {
   }
 
   /// What `zone` answers for `name`, from a wildcard where the name itself is unknown.
-  private static RecordSets answer(Zone zone, DomainName name) {
+  private static NameState answer(Zone zone, DomainName name) {
     DomainName closest = name;
     while (!zone.exists(closest) && !closest.equals(zone.name())) {
       closest = closest.parent().orElseThrow();
     }
-    return closest.equals(name) ? zone.contents(name) : wildcard(zone, closest);
-  }
-
-  private static RecordSets wildcard(Zone zone, DomainName closest) {
-    try {
-      return zone.contents(closest.wildcard());
-    } catch (InvalidRecordException tooLong) {
-      return RecordSets.NONE;
-    }
+    return closest.equals(name) ? zone.at(name) : zone.at(closest.wildcard());
   }
 }

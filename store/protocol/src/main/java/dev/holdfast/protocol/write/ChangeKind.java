@@ -1,25 +1,35 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.Feature;
+import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.time.Duration;
 import java.util.Optional;
 
-/// What the write of one endpoint means for the guard `max-endpoints-changed`.
+/// What the write of one endpoint means for the guard `max-endpoints-changed` and for stages.
 enum ChangeKind {
   /// The writer is not counted, or the zone counts nothing.
   UNCOUNTED,
-  /// The endpoint keeps its contents, and its pools gain nothing.
+  /// The endpoint wants what it wanted before.
   RESTATED,
-  /// A health plan moves the endpoint within its stored pools. The guard never refuses that.
+  /// Only the answer changes, within what is wanted.
   FAIL_OVER,
+  /// The files take back the endpoint's last edit.
+  RETURN,
   /// A name begins to answer. It does not count, but it waits if its plan is refused.
   ADDED,
-  /// An endpoint that answers gets other contents or wider pools.
+  /// A name that had answers, its own or a wildcard's, wants something else.
   COUNTED;
+
+  /// How long the files can take an edit back for free. Without an end, an outdated copy of the
+  /// files would undo the last edit of every name, past guard and stages.
+  static final Duration RETURN_WITHIN = Duration.ofHours(1);
 
   /// The kind of one write. Nothing is compared where no rule would use the result.
   static ChangeKind of(State state, Writer writer, EndpointUpdate update) {
@@ -27,37 +37,77 @@ enum ChangeKind {
       case NO -> UNCOUNTED;
       case AS_FAIL_OVER -> FAIL_OVER;
       case YES -> {
-        boolean isOfHealth = writer instanceof Writer.OfPlan it && it.plan().isOfHealth();
-        yield state.has(Feature.WHOLE_PLAN_GUARD) && (isOfHealth || update.zone().countsPlans())
-            ? of(update.before().endpoint(), update.contents(), update.after().pools(), isOfHealth)
+        Optional<Plan.Sealed> plan =
+            writer instanceof Writer.OfPlan it ? Optional.of(it.plan()) : Optional.empty();
+        if (OldWriteRules.isFailOverWithoutPools(state, writer, update)) {
+          yield FAIL_OVER;
+        }
+        yield state.has(Feature.WHOLE_PLAN_GUARD)
+                && (plan.filter(Plan.Sealed::isOfHealth).isPresent() || update.zone().countsPlans())
+            ? of(
+                update.before(),
+                new Edit(update.after().live().wanted(), update.after().pools()),
+                plan)
             : UNCOUNTED;
       }
     };
   }
 
-  /// @param pools those that the endpoint has afterwards
-  /// @param isHealthPlan whether a plan writes it that claims to follow health checks
-  static ChangeKind of(
-      Optional<Endpoint> before, RecordSets next, Pools pools, boolean isHealthPlan) {
-    if (before.isEmpty()) {
-      return next.isEmpty() ? RESTATED : ADDED;
+  /// @param plan that makes the edit, if one does
+  static ChangeKind of(NameState name, Edit edit, Optional<Plan.Sealed> plan) {
+    Wanted live = name.wanted();
+    Wanted next = edit.wanted();
+    if (live.isSameAs(next)) {
+      return live.isEmpty() || !widens(name, edit.pools()) ? RESTATED : COUNTED;
     }
-    Endpoint endpoint = before.get();
-    RecordSets live = endpoint.live().contents();
-    if (live.equals(next)) {
-      return live.isEmpty() || !widens(endpoint, pools) ? RESTATED : COUNTED;
+    if (next.definition().aliases().isEmpty() && isFirstDefinition(name, next)) {
+      return RESTATED;
     }
-    if (isHealthPlan && endpoint.pools().allows(live, next)) {
+    if (plan.filter(Plan.Sealed::isOfHealth).isPresent()
+        && name.pools().allows(live.contents(), next.contents())) {
       return FAIL_OVER;
     }
-    return live.isEmpty() ? ADDED : COUNTED;
+    if (plan.filter(it -> isReturn(it, name, next)).isPresent()) {
+      return RETURN;
+    }
+    return !live.isEmpty()
+            || plan.filter(it ->
+                    it.statesDefinitions() && NewNames.changesAnswers(name, next, it.generation()))
+                .isPresent()
+        ? COUNTED
+        : ADDED;
   }
 
   /// Wider pools count, because a later fail-over could otherwise publish values that no guard has
   /// judged. Contents from before format 6 came without their pools, so those may follow freely.
-  private static boolean widens(Endpoint endpoint, Pools pools) {
-    boolean isFromBefore = endpoint.pools().isEmpty() && endpoint.live().change().generation() == 0;
-    return !isFromBefore && endpoint.pools().widens(pools);
+  private static boolean widens(NameState name, Pools pools) {
+    return !OldWriteRules.isFromBeforePools(name) && name.pools().widens(pools);
+  }
+
+  /// Whether `next` defines what the name answers, with no value that it could not have before.
+  static boolean isFirstDefinition(NameState name, Wanted next) {
+    Definition definition = next.definition();
+    if (definition.isEmpty()
+        || !name.definition().isEmpty()
+        || name.contents().isEmpty() && name.pools().isEmpty()
+        || !next.couldAnswer(name.contents())) {
+      return false;
+    }
+    return OldWriteRules.isFromBeforePools(name) || name.pools().equals(Pools.of(definition));
+  }
+
+  static boolean isReturn(Plan.Sealed plan, NameState name, Wanted next) {
+    if (!plan.isOfDefiningPlanner() || name.endpoint().isEmpty()) {
+      return false;
+    }
+    Change last = name.endpoint().get().lastEdit().change();
+    return last.cause().isEmpty()
+        && last.at().plus(RETURN_WITHIN).isAfter(plan.opened().at())
+        && name.endpoint()
+            .get()
+            .previousOther()
+            .filter(it -> it.wanted().isSameAs(next))
+            .isPresent();
   }
 
   /// Whether a refusal by the guard stops this write.

@@ -55,6 +55,13 @@ final class CountedRemovals {
         .filter(after -> !after.equals(before));
   }
 
+  /// The removals of a name after an undo, which takes back as many as it restores, and adds none.
+  Optional<Removals> afterUndo(NameState name, GuardedChange change) {
+    Removals before = of(name);
+    return Optional.of(before.without(change.reachable().lost(change.reached())))
+        .filter(after -> !after.equals(before));
+  }
+
   void put(DomainName owner, Removals removals) {
     changed.put(owner, removals);
   }

@@ -154,6 +154,7 @@ public final class DeletedNames {
     long generation = endpoint.live().generation();
     return oldestUnknown < generation
         || !endpoint.pools().isEmpty()
+        || !endpoint.live().definition().isEmpty()
         || isNeededAs(owner, generation)
         || owner.isBelow(zone.name()) && isNeededAs(owner.in(zone.name()), generation);
   }

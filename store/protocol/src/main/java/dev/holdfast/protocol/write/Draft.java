@@ -1,11 +1,14 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.Zones;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// The zones with the writes of one command so far. A refused command discards its draft.
 ///
@@ -79,5 +82,16 @@ final class Draft {
       zones = lastTrial.get().after();
       merged = changed.size();
     }
+  }
+
+  /// `written` with the next serial of each zone in which an endpoint has changed.
+  Zones withNextSerials(State state, Zones written) {
+    Set<DomainName> apexes = new TreeSet<>();
+    changed.all().forEach(update -> apexes.add(update.zone().name()));
+    Zones next = written;
+    for (DomainName apex : apexes) {
+      next = next.with(DeletedNames.afterWrite(state, next.find(apex).orElseThrow().nextVersion()));
+    }
+    return next;
   }
 }

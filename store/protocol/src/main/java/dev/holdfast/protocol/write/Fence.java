@@ -18,7 +18,7 @@ public final class Fence {
 
   /// `AlreadyLive(g, e)`. A second enactor of the same plan has nothing to do, and is not refused.
   public static boolean isAlreadyLive(long generation, NameState name) {
-    return name.endpoint().isPresent() && name.endpoint().get().live().generation() == generation;
+    return name.endpoint().isPresent() && name.endpoint().get().live().fence() == generation;
   }
 
   /// The refusal of a generation that is neither admitted nor already live.

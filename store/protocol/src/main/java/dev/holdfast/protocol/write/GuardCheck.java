@@ -3,11 +3,15 @@ package dev.holdfast.protocol.write;
 import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.format.Feature;
+import dev.holdfast.guard.AllowedNetworks;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.GuardedChange;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxRemoval;
+import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.guard.Velocity;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -15,6 +19,8 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Signatures;
@@ -46,10 +52,14 @@ final class GuardCheck {
   /// The removals of the names that `velocity` guards, as they are after the checked changes.
   private final Map<DomainName, Removals> counted = new TreeMap<>();
 
-  /// The addresses that fail-overs bring back, and the spares that they give up for those.
-  private record Return(Set<Rdata> back, Set<Rdata> spares) {
-
-    static final Return NONE = new Return(Set.of(), Set.of());
+  /// What the guards on removals do not count.
+  ///
+  /// @param back the addresses that health plans bring back
+  /// @param spares the addresses whose loss takes no capacity
+  /// @param isUndo whether earlier edits are taken back, in which nothing counts
+  private record Return(Set<Rdata> back, Set<Rdata> spares, boolean isUndo) {
+    static final Return NONE = new Return(Set.of(), Set.of(), false);
+    static final Return UNDO = new Return(Set.of(), Set.of(), true);
   }
 
   /// @param live the zones before the change
@@ -77,12 +87,29 @@ final class GuardCheck {
     }
     Set<DomainName> aliases = new AffectedAliases(live, after).to(changes.all());
     Return behindAliases = aliases.isEmpty() ? Return.NONE : returnOf(changes.all());
+    boolean areFailOvers =
+        !aliases.isEmpty()
+            && state.has(Feature.DEFINITIONS)
+            && changes.all().stream().allMatch(this::isFailOver);
     for (DomainName alias : aliases) {
       if (!changes.contains(alias)) {
-        judgeAlias(live.at(alias), behindAliases, refusals);
+        NameState name = live.at(alias);
+        List<Refusal.GuardBroken> found = new ArrayList<>();
+        judgeAlias(name, behindAliases, found);
+        if (!found.isEmpty() && areFailOvers && !mayLimitFailOver(name, changes)) {
+          found.removeIf(refusal -> !refusal.rule().equals(NeverEmpty.RULE));
+        }
+        refusals.addAll(found);
       }
     }
     return refusals;
+  }
+
+  /// Only a health plan is limited by the guards of an alias, and only by one in its own zone.
+  private boolean mayLimitFailOver(NameState alias, ChangesByOwner changes) {
+    return !(writer instanceof Writer.Refresh)
+        && changes.all().stream()
+            .anyMatch(it -> it.zone().name().equals(alias.zone().orElseThrow().name()));
   }
 
   /// Records the removed addresses for `velocity`, once the changes have passed.
@@ -95,26 +122,58 @@ final class GuardCheck {
   }
 
   private Return returnOf(Collection<EndpointUpdate> changes) {
-    List<EndpointUpdate> failOvers = changes.stream().filter(this::isFailOver).toList();
-    if (failOvers.isEmpty()) {
-      return Return.NONE;
+    if (changes.stream().allMatch(it -> it.after().live().change().isUndo())) {
+      return Return.UNDO;
     }
-    Return all = new Return(new HashSet<>(), new HashSet<>());
-    for (EndpointUpdate change : failOvers) {
+    Return all = new Return(new HashSet<>(), new HashSet<>(), false);
+    for (EndpointUpdate change : changes) {
       NameState before = change.before();
-      all.back().addAll(before.pools().returned(before.contents(), change.contents()));
-      all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
+      if (isFailOver(change)) {
+        all.back().addAll(before.pools().returned(before.contents(), change.contents()));
+        all.spares().addAll(before.pools().sparesGivenUp(before.contents(), change.contents()));
+      } else {
+        addSpares(change, all.spares());
+      }
     }
-    return all;
+    return all.equals(Return.NONE) ? Return.NONE : all;
+  }
+
+  /// An edit is not charged for dead and drained addresses, nor for those of a fallback that it
+  /// ends.
+  private void addSpares(EndpointUpdate change, Set<Rdata> spares) {
+    Definition was = change.before().definition();
+    Definition is = change.after().live().definition();
+    if (was.equals(is)) {
+      return;
+    }
+    Facts facts = new Facts(state);
+    Stream.concat(was.pooled().stream(), is.pooled().stream())
+        .flatMap(set -> facts.of(change.owner(), set).entrySet().stream())
+        .filter(it -> it.getValue().isOut())
+        .forEach(it -> spares.add(it.getKey()));
+    for (PooledSet set : was.pooled()) {
+      Set<Rdata> ofFallbacks = set.values();
+      set.whole().answered().forEach(ofFallbacks::remove);
+      is.addresses().stream().filter(ofFallbacks::contains).forEach(spares::add);
+    }
   }
 
   private void judge(EndpointUpdate change, List<Refusal.GuardBroken> refusals) {
     NameState before = change.before();
     if (before.settings().guardsEndpoints()
         || NeverEmpty.mayRefuse(before.contents(), change.contents())) {
-      Return returning = isFailOver(change) ? returnOf(List.of(change)) : Return.NONE;
+      RecordSets next = answeredAfter(change);
+      // The wildcard stands in for the name servers of a delegation too.
+      RecordSets contents =
+          next.equals(change.contents())
+              ? before.contents()
+              : before.contents().without(RecordType.NS).without(RecordType.DNAME);
       judge(
-          before, guarded(before, change.contents(), removals.lately(before)), returning, refusals);
+          before,
+          guarded(before, contents, next, removals.lately(before)),
+          returnOf(List.of(change)),
+          change.after().live().definition(),
+          refusals);
     }
     if (Occlusion.begins(change)) {
       Occlusion.hidden(change, live, after)
@@ -125,17 +184,31 @@ final class GuardCheck {
     }
   }
 
+  /// A name that an undo deletes is not left empty if a wildcard answers for it again.
+  private RecordSets answeredAfter(EndpointUpdate change) {
+    if (!change.contents().isEmpty() || !change.after().live().change().isUndo()) {
+      return change.contents();
+    }
+    // The trial of a single change may have left the zones as they were.
+    Zones written = after.contents(change.owner()).isEmpty() ? after : after.with(List.of(change));
+    return AliasResolver.answering(written, change.owner())
+        .filter(it -> !it.owner().equals(change.owner()))
+        .map(NameState::contents)
+        .orElse(RecordSets.NONE);
+  }
+
   /// The alias itself does not change, so it is checked only if it would lead to other addresses
   /// than before.
   private void judgeAlias(NameState alias, Return returning, List<Refusal.GuardBroken> refusals) {
-    GuardedChange change = guarded(alias, alias.contents(), removals.latelyAtAlias(alias));
+    GuardedChange change =
+        guarded(alias, alias.contents(), alias.contents(), removals.latelyAtAlias(alias));
     if (!change.reached().equals(change.reachable())) {
-      judge(alias, change, returning, refusals);
+      judge(alias, change, returning, Definition.NONE, refusals);
     }
   }
 
-  private GuardedChange guarded(NameState before, RecordSets next, int lostLately) {
-    RecordSets contents = before.contents();
+  private GuardedChange guarded(
+      NameState before, RecordSets contents, RecordSets next, int lostLately) {
     return new GuardedChange(
         before.settings(),
         answersOf(contents),
@@ -164,7 +237,11 @@ final class GuardCheck {
   }
 
   private void judge(
-      NameState name, GuardedChange change, Return returning, List<Refusal.GuardBroken> refusals) {
+      NameState name,
+      GuardedChange change,
+      Return returning,
+      Definition definition,
+      List<Refusal.GuardBroken> refusals) {
     List<Rdata> back =
         returning.back().isEmpty()
             ? List.of()
@@ -174,10 +251,20 @@ final class GuardCheck {
                 .toList();
     GuardedChange rest =
         returning == Return.NONE ? change : change.afterReturn(back, returning.spares());
-    removals.after(name, back.size(), rest).ifPresent(it -> counted.put(name.owner(), it));
+    (returning.isUndo()
+            ? removals.afterUndo(name, change)
+            : removals.after(name, back.size(), rest))
+        .ifPresent(it -> counted.put(name.owner(), it));
     for (Guard guard : Guards.OF_ENDPOINTS) {
       Optional<Guard.Violation> found =
-          guard.judge(Guards.OF_REMOVALS.contains(guard.rule()) ? rest : change);
+          switch (guard) {
+            case MaxRemoval _, Velocity _ -> guard.judge(rest).filter(_ -> !returning.isUndo());
+            // No fail-over may bring an address that was never judged.
+            case AllowedNetworks _ -> guard.judge(change.withAlso(definition.addresses()));
+            case MinAddresses _ when returning.isUndo() ->
+                guard.judge(change.withAlso(definition.addresses()));
+            case Guard _ -> guard.judge(change);
+          };
       if (found.isPresent() && !isLifted(guard.rule(), name.owner(), change)) {
         refusals.add(
             new Refusal.GuardBroken(

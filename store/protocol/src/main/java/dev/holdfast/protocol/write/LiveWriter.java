@@ -1,24 +1,16 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Live;
-import dev.holdfast.endpoint.Pools;
-import dev.holdfast.format.Feature;
 import dev.holdfast.freeze.Freeze;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Makes contents live. A command passes its endpoints to [#write] one by one, and then calls
@@ -29,18 +21,15 @@ import java.util.stream.Stream;
 public final class LiveWriter {
 
   private final State state;
-  private final Writer writer;
+
   private final long generation;
   private final Command.Mode mode;
   private final OverrideUse overrides;
   private final Change change;
 
-  /// The change as the endpoints with new contents store it. They all share this object.
-  private final Change storedChange;
-
   private final ContentRules contentRules;
   private final WriteGuards guards;
-  private final Provenances provenances;
+  private final Proposals proposals;
 
   private final Draft draft;
   private final List<Refusal> refusals = new ArrayList<>();
@@ -55,21 +44,21 @@ public final class LiveWriter {
       OverrideUse overrides,
       Change change) {
     this.state = state;
-    this.writer = writer;
+
     this.generation = generation;
     this.mode = mode;
     this.overrides = overrides;
     this.change = change;
-    this.storedChange = state.has(Feature.ROLL_BACK_OF_CHANGES) ? change.under(generation) : change;
+
     this.contentRules = new ContentRules(state, writer, overrides);
     this.guards = new WriteGuards(state, generation, writer, overrides);
-    this.provenances = new Provenances(state);
+    this.proposals = new Proposals(state, writer, generation, change);
     this.draft = new Draft(state.zones());
   }
 
-  /// Gives `name` these contents and pools, or records why not. The comments quote `Store.tla`,
-  /// where `g` is the generation and `e` is the name.
-  public void write(NameState name, RecordSets contents, Pools pools) {
+  /// Makes `edit` live at `name`, or records why not. The comments quote `Store.tla`, where `g` is
+  /// the generation and `e` is the name.
+  public void write(NameState name, Edit edit) {
     // zone.exists
     if (name.zone().isEmpty()) {
       refuse(new Refusal.InNoZone(name.owner()));
@@ -92,7 +81,7 @@ public final class LiveWriter {
       return;
     }
     // e \in lifted \/ GuardsPass(e, content)
-    Proposal proposal = proposal(name, contents, pools);
+    Proposal proposal = proposals.of(name, edit);
     if (!guardsPass(proposal)) {
       return;
     }
@@ -101,9 +90,9 @@ public final class LiveWriter {
     guards.count(proposal);
   }
 
-  /// Writes contents that come without pools. The name keeps its pools unless it is deleted.
+  /// Writes record sets for a writer that knows nothing else of a name.
   public void write(NameState name, RecordSets contents) {
-    write(name, contents, contents.isEmpty() ? Pools.NONE : name.pools());
+    write(name, Edit.of(name, name.wanted().overwrittenBy(contents)));
   }
 
   /// Records the refusal of an endpoint, which in an atomic command refuses all others too.
@@ -133,28 +122,11 @@ public final class LiveWriter {
         false);
   }
 
-  /// The endpoint as it would be after the write.
-  private Proposal proposal(NameState name, RecordSets proposed, Pools pools) {
-    RecordSets contents = ContentRules.asStored(state.zones(), writer, name, proposed);
-    boolean holds = state.has(Feature.ONLY_REAL_CHANGES) && contents.equals(name.contents());
-    Endpoint after =
-        holds
-            ? name.keep(generation, change).after()
-            : name.enact(new Live(generation, contents, storedChange)).after();
-    if (state.has(Feature.PROVENANCE)) {
-      after = after.with(provenances.after(name, after.live().contents(), writer));
-    }
-    if (state.has(Feature.POOLS)) {
-      after = after.with(pools);
-    }
-    EndpointUpdate update = new EndpointUpdate(name, after);
-    return new Proposal(update, holds, ChangeKind.of(state, writer, update));
-  }
-
   /// Records the refusals of a proposal, and returns whether there are none. The guards judge an
   /// atomic command only in [#conclude], because its endpoints change together.
   private boolean guardsPass(Proposal proposal) {
-    Optional<Refusal> invalid = contentRules.refusal(proposal);
+    Optional<Refusal> invalid =
+        contentRules.refusal(proposal).or(() -> proposals.unchecked(proposal));
     if (invalid.isPresent()) {
       refuse(invalid.get());
       return false;
@@ -170,14 +142,13 @@ public final class LiveWriter {
   /// The state with the draft, the next serial of each changed zone, and one use less of each
   /// override that was needed.
   private State nextState() {
-    Zones zones = guards.recordedIn(draft, change);
-    Set<DomainName> apexes = new TreeSet<>();
-    draft.changed().all().forEach(update -> apexes.add(update.zone().name()));
-    for (DomainName apex : apexes) {
-      zones =
-          zones.with(DeletedNames.afterWrite(state, zones.find(apex).orElseThrow().nextVersion()));
+    State next = state.with(draft.withNextSerials(state, guards.recordedIn(draft, change)));
+    for (EndpointUpdate update : draft.changed().all()) {
+      if (update.after().live().generation() > next.lastGeneration()) {
+        next = next.drawingGeneration();
+      }
     }
-    return overrides.consumed(state.with(zones));
+    return overrides.consumed(next);
   }
 
   /// What a command has written, and what was refused.

@@ -130,7 +130,7 @@ public final class OverrideUse {
       this.state = state;
       this.generation = generation;
       this.preferred =
-          Comparator.comparing((GuardOverride one) -> !one.plans().contains(generation))
+          Comparator.comparing((GuardOverride one) -> !one.plans().contains(user(one)))
               .thenComparingLong(GuardOverride::id);
     }
 
@@ -155,7 +155,7 @@ public final class OverrideUse {
       if (!isIndexed) {
         isIndexed = true;
         for (GuardOverride override : state.overrides().values()) {
-          if (override.isOfferedTo(generation, state.clock())) {
+          if (override.isOfferedTo(user(override), state.clock())) {
             for (DomainName owner : override.endpoints()) {
               byName.computeIfAbsent(owner, _ -> new ArrayList<>(1)).add(override);
             }
@@ -165,10 +165,28 @@ public final class OverrideUse {
       return byName.getOrDefault(name, List.of());
     }
 
+    /// The plan under which the use counts. All plans of one version of the files are one change.
+    private long user(GuardOverride override) {
+      Optional<Long> files = filesOf(generation);
+      return override.plans().stream()
+          .filter(plan -> files.isPresent() && filesOf(plan).equals(files))
+          .findFirst()
+          .orElse(generation);
+    }
+
+    private Optional<Long> filesOf(long plan) {
+      return state
+          .plans()
+          .find(plan)
+          .flatMap(Plan::stated)
+          .filter(it -> it.statesDefinitions() && it.isPlanner())
+          .map(it -> it.files().digest());
+    }
+
     /// `override` after the enactment has needed it.
     GuardOverride used(GuardOverride override) {
       return override.usedBy(
-          generation, plan -> state.plans().find(plan).orElse(null) instanceof Plan.Sealed);
+          user(override), plan -> state.plans().find(plan).orElse(null) instanceof Plan.Sealed);
     }
   }
 }

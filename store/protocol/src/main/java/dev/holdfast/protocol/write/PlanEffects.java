@@ -1,6 +1,5 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanEffect;
@@ -169,6 +168,14 @@ public final class PlanEffects {
         }
       }
       plans = plans.with(generation, is.name(), effect);
+      // Whether a new name counts depends on the wildcards above it.
+      if (plan.statesDefinitions()
+          && owners.stream()
+              .anyMatch(it ->
+                  it.isWildcard()
+                      && was.at(it).wanted().isEmpty() != is.at(it).wanted().isEmpty())) {
+        recount(plan, is);
+      }
     }
   }
 
@@ -186,9 +193,9 @@ public final class PlanEffects {
       int added = (now.contents().isEmpty() ? 0 : 1) - (then.contents().isEmpty() ? 0 : 1);
       return new PlanEffect(waited, -waited, added);
     }
-    if (now.generation() > plan.generation() && isOfHealth(now.generation())) {
-      // The name stays in the count, or a fail-over would cut a refused plan down to a rest that
-      // passes.
+    if (now.generation() > plan.generation()
+        && (plan.isOfDefiningPlanner() || isOfHealth(now.generation()))) {
+      // The name stays in the count, or a put would cut a refused plan down to a rest that passes.
       return new PlanEffect(waited, -waited, 0);
     }
     return new PlanEffect(0, (waits(plan, owner, now) ? 1 : 0) - waited, 0);
@@ -204,14 +211,14 @@ public final class PlanEffects {
 
   /// Whether the plan can still go live at the name, and would make a change that counts.
   private static boolean waits(Plan.Sealed plan, DomainName owner, NameState name) {
-    if (name.contents().isEmpty() || !Fence.admits(plan.generation(), name)) {
+    if (name.wanted().isEmpty() && !plan.statesDefinitions()
+        || !Fence.admits(plan.generation(), name)) {
       return false;
     }
-    Endpoint endpoint = name.endpoint().orElseThrow();
-    RecordSets planned = asWritten(name, plan.contents().endpoints().get(owner));
-    return ChangeKind.of(
-            name.endpoint(), planned, plan.poolsAfter(owner, endpoint.pools()), plan.isOfHealth())
-        == ChangeKind.COUNTED;
+    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
+        .map(edit -> edit.with(asWritten(name, edit.wanted().contents())))
+        .filter(edit -> ChangeKind.of(name, edit, Optional.of(plan)) == ChangeKind.COUNTED)
+        .isPresent();
   }
 
   /// The plan's contents as [LiveWriter] would write them. Whether the nodes keep the DS of an

@@ -1,29 +1,47 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
-import dev.holdfast.zone.Zones;
+import java.util.function.Function;
 
 /// How a plan differs from what is live at one name, whether or not it may go live there. It
 /// compares what a write would store, so records that the nodes make themselves are no difference.
 ///
-/// @param widensPools whether the new pools allow a fail-over that the live ones do not
-public record PlannedChange(boolean changesRecords, boolean changesPools, boolean widensPools) {
-
-  /// @param owner the name as the plan lists it
-  /// @param planned the contents that the plan has for it
-  /// @param name what `zones` have at that name
-  public static PlannedChange of(
-      Zones zones, Writer.OfPlan writer, DomainName owner, RecordSets planned, NameState name) {
-    RecordSets contents =
-        name.zone().isPresent() ? ContentRules.asStored(zones, writer, name, planned) : planned;
-    Pools pools = writer.plan().poolsAfter(owner, name.pools());
-    return new PlannedChange(
-        !contents.equals(name.contents()),
-        !pools.equals(name.pools()),
-        name.endpoint().isPresent() && name.pools().widens(pools));
+/// @param changesPools whether the definition changes, or the pools of an earlier release do
+/// @param widensPools whether that change counts for the guard of the zone
+/// @param after what the name would want, with the answer that the present facts would give it
+public record PlannedChange(
+    boolean changesRecords, boolean changesPools, boolean widensPools, Wanted after) {
+  /// Compares the names of a plan, as the plan lists them, with one state.
+  public static Function<DomainName, PlannedChange> reader(State state, Plan.Sealed plan) {
+    // A generation above all others passes every fence.
+    State drawn = state.drawingGeneration();
+    Proposals proposals =
+        new Proposals(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
+    return owner -> {
+      NameState name = state.zones().at(owner);
+      RecordSets stated = plan.contents().endpoints().get(owner);
+      Edit edit =
+          Edit.of(plan, owner, stated, name)
+              .orElseGet(() -> new Edit(plan.contents().wanted(owner), Pools.NONE));
+      Wanted after =
+          name.zone().isPresent()
+              ? proposals.of(name, edit).update().after().live().wanted()
+              : edit.wanted();
+      boolean redefines = !after.definition().equals(name.definition());
+      return new PlannedChange(
+          !after.contents().equals(name.contents()),
+          redefines || !edit.pools().equals(name.pools()),
+          name.endpoint().isPresent()
+              && (redefines && !ChangeKind.isFirstDefinition(name, after)
+                  || name.pools().widens(edit.pools())),
+          after);
+    };
   }
 
   public boolean isEmpty() {

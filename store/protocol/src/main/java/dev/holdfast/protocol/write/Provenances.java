@@ -2,22 +2,31 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// Finds the [Provenance] of endpoints in one state, and what a write makes of it. These are the
-/// store's rules in `Reconcile.tla`.
+/// Finds the [Provenance] of endpoints in one state, and what a write makes of it.
 public final class Provenances {
 
   private final State state;
@@ -48,14 +57,13 @@ public final class Provenances {
     return Optional.empty();
   }
 
-  /// The provenance that is stored, or else what the history shows. So a change by hand from before
-  /// format 6 stays, as long as the store remembers the plans of its time.
+  /// The provenance that is stored. Before format 7, it may be only what history and plans show.
   public Provenance of(NameState name) {
     if (name.endpoint().isEmpty()) {
       return Provenance.UNKNOWN;
     }
     Endpoint endpoint = name.endpoint().get();
-    if (!(endpoint.provenance() instanceof Provenance.Unknown)) {
+    if (state.has(Feature.DEFINITIONS) || !(endpoint.provenance() instanceof Provenance.Unknown)) {
       return endpoint.provenance();
     }
     long generation = endpoint.live().generation();
@@ -71,13 +79,10 @@ public final class Provenances {
     return endpoint.history().stream()
         .filter(earlier -> mayBeOfPlanner(earlier.generation()))
         .findFirst()
-        .map(Live::contents)
+        .map(Live::wanted)
         .map(planned ->
-            byHand(
-                FilesVersion.UNKNOWN,
-                planned,
-                differing(planned, name.contents()),
-                name.contents()))
+            Provenance.of(
+                FilesVersion.UNKNOWN, planned, planned.differing(name.wanted()), name.wanted()))
         .orElse(Provenance.UNKNOWN);
   }
 
@@ -90,9 +95,12 @@ public final class Provenances {
   }
 
   /// The provenance of an endpoint after `writer` has given it these contents.
-  Provenance after(NameState before, RecordSets contents, Writer writer) {
+  Provenance after(NameState before, Wanted contents, Writer writer) {
     Provenance stored = before.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN);
     if (writer instanceof Writer.PlannerPlan plan) {
+      if (OldWriteRules.isIgnored(plan.plan(), before)) {
+        return stored;
+      }
       return plan.origin().keepsHandEdits() && of(before) instanceof Provenance.ByHand edit
           ? edit
           : plan.planned();
@@ -100,7 +108,7 @@ public final class Provenances {
     return switch (writer.rules().byHand()) {
       case NO -> stored;
       case YES ->
-          contents.equals(before.contents())
+          contents.isSameAs(before.wanted())
               ? stored
               : afterHandEdit(before, stored, contents, false);
       case WHOLE_NAME -> afterHandEdit(before, stored, contents, true);
@@ -108,28 +116,33 @@ public final class Provenances {
   }
 
   private Provenance afterHandEdit(
-      NameState before, Provenance stored, RecordSets contents, boolean isWhole) {
+      NameState before, Provenance stored, Wanted contents, boolean isWhole) {
     Optional<Plan.Sealed> overtaken =
         waiting(before).filter(plan -> !plan.origin().keepsHandEdits());
     if (overtaken.isEmpty() && stored instanceof Provenance.Unknown && !hasPlanner(before)) {
       return stored;
     }
-    RecordSets live = before.contents();
+    Wanted live = before.wanted();
     Provenance earlier = of(before);
     FilesVersion files = earlier.files();
-    RecordSets planned = live;
-    Stream<RecordType> types = differing(live, contents);
+    Wanted planned = live;
+    List<RecordType> types = new ArrayList<>(live.differing(contents));
     if (overtaken.isPresent()) {
+      PlanContents plan = overtaken.get().contents();
       files = overtaken.get().origin().files();
-      planned = overtaken.get().contents().endpoints().get(before.owner());
+      planned = plan.wanted(before.owner());
+      if (overtaken.get().statesDefinitions()) {
+        HandEdits.outlasting(planned.contents(), plan.intent(before.owner()), earlier)
+            .ifPresent(edit -> types.addAll(edit.types()));
+      }
     } else if (earlier instanceof Provenance.ByHand edit) {
-      planned = edit.planned();
-      types = Stream.concat(types, edit.types().stream());
+      planned = edit.wanted();
+      types.addAll(edit.types());
     }
     if (isWhole) {
-      types = Stream.concat(types, differing(planned, live));
+      types.addAll(planned.differing(live));
     }
-    Provenance next = byHand(files, planned, types, contents);
+    Provenance next = Provenance.of(files, planned, types, contents);
     return next.equals(stored) ? stored : next;
   }
 
@@ -139,16 +152,41 @@ public final class Provenances {
     return name.endpoint().isPresent() && state.planners().cover(name.zone().orElseThrow().name());
   }
 
-  private static Provenance byHand(
-      FilesVersion files, RecordSets planned, Stream<RecordType> types, RecordSets live) {
-    return planned.equals(live)
-        ? new Provenance.Planned(files)
-        : new Provenance.ByHand(files, planned, types.toList());
+  /// Stores the marks that only history and plans show, before format 7 begins. Both expire.
+  public static State withStoredMarks(State state) {
+    if (state.has(Feature.DEFINITIONS)) {
+      return state;
+    }
+    Provenances provenances = new Provenances(state);
+    Map<Provenance, Provenance> shared = new HashMap<>();
+    List<EndpointUpdate> marked = new ArrayList<>();
+    for (Zone zone : state.zones().all()) {
+      zone.endpoints()
+          .forEach((owner, endpoint) -> {
+            NameState name = new NameState(owner, Optional.of(zone), Optional.of(endpoint));
+            Provenance found = provenances.of(name);
+            if (found != endpoint.provenance()) {
+              marked.add(
+                  new EndpointUpdate(name, endpoint.with(shared.computeIfAbsent(found, it -> it))));
+            }
+          });
+    }
+    return marked.isEmpty() ? state : state.with(state.zones().with(marked));
   }
 
-  private static Stream<RecordType> differing(RecordSets one, RecordSets other) {
-    return Stream.concat(one.asList().stream(), other.asList().stream())
-        .map(RecordSet::type)
-        .filter(type -> !one.find(type).equals(other.find(type)));
+  public static Transition giveBack(State state, Command.GiveBack command) {
+    Map<DomainName, EndpointUpdate> given = new LinkedHashMap<>();
+    for (DomainName owner : command.names()) {
+      NameState name = state.zones().at(owner);
+      if (name.provenance() instanceof Provenance.ByHand edit) {
+        given.put(
+            name.owner(),
+            new EndpointUpdate(
+                name, name.endpoint().orElseThrow().with(new Provenance.Planned(edit.files()))));
+      }
+    }
+    return Transition.of(
+        given.isEmpty() ? state : state.with(state.zones().with(given.values())),
+        new Outcome.GivenBack(List.copyOf(given.keySet())));
   }
 }

@@ -2,13 +2,17 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Checks the writes of one command against the stages of their zones, and records them in the
 /// zones' roll-outs. This is the action `EnactPlan` of `RollOut.tla`.
@@ -31,8 +36,8 @@ final class StageLimit {
   private static final class Writes {
     private final List<EndpointUpdate> staged = new ArrayList<>();
 
-    /// The endpoints that an abort must leave as this command writes them.
-    private final List<DomainName> exempt = new ArrayList<>();
+    /// The copies that the command replaces or, where there is no value, removes.
+    private final Map<DomainName, Optional<RollOut.Copy>> copies = new TreeMap<>();
 
     private boolean addsNames;
   }
@@ -80,13 +85,20 @@ final class StageLimit {
     ChangeKind kind = proposal.kind();
     Zone zone = update.zone();
     if (zone.rollOut().isPresent() && !proposal.holds() && outlastsAbort()) {
-      exempt(update);
+      List<RecordType> types = update.before().wanted().differing(update.after().live().wanted());
+      revise(
+          update,
+          copy ->
+              copy.taking(types, update.after().live().wanted())
+                  .filter(_ -> state.has(Feature.DEFINITIONS)));
+    } else if (kind == ChangeKind.RETURN) {
+      revise(update, Optional::of);
     }
     if (!isLimited(zone, kind)) {
       return;
     }
     if (overrides.lift(RollOutPolicy.RULE, zone.name())) {
-      exempt(update);
+      revise(update, _ -> Optional.empty());
     } else if (kind == ChangeKind.COUNTED) {
       writesIn(zone).staged.add(update);
     } else {
@@ -100,12 +112,23 @@ final class StageLimit {
     return rules.staged() == Writer.Staged.NO && rules.byHand() != Writer.ByHand.NO;
   }
 
-  /// Records a write that no abort may undo.
-  private void exempt(EndpointUpdate update) {
+  /// Changes what an abort restores at an endpoint. A copy that would change nothing is removed.
+  private void revise(EndpointUpdate update, Function<Wanted, Optional<Wanted>> revision) {
     DomainName owner = update.owner().plain();
-    if (update.zone().rollOut().filter(it -> it.copies().containsKey(owner)).isPresent()) {
-      writesIn(update.zone()).exempt.add(owner);
-    }
+    update
+        .zone()
+        .rollOut()
+        .map(it -> it.copies().get(owner))
+        .ifPresent(copy ->
+            writesIn(update.zone())
+                .copies
+                .put(
+                    owner,
+                    revision
+                        .apply(copy.wanted())
+                        .filter(it -> !it.isSameAs(update.after().live().wanted()))
+                        .map(
+                            it -> new RollOut.Copy(it.contents(), copy.pools(), it.definition()))));
   }
 
   private Writes writesIn(Zone zone) {
@@ -159,8 +182,12 @@ final class StageLimit {
           writes.staged.isEmpty()
               ? before.rollOut().orElseThrow()
               : withStaged(before, writes.staged, change);
-      for (DomainName owner : writes.exempt) {
-        next = next.with(next.copies().minus(owner));
+      for (var copy : writes.copies.entrySet()) {
+        next =
+            next.with(
+                copy.getValue().isPresent()
+                    ? next.copies().plus(copy.getKey(), copy.getValue().get())
+                    : next.copies().minus(copy.getKey()));
       }
       after = after.with(zones.find(entry.getKey()).orElseThrow().with(Optional.of(next)));
     }
@@ -179,9 +206,14 @@ final class StageLimit {
       if (!copies.containsKey(before.owner().plain())) {
         copies =
             copies.plus(
-                before.owner().plain(), new RollOut.Copy(before.contents(), before.pools()));
+                before.owner().plain(),
+                new RollOut.Copy(before.contents(), before.pools(), before.definition()));
       }
-      for (RecordSet replaced : before.contents()) {
+      RecordSets cached =
+          before.contents().isEmpty()
+              ? NewNames.wildcardOver(before, generation).orElse(RecordSets.NONE)
+              : before.contents();
+      for (RecordSet replaced : cached) {
         if (!update.contents().asList().contains(replaced)) {
           ttlSeconds = Math.max(ttlSeconds, replaced.ttlSeconds());
         }

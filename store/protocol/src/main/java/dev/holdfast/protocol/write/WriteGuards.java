@@ -60,7 +60,7 @@ final class WriteGuards {
 
   /// Counts a write of the draft for the limit and the stage of its zone.
   void count(Proposal proposal) {
-    limit.add(proposal.update().zone(), proposal.kind());
+    limit.add(proposal);
     stages.add(proposal, overrides);
   }
 

@@ -2,12 +2,15 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
+import dev.holdfast.guard.AllowedNetworks;
+import dev.holdfast.guard.Families;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import java.util.Set;
 
 /// Who makes contents live. The fence and the freezes hold for every writer, and [#rules] is the
 /// table of the rules that differ.
@@ -46,6 +49,9 @@ public sealed interface Writer {
   /// A drain that removes addresses in the step that begins it.
   record Drain() implements Writer {}
 
+  /// The nodes, when answers follow the facts.
+  record Refresh() implements Writer {}
+
   /// The nodes, when they keep the records of DNSSEC valid.
   record Signer() implements Writer {}
 
@@ -65,8 +71,14 @@ public sealed interface Writer {
       case RollBack _ -> new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
       case Abort _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
       case Drain _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY, ByHand.NO);
+      case Refresh _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.AS_ANSWER, ByHand.NO);
       case Signer _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
     };
+  }
+
+  /// Whether the writer restores what was wanted before.
+  default boolean undoes() {
+    return this instanceof RollBack || this instanceof Abort;
   }
 
   /// The rules for one writer.
@@ -92,6 +104,8 @@ public sealed interface Writer {
     FULLY,
     /// All guards except `max-removal`, `velocity` and `keep-variants`.
     EXCEPT_REMOVALS,
+    /// `never-empty`, `families` and `allowed-networks`. [RemovalLimit] applies those on removals.
+    AS_ANSWER,
     ONLY_NEVER_EMPTY;
 
     boolean isBy(String rule, State state) {
@@ -100,6 +114,8 @@ public sealed interface Writer {
         case EXCEPT_REMOVALS ->
             !state.has(Feature.EXEMPT_REMOVALS)
                 || !(Guards.OF_REMOVALS.contains(rule) || rule.equals(Guards.KEEP_VARIANTS));
+        case AS_ANSWER ->
+            Set.of(NeverEmpty.RULE, Families.RULE, AllowedNetworks.RULE).contains(rule);
         case ONLY_NEVER_EMPTY -> rule.equals(NeverEmpty.RULE);
       };
     }

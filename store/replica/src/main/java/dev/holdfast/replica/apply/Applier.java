@@ -113,7 +113,7 @@ public final class Applier {
       LogEntry entry = decoding.get();
       long begun = System.nanoTime();
       formats.met(entry.formatVersion(), () -> "the log entry at " + at);
-      State state = before.reaching(entry.formatVersion());
+      State state = Protocol.reaching(before, entry.formatVersion());
       List<Reply> replies = new ArrayList<>(entry.requests().size());
       List<Replica.Step> steps = new ArrayList<>(entry.requests().size());
       for (Request request : entry.requests()) {

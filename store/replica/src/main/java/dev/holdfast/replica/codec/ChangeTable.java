@@ -49,7 +49,8 @@ final class ChangeTable implements Changes {
             sharing.text(read.reason()),
             read.at(),
             read.revision(),
-            read.generation());
+            read.generation(),
+            read.cause());
     places[place(change)] = change;
     return change;
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
@@ -11,6 +12,7 @@ import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import dev.holdfast.zone.Sweep;
@@ -46,7 +48,8 @@ final class ItemCodec {
     DRAIN,
     EFFECT,
     POOLS,
-    ROLL_OUT
+    ROLL_OUT,
+    INTENT
   }
 
   private ItemCodec() {}
@@ -116,6 +119,10 @@ final class ItemCodec {
     if (live.change().generation() > 0) {
       form.number(live.change().generation());
     }
+    live.change().cause().ifPresent(cause -> form.text(cause.name()));
+    if (!live.basis().equals(Basis.NONE)) {
+      form.storedOften(live.basis());
+    }
   }
 
   static void removals(ItemEncoder form, DomainName zone, DomainName owner, Removals removals) {
@@ -129,9 +136,12 @@ final class ItemCodec {
       ItemEncoder form, DomainName zone, DomainName owner, Provenance provenance) {
     of(form, Item.PROVENANCE).name(zone).name(owner);
     form.number(provenance.files().digest()).number(provenance.files().since());
-    if (provenance instanceof Provenance.ByHand(_, var planned, var types)) {
+    if (provenance instanceof Provenance.ByHand(_, var planned, var types, var definition)) {
       form.contents(planned);
       types.forEach(type -> form.count(type.code()));
+      if (!definition.isEmpty()) {
+        form.storedOften(definition);
+      }
     }
   }
 
@@ -139,6 +149,10 @@ final class ItemCodec {
   static void pools(
       ItemEncoder form, long generation, DomainName zone, DomainName owner, Pools pools) {
     of(form, Item.POOLS).number(generation).name(zone).name(owner).stored(pools);
+  }
+
+  static void intent(ItemEncoder form, long generation, DomainName owner, Intent intent) {
+    of(form, Item.INTENT).number(generation).name(owner).storedOften(intent);
   }
 
   static void plan(ItemEncoder form, Plan plan) {

@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// The octets of one item at a time, written by hand into the same room over and over: a node forms
 /// some ten items for each write, only to hash them. For one thread.
@@ -21,11 +23,14 @@ import java.util.List;
 final class ItemEncoder {
 
   private static final int FIRST_OCTETS = 1024;
+  private static final int MOST_REMEMBERED = 1_000;
 
   private byte[] octets = new byte[FIRST_OCTETS];
   private ByteBuffer fixed = ByteBuffer.wrap(octets);
   private int length;
   private final WireOutput scratch = new WireOutput(Changes.IN_FULL);
+
+  private final Map<Record, byte[]> encoded = new IdentityHashMap<>();
 
   /// Begins the next item.
   ///
@@ -85,6 +90,21 @@ final class ItemEncoder {
     need(size);
     scratch.moveTo(octets, length);
     length += size;
+    return this;
+  }
+
+  /// The same for an object that many names share.
+  ItemEncoder storedOften(Record value) {
+    byte[] known = encoded.get(value);
+    if (known != null) {
+      return octets(known);
+    }
+    if (encoded.size() == MOST_REMEMBERED) {
+      encoded.clear();
+    }
+    int start = length + Integer.BYTES;
+    stored(value);
+    encoded.put(value, Arrays.copyOfRange(octets, start, length));
     return this;
   }
 

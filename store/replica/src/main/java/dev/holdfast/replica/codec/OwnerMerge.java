@@ -7,6 +7,7 @@ import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.Zone;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +30,8 @@ final class OwnerMerge {
 
   record InZone(DomainName zone, Endpoint endpoint) {}
 
-  record InPlan(long generation, RecordSets contents, Optional<Pools> pools) {}
+  record InPlan(
+      long generation, RecordSets contents, Optional<Pools> pools, Optional<Intent> intent) {}
 
   private final PriorityQueue<Cursor> cursors =
       new PriorityQueue<>(
@@ -120,14 +122,14 @@ final class OwnerMerge {
   private static final class PlanCursor extends Cursor {
     private final long generation;
     private final Iterator<Map.Entry<DomainName, RecordSets>> rest;
-    private final Map<DomainName, Pools> pools;
+    private final PlanContents plan;
     private RecordSets contents = RecordSets.NONE;
 
     PlanCursor(int ordinal, long generation, PlanContents plan) {
       super(ordinal);
       this.generation = generation;
       this.rest = plan.endpoints().entrySet().iterator();
-      this.pools = plan.pools();
+      this.plan = plan;
     }
 
     @Override
@@ -143,7 +145,14 @@ final class OwnerMerge {
 
     @Override
     void addTo(Owner owner) {
-      owner.wanted().add(new InPlan(generation, contents, Optional.ofNullable(pools.get(name))));
+      owner
+          .wanted()
+          .add(
+              new InPlan(
+                  generation,
+                  contents,
+                  Optional.ofNullable(plan.pools().get(name)),
+                  Optional.ofNullable(plan.intents().get(name))));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.replica.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
@@ -12,12 +13,17 @@ import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.endpoint.Removals;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decodes owners, which are most of a large state, directly into the values of the protocol.
 /// Protobuf's own classes would make a dozen more objects for each, and a node answers only after
@@ -43,6 +49,9 @@ final class OwnerReader {
   private static final Form POOL_LIST = Forms.message(Pools.class);
   private static final Form FILES_VERSION = Forms.message(FilesVersion.class);
   private static final Form HAND_EDIT = Forms.message(StateRecord.HandEdit.class);
+  private static final MessageForm BASIS = Forms.message(Basis.class);
+  private static final MessageForm INTENT = Forms.message(Intent.class);
+  private static final int MOST_REMEMBERED = 10_000;
   private static final Form REMOVAL = Forms.message(Removals.Removal.class);
 
   private final ChangeTable changes;
@@ -56,6 +65,12 @@ final class OwnerReader {
 
   /// Shared too: many names have the same balancers.
   private final Map<Pools, Pools> knownPools = new HashMap<>();
+
+  /// By their stored form, which spares most names the decoding of their definition.
+  private final Map<ByteString, Object> bases = new HashMap<>();
+
+  private final Map<ByteString, Object> intents = new HashMap<>();
+  private final Set<Definition> definitions = Collections.newSetFromMap(new IdentityHashMap<>());
 
   OwnerReader(ChangeTable changes, StateBuilder building) {
     this.changes = changes;
@@ -133,7 +148,11 @@ final class OwnerReader {
     if (tag == BY_HAND) {
       var edit = (StateRecord.HandEdit) HAND_EDIT.read(new WireInput(in, changes));
       provenance =
-          new Provenance.ByHand(provenance.files(), at(edit.planned(), contents), edit.types());
+          new Provenance.ByHand(
+              provenance.files(),
+              at(edit.planned(), contents),
+              edit.types(),
+              edit.definition().orElse(Definition.NONE).shared());
       tag = in.readTag();
     }
     Pools pools = Pools.NONE;
@@ -166,30 +185,55 @@ final class OwnerReader {
     long generation = 0;
     int place = 0;
     Pools pools = Pools.NONE;
+    Intent intent = Intent.NONE;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case 1 -> generation = in.readUInt64();
         case 2 -> place = in.readUInt32();
         case 3 -> pools = pools(in);
+        case 4 -> intent = (Intent) shared(in, INTENT, intents);
         default -> requireEnd(tag);
       }
     }
-    building.wanted(generation, owner, at(place, contents), pools);
+    count(intent.definition());
+    building.wanted(generation, owner, at(place, contents), pools, intent);
   }
 
   private Live live(CodedInputStream in, List<RecordSets> contents) throws IOException {
     long generation = 0;
     int place = 0;
     Optional<Change> change = Optional.empty();
+    Basis basis = Basis.NONE;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case 1 -> generation = in.readUInt64();
         case 2 -> place = in.readUInt32();
         case 3 -> change = Optional.of(changes.read(in));
+        case 4 -> basis = (Basis) shared(in, BASIS, bases);
         default -> requireEnd(tag);
       }
     }
-    return new Live(generation, at(place, contents), change.orElseThrow(OwnerReader::unchanged));
+    count(basis.definition());
+    return new Live(
+        generation, at(place, contents), change.orElseThrow(OwnerReader::unchanged), basis);
+  }
+
+  private Object shared(CodedInputStream in, MessageForm form, Map<ByteString, Object> known)
+      throws IOException {
+    ByteString stored = in.readBytes();
+    if (!known.containsKey(stored)) {
+      if (known.size() == MOST_REMEMBERED) {
+        known.clear();
+      }
+      known.put(stored, form.readFields(new WireInput(stored.newCodedInput(), changes)));
+    }
+    return known.get(stored);
+  }
+
+  private void count(Definition definition) {
+    if (!definition.isEmpty() && definitions.add(definition)) {
+      building.heap().definition(definition);
+    }
   }
 
   private static CodecException unchanged() {

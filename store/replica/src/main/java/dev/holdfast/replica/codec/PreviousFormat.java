@@ -71,7 +71,8 @@ public final class PreviousFormat {
     List<StateRecord.Wanted> wanted = new ArrayList<>();
     for (StateRecord.Wanted in : owner.wanted()) {
       wanted.add(
-          new StateRecord.Wanted(in.generation(), newPlace.applyAsInt(in.contents()), in.pools()));
+          new StateRecord.Wanted(
+              in.generation(), newPlace.applyAsInt(in.contents()), in.pools(), in.intent()));
     }
     return new StateRecord.Owner(owner.name(), used, endpoints, wanted);
   }
@@ -80,11 +81,14 @@ public final class PreviousFormat {
     List<StateRecord.LiveAt> lives = new ArrayList<>();
     for (StateRecord.LiveAt at : in.lives()) {
       lives.add(
-          new StateRecord.LiveAt(at.generation(), newPlace.applyAsInt(at.contents()), at.change()));
+          new StateRecord.LiveAt(
+              at.generation(), newPlace.applyAsInt(at.contents()), at.change(), at.basis()));
     }
     Optional<StateRecord.HandEdit> byHand =
         in.byHand()
-            .map(it -> new StateRecord.HandEdit(newPlace.applyAsInt(it.planned()), it.types()));
+            .map(it ->
+                new StateRecord.HandEdit(
+                    newPlace.applyAsInt(it.planned()), it.types(), it.definition()));
     return new StateRecord.InZone(in.zone(), lives, in.removals(), in.files(), byHand, in.pools());
   }
 

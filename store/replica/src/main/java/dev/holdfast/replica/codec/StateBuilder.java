@@ -32,6 +32,8 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.replica.heap.LoadingHeap;
 import dev.holdfast.rollout.RollOut;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.DeletedZones;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zone;
@@ -51,7 +53,10 @@ final class StateBuilder {
   private record ZoneInProgress(Zone zone, ByOwner<Endpoint> endpoints) {}
 
   private record PlanInProgress(
-      StateRecord.PlanHead plan, ByOwner<RecordSets> endpoints, ByOwner<Pools> pools) {}
+      StateRecord.PlanHead plan,
+      ByOwner<RecordSets> endpoints,
+      ByOwner<Pools> pools,
+      ByOwner<Intent> intents) {}
 
   /// Values by name, in the order of the stream, which is the order of names.
   private record ByOwner<V>(List<DomainName> owners, List<V> values) {
@@ -115,7 +120,9 @@ final class StateBuilder {
       }
       case StateRecord.GuardsAt it -> guardsAt(it);
       case StateRecord.PlanHead it ->
-          plans.put(it.generation(), new PlanInProgress(it, new ByOwner<>(), new ByOwner<>()));
+          plans.put(
+              it.generation(),
+              new PlanInProgress(it, new ByOwner<>(), new ByOwner<>(), new ByOwner<>()));
       case StateRecord.Override(var it) -> overrides = overrides.plus(it.id(), it);
       case StateRecord.Freeze it -> freezes = with(it);
       case StateRecord.Drained(var drain) -> drains = drains.with(drain);
@@ -161,7 +168,12 @@ final class StateBuilder {
           "the copy of %s is of no roll-out of zone %s".formatted(copy.owner(), copy.zone()));
     }
     in.copies()
-        .add(copy.owner(), new RollOut.Copy(copy.contents(), copy.pools().orElse(Pools.NONE)));
+        .add(
+            copy.owner(),
+            new RollOut.Copy(
+                copy.contents(),
+                copy.pools().orElse(Pools.NONE),
+                copy.definition().orElse(Definition.NONE).shared()));
   }
 
   private Optional<RollOut> rollOutOf(DomainName zone) {
@@ -242,7 +254,7 @@ final class StateBuilder {
     in.endpoints().add(owner, endpoint);
   }
 
-  void wanted(long generation, DomainName owner, RecordSets contents, Pools pools) {
+  void wanted(long generation, DomainName owner, RecordSets contents, Pools pools, Intent intent) {
     PlanInProgress in = plans.get(generation);
     if (in == null || in.plan().stage() instanceof StateRecord.Stage.Cleaned) {
       throw new CodecException(
@@ -250,6 +262,9 @@ final class StateBuilder {
     }
     heap.planned();
     in.endpoints().add(owner, contents);
+    if (!intent.equals(Intent.NONE)) {
+      in.intents().add(owner, intent);
+    }
     if (!pools.isEmpty()) {
       in.pools().add(owner, pools);
     }
@@ -335,6 +350,7 @@ final class StateBuilder {
       octets += PlanContents.octets(entry.getKey(), entry.getValue());
     }
     octets += in.pools().values().stream().mapToLong(Pools::octets).sum();
-    return in.plan().plan(endpoints, in.pools().table(), octets);
+    octets += in.intents().values().stream().mapToLong(Intent::octets).sum();
+    return in.plan().plan(endpoints, in.pools().table(), in.intents().table(), octets);
   }
 }

@@ -200,6 +200,13 @@ final class StateItems {
                     nowWanted,
                     (form, sets) -> ItemCodec.wanted(form, generation, owner, sets)));
     contents(was)
+        .intents()
+        .differences(
+            contents(is).intents(),
+            (owner, had, has) ->
+                pair(
+                    had, has, (form, intent) -> ItemCodec.intent(form, generation, owner, intent)));
+    contents(was)
         .pools()
         .differences(
             contents(is).pools(),

@@ -7,6 +7,7 @@ import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
@@ -28,6 +29,7 @@ import dev.holdfast.protocol.state.RequestTable;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
@@ -36,6 +38,8 @@ import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.FloorsBelow;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
@@ -184,8 +188,10 @@ sealed interface StateRecord {
     Plan plan(
         SortedTable<DomainName, RecordSets> endpoints,
         SortedTable<DomainName, Pools> pools,
+        SortedTable<DomainName, Intent> intents,
         long octets) {
-      PlanContents contents = new PlanContents(endpoints, recordSets, octets, digest, pools);
+      PlanContents contents =
+          new PlanContents(endpoints, recordSets, octets, digest, pools, intents);
       return switch (stage) {
         case Stage.Open(int chunks, var stagedAt) ->
             new Plan.Open(
@@ -230,12 +236,23 @@ sealed interface StateRecord {
       @Since(Feature.POOLS) Optional<Pools> pools) {}
 
   /// @param planned the place of these contents among those of the owner
-  record HandEdit(int planned, List<RecordType> types) {}
+  record HandEdit(
+      int planned,
+      List<RecordType> types,
+      @Since(Feature.DEFINITIONS) Optional<Definition> definition) {}
 
   /// @param contents their place among those of the owner
-  record LiveAt(long generation, int contents, Change change) {}
+  record LiveAt(
+      long generation,
+      int contents,
+      Change change,
+      @Since(Feature.DEFINITIONS) Optional<Basis> basis) {}
 
-  record Wanted(long generation, int contents, @Since(Feature.POOLS) Optional<Pools> pools) {}
+  record Wanted(
+      long generation,
+      int contents,
+      @Since(Feature.POOLS) Optional<Pools> pools,
+      @Since(Feature.DEFINITIONS) Optional<Intent> intent) {}
 
   @Stored(5)
   record Override(GuardOverride override) implements StateRecord {}
@@ -371,24 +388,40 @@ sealed interface StateRecord {
 
   @Stored(25)
   @Since(Feature.ROLL_OUTS)
-  record RollOutCopy(DomainName zone, DomainName owner, RecordSets contents, Optional<Pools> pools)
+  record RollOutCopy(
+      DomainName zone,
+      DomainName owner,
+      RecordSets contents,
+      Optional<Pools> pools,
+      @Since(Feature.DEFINITIONS) Optional<Definition> definition)
       implements StateRecord {
 
     static RollOutCopy of(DomainName zone, DomainName owner, RollOut.Copy copy) {
       return new RollOutCopy(
-          zone, owner, copy.contents(), Optional.of(copy.pools()).filter(it -> !it.isEmpty()));
+          zone,
+          owner,
+          copy.contents(),
+          Optional.of(copy.pools()).filter(it -> !it.isEmpty()),
+          Optional.of(copy.definition()).filter(it -> !it.isEmpty()));
     }
   }
 
   /// @param problem empty while the backend is up
-  record Result(String check, String problem, List<String> pools, Instant since, int weight) {
+  record Result(
+      String check,
+      String problem,
+      List<String> pools,
+      Instant since,
+      int weight,
+      @Since(Feature.DEFINITIONS) Optional<List<Rdata>> found) {
 
     static Result of(String check, CheckResult result) {
-      return new Result(check, result.problem(), result.pools(), result.since(), result.weight());
+      return new Result(
+          check, result.problem(), result.pools(), result.since(), result.weight(), result.found());
     }
 
     CheckResult value() {
-      return new CheckResult(problem, weight, pools, since);
+      return new CheckResult(problem, weight, pools, since, found);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.codec;
 
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
@@ -107,8 +108,13 @@ public final class StateWriter {
               ? Optional.empty()
               : Optional.of(endpoint.provenance().files());
       Optional<StateRecord.HandEdit> edit =
-          endpoint.provenance() instanceof Provenance.ByHand(_, var planned, var types)
-              ? Optional.of(new StateRecord.HandEdit(place(planned, contents), types))
+          endpoint.provenance()
+                  instanceof Provenance.ByHand(_, var planned, var types, var definition)
+              ? Optional.of(
+                  new StateRecord.HandEdit(
+                      place(planned, contents),
+                      types,
+                      Optional.of(definition).filter(it -> !it.isEmpty())))
               : Optional.empty();
       endpoints.add(
           new StateRecord.InZone(
@@ -122,14 +128,18 @@ public final class StateWriter {
     List<StateRecord.Wanted> wanted =
         owner.wanted().stream()
             .map(in ->
-                new StateRecord.Wanted(in.generation(), place(in.contents(), contents), in.pools()))
+                new StateRecord.Wanted(
+                    in.generation(), place(in.contents(), contents), in.pools(), in.intent()))
             .toList();
     return new StateRecord.Owner(owner.name(), contents, endpoints, wanted);
   }
 
   private static StateRecord.LiveAt live(Live live, List<RecordSets> contents) {
     return new StateRecord.LiveAt(
-        live.generation(), place(live.contents(), contents), live.change());
+        live.generation(),
+        place(live.contents(), contents),
+        live.change(),
+        Optional.of(live.basis()).filter(it -> !it.equals(Basis.NONE)));
   }
 
   /// The position of `contents` among those written for an owner; adds them if they are new.

@@ -28,7 +28,7 @@ record HeapNeed(long now, long later, int endpoints) {
   /// An endpoint of a deleted zone, as the change kept for watches has it.
   private static final int GONE = 40;
 
-  /// An endpoint that a drain changes, with new contents of a few addresses.
+  /// An endpoint that a drain or a refresh changes, with new contents of a few addresses.
   private static final long DRAINED = HeapSizes.LIVE + WRITING + 100;
 
   /// For each octet of a request that brings its record sets along.
@@ -54,6 +54,8 @@ record HeapNeed(long now, long later, int endpoints) {
           };
       case Command.Drain drain ->
           new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
+      case Command.Refresh refresh ->
+          new HeapNeed(simple(octets) + DRAINED * refresh.names().size(), 0, 0);
       case Command.AbortRollOut abort -> writing(restorable(abort.zone(), state), octets);
       case Command.ReportGate report -> {
         boolean aborts = report.answer().verdict() == GateAnswer.Verdict.FAILED;
@@ -123,6 +125,12 @@ record HeapNeed(long now, long later, int endpoints) {
       now += StateHeap.planned(desired.owner(), desired.contents());
       now += desired.pools().map(HeapSizes::of).orElse(0L);
     }
+    now +=
+        chunk.endpoints().stream()
+            .flatMap(it -> it.intent().stream())
+            .distinct()
+            .mapToLong(it -> HeapSizes.of(it.definition()))
+            .sum();
     List<Plan.Open> open = state.plans().open();
     long all = chunk.endpoints().size();
     long largest = 0;

@@ -9,6 +9,10 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.Variant;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import java.util.List;
 
 /// Octets of heap that values take in a JVM with compact object headers, as the launcher starts it.
@@ -18,7 +22,7 @@ final class HeapSizes {
   static final int SLOT = 10;
 
   /// One content of an endpoint without its record sets.
-  static final int LIVE = 24;
+  static final int LIVE = 32;
 
   /// An endpoint without its contents.
   static final int ENDPOINT = 32;
@@ -34,6 +38,10 @@ final class HeapSizes {
   private static final int CHECK_RESULT = 96;
   private static final int RECORD_SET = 32;
   private static final int POOL = 24;
+  private static final int DEFINITION = 200;
+  private static final int POOLED_SET = 160;
+  private static final int INDEXED_CHECK = 64;
+  private static final int INDEXED_NAME = 40;
   private static final int VARIANT = 24;
   private static final int ARRAY_HEADER = 12;
   private static final int REFERENCE = 4;
@@ -94,13 +102,40 @@ final class HeapSizes {
     return octets;
   }
 
+  /// A definition, with what a node keeps beside the state to find its names.
+  static long of(Definition definition) {
+    long octets = DEFINITION;
+    for (Alias alias : definition.aliases()) {
+      octets += POOL + INDEXED_CHECK + of(alias.target());
+    }
+    for (PooledSet set : definition.pooled()) {
+      octets +=
+          POOLED_SET
+              + of(set.lastResort().rdata(), List.of())
+              + of(set.check().host())
+              + of(set.check().path());
+      for (int variant = 0; variant <= set.rules().size(); variant++) {
+        for (Pool pool : set.poolsOf(variant)) {
+          octets +=
+              POOL
+                  + of(pool.name())
+                  + of(pool.values(), List.of())
+                  + (long) (POOL + INDEXED_CHECK) * pool.members().size();
+        }
+      }
+    }
+    return octets;
+  }
+
   /// A backend in the report of a planner, with what a node keeps beside the state to list it.
   static long of(String check, CheckResult result) {
     long octets = SLOT + CHECK_RESULT + of(check) + of(result.problem());
     for (String pool : result.pools()) {
       octets += of(pool);
     }
-    return octets + list(result.pools().size());
+    return octets
+        + list(result.pools().size())
+        + result.found().map(it -> of(it, List.of())).orElse(0L);
   }
 
   /// A character takes one octet if all of the text is Latin-1, and otherwise two.
@@ -114,6 +149,7 @@ final class HeapSizes {
     int past = endpoint.history().size();
     return SLOT
         + ENDPOINT
+        + (endpoint.live().definition().isEmpty() ? 0 : INDEXED_NAME)
         + (long) LIVE * (1 + past)
         + (past == 0 ? 0 : list(past))
         + (long) SMALL_OBJECT * 2 * endpoint.removals().oldestFirst().size();

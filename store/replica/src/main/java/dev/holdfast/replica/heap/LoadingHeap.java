@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
 import java.util.List;
 
 /// Counts the octets of heap of a state while it is read, so that a node can name the heap it needs
@@ -31,6 +32,11 @@ public final class LoadingHeap {
   /// Pools that no earlier name has had.
   public void pools(Pools pools) {
     octets += HeapSizes.of(pools);
+  }
+
+  /// A definition that no earlier name has had.
+  public void definition(Definition definition) {
+    octets += HeapSizes.of(definition);
   }
 
   /// A name in a plan.

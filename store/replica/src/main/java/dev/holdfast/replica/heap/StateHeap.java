@@ -14,6 +14,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
 import java.util.IdentityHashMap;
@@ -32,7 +33,7 @@ public final class StateHeap {
   private long endpointsAndPlans;
 
   /// How many endpoints and names in plans have each object. Many names share their pools.
-  private final Map<Pools, Integer> poolUsers = new IdentityHashMap<>();
+  private final Map<Object, Integer> poolUsers = new IdentityHashMap<>();
 
   /// Measures a whole state.
   public static long of(State state) {
@@ -66,6 +67,8 @@ public final class StateHeap {
                           added.ifPresent(it -> count.octets += endpoint(owner, it, sharedAfter));
                           count.octets +=
                               pools(gone.map(Endpoint::pools), added.map(Endpoint::pools));
+                          added.ifPresent(it -> count.octets += definitions(it, 1));
+                          gone.ifPresent(it -> count.octets += definitions(it, -1));
                         }));
     before
         .requests()
@@ -96,15 +99,32 @@ public final class StateHeap {
   }
 
   private long use(Pools pools, int more) {
-    if (pools.isEmpty()) {
-      return 0;
+    return !pools.isEmpty() && isFirstOrLast(pools, more)
+        ? more * (HeapSizes.of(pools) + 2 * HeapSizes.SLOT)
+        : 0;
+  }
+
+  private long use(Definition definition, int more) {
+    return !definition.isEmpty() && isFirstOrLast(definition, more)
+        ? more * HeapSizes.of(definition)
+        : 0;
+  }
+
+  private long definitions(Endpoint endpoint, int more) {
+    long octets = use(endpoint.live().definition(), more);
+    for (Live past : endpoint.history()) {
+      octets += use(past.definition(), more);
     }
-    int users = poolUsers.merge(pools, more, Integer::sum);
+    return octets;
+  }
+
+  /// Counts one user of a shared object more or less.
+  private boolean isFirstOrLast(Object shared, int more) {
+    int users = poolUsers.merge(shared, more, Integer::sum);
     if (users == 0) {
-      poolUsers.remove(pools);
+      poolUsers.remove(shared);
     }
-    boolean isFirstOrLast = users == Math.max(more, 0);
-    return isFirstOrLast ? more * (HeapSizes.of(pools) + 2 * HeapSizes.SLOT) : 0;
+    return users == Math.max(more, 0);
   }
 
   private void plan(long generation, State before, State after, Count count) {
@@ -112,6 +132,13 @@ public final class StateHeap {
     PlanContents has = planContents(after.plans().find(generation));
     had.pools().differences(has.pools(), (_, gone, added) -> count.octets += pools(gone, added));
     count.octets += (long) HeapSizes.SLOT * (has.pools().size() - had.pools().size());
+    had.intents()
+        .differences(
+            has.intents(),
+            (_, gone, added) -> {
+              added.ifPresent(it -> count.octets += use(it.definition(), 1) + HeapSizes.SLOT);
+              gone.ifPresent(it -> count.octets += use(it.definition(), -1) - HeapSizes.SLOT);
+            });
     SortedTable<DomainName, RecordSets> then = contents(before.plans().find(generation));
     SortedTable<DomainName, RecordSets> now = contents(after.plans().find(generation));
     then.differences(
@@ -152,7 +179,8 @@ public final class StateHeap {
             endpoint
                 .get()
                 .at(generation)
-                .filter(live -> live.contents() == planned.getValue())
+                .filter(live ->
+                    live.generation() == generation && live.contents() == planned.getValue())
                 .map(live -> contents(owner, live))
                 .orElse(0L);
       }

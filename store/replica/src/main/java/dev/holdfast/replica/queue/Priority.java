@@ -51,6 +51,7 @@ public enum Priority {
           Command.Transact _,
           Command.CleanUp _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

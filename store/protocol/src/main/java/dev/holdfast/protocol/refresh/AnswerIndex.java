@@ -1,0 +1,283 @@
+package dev.holdfast.protocol.refresh;
+
+import dev.holdfast.wanted.NameCondition;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.drain.Drains;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.NameCondition.Obstacle;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Follows the states of one node, and knows the condition of each name and the refreshes that are
+/// due. A step costs as much as the names that its changes concern.
+///
+/// Nothing here is replicated: a new index finds all unfinished work in the first state that it is
+/// given. It is for one thread, but [#abnormal] returns a value that any thread may read.
+public final class AnswerIndex {
+  /// The most names in one refresh. Other writes go between the slices.
+  public static final int SLICE = 1_000;
+
+  /// How soon the index notices that `velocity` allows the next step.
+  public static final Duration GUARD_PAUSE = Duration.ofSeconds(2);
+
+  private final DefinedNames defined = new DefinedNames();
+  private final RefreshQueue due = new RefreshQueue();
+
+  /// The names that a freeze or a guard holds.
+  private final Set<DomainName> held = new LinkedHashSet<>();
+
+  private SortedTable<DomainName, NameCondition> abnormal = SortedTable.empty();
+  private State state = State.EMPTY;
+  private List<DomainName> proposed = List.of();
+  private Instant heldSeenAt = Instant.EPOCH;
+
+  /// Takes in the newest state and the time. States may be skipped.
+  public void moveTo(State newest, Instant now) {
+    State before = state;
+    state = newest.at(now);
+    List<DomainName> written = new ArrayList<>();
+    List<EndpointUpdate> targets = new ArrayList<>();
+    before
+        .zones()
+        .byName()
+        .differences(
+            state.zones().byName(),
+            (apex, was, is) -> takeIn(before.zones(), apex, was, is, written, targets));
+    List<List<DomainName>> causes = new ArrayList<>(ofReports(before));
+    causes.addAll(
+        List.of(
+            ofDrains(before),
+            written,
+            proposed,
+            ofObstacles(before),
+            Refreshes.followers(before.zones(), state.zones(), targets)));
+    proposed = List.of();
+    causes.removeIf(List::isEmpty);
+    if (!causes.isEmpty()) {
+      examine(causes);
+    }
+  }
+
+  /// The next command for the leader to propose. Call [#moveTo] once it has been applied.
+  public Optional<Command.Refresh> nextRefresh() {
+    proposed = due.first(SLICE);
+    boolean hasWork =
+        !proposed.isEmpty()
+            || state.drains().byId().values().stream().anyMatch(it -> it.isExpired(state.clock()));
+    return hasWork && state.has(Feature.DEFINITIONS)
+        ? Optional.of(new Command.Refresh(proposed))
+        : Optional.empty();
+  }
+
+  /// The number of names whose refresh is due.
+  public int dueCount() {
+    return due.size();
+  }
+
+  /// The conditions of all names but the [normal][NameCondition#isNormal] ones.
+  public SortedTable<DomainName, NameCondition> abnormal() {
+    return abnormal;
+  }
+
+  private void takeIn(
+      Zones before,
+      DomainName apex,
+      Optional<Zone> was,
+      Optional<Zone> is,
+      List<DomainName> written,
+      List<EndpointUpdate> targets) {
+    if (was.isPresent() != is.isPresent()) {
+      moveCut(before, apex, written);
+    }
+    endpoints(was)
+        .differences(
+            endpoints(is),
+            (owner, gone, added) -> {
+              Definition old = gone.map(it -> it.live().definition()).orElse(Definition.NONE);
+              Definition next = added.map(it -> it.live().definition()).orElse(Definition.NONE);
+              if (!old.isEmpty() || !next.isEmpty()) {
+                redefine(
+                    before,
+                    before.nameIn(apex, owner),
+                    state.zones().nameIn(apex, owner),
+                    !old.equals(next),
+                    written);
+              }
+              if (added.isPresent() && state.zones().aliases().followers() > 0) {
+                targets.add(new EndpointUpdate(new NameState(owner, was, gone), added.get()));
+              }
+            });
+  }
+
+  /// The endpoints of an outer zone get other names when a zone within it is created or deleted.
+  private void moveCut(Zones before, DomainName apex, List<DomainName> written) {
+    state
+        .zones()
+        .zoneAbove(apex)
+        .ifPresent(outer ->
+            outer.endpoints().tailMap(apex, true).keySet().stream()
+                .takeWhile(owner -> owner.isWithin(apex))
+                .forEach(owner ->
+                    redefine(
+                        before,
+                        before.nameIn(outer.name(), owner),
+                        state.zones().nameIn(outer.name(), owner),
+                        true,
+                        written)));
+  }
+
+  private void redefine(
+      Zones before, DomainName was, DomainName is, boolean hasChanged, List<DomainName> written) {
+    for (DomainName owner : was.equals(is) ? List.of(is) : List.of(was, is)) {
+      if (hasChanged) {
+        defined.remove(owner, before.at(owner).definition());
+        defined.add(owner, definitionAt(owner));
+      }
+      written.add(owner);
+    }
+  }
+
+  private Definition definitionAt(DomainName owner) {
+    NameState name = state.zones().at(owner);
+    return name.owner().equals(owner) ? name.definition() : Definition.NONE;
+  }
+
+  private static SortedTable<DomainName, Endpoint> endpoints(Optional<Zone> zone) {
+    return zone.map(Zone::endpoints).orElseGet(SortedTable::empty);
+  }
+
+  /// The names of each check of which a result has changed or expired.
+  private List<List<DomainName>> ofReports(State before) {
+    if (before.access().enabled() != state.access().enabled()
+        || before.access().grants() != state.access().grants()) {
+      return List.of(defined.where(_ -> true));
+    }
+    Set<String> checks = new LinkedHashSet<>();
+    before
+        .backends()
+        .withoutExpired(before.clock())
+        .differences(
+            state.backends().withoutExpired(state.clock()), (_, check) -> checks.add(check));
+    return checks.stream().map(defined::checkedBy).toList();
+  }
+
+  /// The names that a drain may concern which has begun, ended or expired.
+  private List<DomainName> ofDrains(State before) {
+    Drains changed = Drains.NONE;
+    for (State one : List.of(before, state)) {
+      for (Drain drain : one.drains().inForce(one.clock())) {
+        if (isInForce(before, drain) != isInForce(state, drain)) {
+          changed = changed.with(drain);
+        }
+      }
+    }
+    Drains all = changed;
+    return all == Drains.NONE
+        ? List.of()
+        : defined.where(it ->
+            it.hasTargets()
+                || it.addresses().stream().anyMatch(address -> !all.holding(address).isEmpty()));
+  }
+
+  private static boolean isInForce(State state, Drain drain) {
+    return state.drains().find(drain.id()).isPresent() && !drain.isExpired(state.clock());
+  }
+
+  /// The names whose way may have become free, and those whose targets may have changed zones.
+  private List<DomainName> ofObstacles(State before) {
+    List<DomainName> names = new ArrayList<>();
+    if (before.zones().apexes() != state.zones().apexes()) {
+      names.addAll(defined.where(Definition::hasTargets));
+    }
+    if (before.freezes() != state.freezes()
+        || before.overrides() != state.overrides()
+        || Duration.between(heldSeenAt, state.clock()).abs().compareTo(GUARD_PAUSE) >= 0) {
+      heldSeenAt = state.clock();
+      names.addAll(held);
+    }
+    return names;
+  }
+
+  private void examine(List<List<DomainName>> causes) {
+    Examination examination = new Examination();
+    causes.sort(Comparator.comparingInt(List::size));
+    causes.forEach(examination::add);
+    // An ALIAS has the health of its target, even where the target's answer stays.
+    examination.add(Refreshes.followers(state.zones(), state.zones(), examination.targets));
+    abnormal =
+        abnormal.plusAll(
+            List.copyOf(examination.found.keySet()), List.copyOf(examination.found.values()));
+    due.dropEmptyBatches();
+  }
+
+  /// Looks at each name once in the present state.
+  private final class Examination {
+    private final Set<DomainName> seen = new HashSet<>();
+    private final SortedMap<DomainName, NameCondition> found = new TreeMap<>();
+    private final List<EndpointUpdate> targets = new ArrayList<>();
+    private final NameLookup names = new NameLookup(state.zones());
+    private AnswerWriter writer = new AnswerWriter(state);
+
+    void add(List<DomainName> cause) {
+      List<DomainName> batch = new ArrayList<>();
+      for (DomainName owner : cause) {
+        if (seen.add(owner)) {
+          Obstacle obstacle = examine(owner);
+          if (obstacle == Obstacle.REFRESH_DUE) {
+            batch.add(owner);
+          } else {
+            due.remove(owner);
+          }
+          if (obstacle == Obstacle.FROZEN || obstacle == Obstacle.GUARD) {
+            held.add(owner);
+          } else {
+            held.remove(owner);
+          }
+        }
+      }
+      due.add(batch);
+    }
+
+    private Obstacle examine(DomainName owner) {
+      // A writer remembers what it has computed, which must not grow with the store.
+      writer = seen.size() % SLICE == 0 ? new AnswerWriter(state) : writer;
+      NameState name = names.at(owner);
+      boolean isDefined = name.owner().equals(owner) && !name.definition().isEmpty();
+      if (isDefined && state.zones().aliases().followers() > 0) {
+        targets.add(new EndpointUpdate(name, name.endpoint().orElseThrow()));
+      }
+      Optional<NameCondition> condition =
+          Optional.of(name)
+              .filter(_ -> isDefined)
+              .map(writer::condition)
+              .filter(it -> !it.isNormal());
+      if (condition.isPresent()) {
+        found.put(owner, condition.get());
+      } else if (abnormal.containsKey(owner)) {
+        abnormal = abnormal.minus(owner);
+      }
+      return condition.map(NameCondition::obstacle).orElse(Obstacle.NONE);
+    }
+  }
+}

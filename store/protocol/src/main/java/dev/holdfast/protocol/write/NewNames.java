@@ -1,0 +1,56 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.Optional;
+
+/// Finds the answers that a name changes by beginning to exist.
+public final class NewNames {
+  private NewNames() {}
+
+  /// Whether the new name takes clients from a wildcard, or hides the names below it.
+  ///
+  /// @param plan the generation that adds it. Other names that this plan adds do not count
+  static boolean changesAnswers(NameState name, Wanted next, long plan) {
+    return wildcardOver(name, plan).isPresent()
+        || !name.owner().isOuterSide()
+            && (next.has(RecordType.NS) || next.has(RecordType.DNAME))
+            && name.zone()
+                .orElseThrow()
+                .answeringBelow(name.owner())
+                .anyMatch(it -> isOlder(name.zone().get().at(it), plan));
+  }
+
+  /// The records of the wildcard that would answer for the name if it did not exist.
+  public static Optional<RecordSets> wildcardOver(NameState name, long plan) {
+    Zone zone = name.zone().orElseThrow();
+    DomainName owner = name.owner();
+    for (int labels = owner.labelCount() - 1;
+        !owner.isOuterSide() && labels >= zone.name().labelCount();
+        labels--) {
+      DomainName above = owner.ancestor(labels);
+      NameState wildcard = zone.at(above.wildcard());
+      if (isOlder(wildcard, plan)) {
+        return Optional.of(wildcard.contents());
+      }
+      if (isOlder(zone.at(above), plan)) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the name exists, and not only because of `plan`.
+  private static boolean isOlder(NameState name, long plan) {
+    return !name.wanted().isEmpty()
+        && name.endpoint()
+            .filter(it ->
+                it.lastEdit().change().generation() != plan
+                    || it.previousOther().filter(was -> !was.wanted().isEmpty()).isPresent())
+            .isPresent();
+  }
+}

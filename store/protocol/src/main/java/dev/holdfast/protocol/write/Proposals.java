@@ -1,0 +1,182 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.endpoint.Basis;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Wanted;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.NameState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Computes the endpoints that the edits of one command would leave: their answers, generations and
+/// marks.
+final class Proposals {
+  private final State state;
+  private final Writer writer;
+  private final long generation;
+  private final Change change;
+
+  /// The change as the endpoints with new contents store it. They all share one of these objects.
+  private final Change edit;
+
+  private final Change undo;
+  private final Provenances provenances;
+  private final Map<Basis, Basis> bases = new HashMap<>();
+
+  /// Empty until a name has a definition.
+  private Optional<Answers> answers = Optional.empty();
+
+  Proposals(State state, Writer writer, long generation, Change change) {
+    this.state = state;
+    this.writer = writer;
+    this.generation = generation;
+    this.change = change;
+    this.edit =
+        state.has(Feature.ROLL_BACK_OF_CHANGES) && !OldWriteRules.isFromBeforePools(state, writer)
+            ? change.under(generation)
+            : change;
+    this.undo = state.has(Feature.DEFINITIONS) ? edit.asUndo() : edit;
+    this.provenances = new Provenances(state);
+  }
+
+  private Answers answers() {
+    if (answers.isEmpty()) {
+      answers = Optional.of(new Answers(state));
+    }
+    return answers.get();
+  }
+
+  Proposal of(NameState name, Edit proposed) {
+    Edit next =
+        proposed.with(
+            ContentRules.asStored(state.zones(), writer, name, proposed.wanted().contents()));
+    Wanted wanted = next.wanted();
+    boolean isAdoption = isAdoption(name, wanted);
+    boolean holds =
+        isAdoption || state.has(Feature.ONLY_REAL_CHANGES) && wanted.isSameAs(name.wanted());
+    Endpoint after = holds ? restated(name, wanted.definition()) : changed(name, wanted);
+    if (state.has(Feature.PROVENANCE)) {
+      after = after.with(next.handEdit().orElseGet(() -> provenances.after(name, wanted, writer)));
+    }
+    if (state.has(Feature.POOLS)) {
+      after = after.with(next.pools());
+    }
+    EndpointUpdate update = new EndpointUpdate(name, after);
+    return new Proposal(
+        update, holds, isAdoption ? ChangeKind.RESTATED : ChangeKind.of(state, writer, update));
+  }
+
+  /// Whether the name only gets a definition of what it answers already, as after an upgrade.
+  private boolean isAdoption(NameState name, Wanted wanted) {
+    if (!(writer instanceof Writer.OfPlan) || !ChangeKind.isFirstDefinition(name, wanted)) {
+      return false;
+    }
+    return wanted.definition().aliases().isEmpty()
+        || answers().unchecked(name, wanted.definition()).isEmpty()
+            && !Collections.disjoint(
+                Answer.valuesIn(name.contents()),
+                Answer.valuesIn(answers().edited(name, wanted, _ -> false).contents()));
+  }
+
+  private Endpoint restated(NameState name, Definition definition) {
+    Endpoint kept = name.keep(generation, change).after();
+    Basis basis = kept.live().basis();
+    return definition.isEmpty()
+        ? kept
+        : kept.with(basis(definition, basis.fence(), basis.drained()));
+  }
+
+  private Endpoint changed(NameState name, Wanted wanted) {
+    boolean isUndo =
+        writer.undoes()
+            || writer instanceof Writer.OfPlan it && ChangeKind.isReturn(it.plan(), name, wanted);
+    RecordSets contents = wanted.contents();
+    List<Rdata> drained = List.of();
+    Definition definition = wanted.definition();
+    if (definition.equals(name.definition()) && !definition.isEmpty()) {
+      // Only static record sets change. The others follow the facts through refreshes.
+      contents = wanted.taking(definition.types(), name.wanted()).orElseThrow().contents();
+      drained = name.basis().drained();
+    } else if (!definition.isEmpty()) {
+      Answer answer = answers().edited(name, wanted, trusted(name, wanted, isUndo));
+      // Only a refresh withdraws a record set, so that `never-empty` refuses no edit for its
+      // health.
+      contents =
+          RemovalLimit.apply(
+                  name,
+                  definition,
+                  answer.withdrawingNothingOf(name.wanted(), wanted),
+                  OverrideUse.none(),
+                  state.clock())
+              .contents();
+      drained = answer.drainedFrom(contents);
+    }
+    // A plan that passes the fence may be older than a fail-over. The answer's generation must
+    // rise.
+    boolean isOlder =
+        name.endpoint().isPresent() && name.endpoint().get().live().generation() >= generation;
+    return name.enact(
+            new Live(
+                isOlder ? state.lastGeneration() + 1 : generation,
+                contents,
+                isUndo ? undo : edit,
+                basis(definition, isOlder ? generation : 0, drained)))
+        .after();
+  }
+
+  /// An undo trusts the answer that it restores. A person's plan trusts all its values, because its
+  /// zone may have no planner that would ever check them.
+  private Predicate<Rdata> trusted(NameState name, Wanted wanted, boolean isUndo) {
+    if (!isUndo) {
+      return _ -> writer instanceof Writer.ManualPlan;
+    }
+    RecordSets restored =
+        writer.undoes()
+            ? wanted.contents()
+            : name.endpoint().flatMap(Endpoint::previousOther).orElseThrow().contents();
+    return Answer.valuesIn(restored)::contains;
+  }
+
+  private Basis basis(Definition definition, long fence, List<Rdata> drained) {
+    return definition.isEmpty() && fence == 0
+        ? Basis.NONE
+        : bases.computeIfAbsent(new Basis(definition, fence, drained), it -> it);
+  }
+
+  /// A plan waits at a name until its new checks have results, so that no working address is
+  /// replaced by one that may be dead. Planners check the backends of waiting plans.
+  Optional<Refusal> unchecked(Proposal proposal) {
+    NameState name = proposal.update().before();
+    Definition next = proposal.update().after().live().definition();
+    if (proposal.holds() || next.isEmpty() || next.equals(name.definition()) || writer.undoes()) {
+      return Optional.empty();
+    }
+    List<HealthCheck> checks = answers().unchecked(name, next);
+    return !checks.isEmpty()
+            && (writer instanceof Writer.PlannerPlan || removesHealthyValue(proposal.update()))
+        ? Optional.of(new Refusal.Unchecked(name.owner(), checks.size()))
+        : Optional.empty();
+  }
+
+  private boolean removesHealthyValue(EndpointUpdate update) {
+    Set<Rdata> next = Answer.valuesIn(update.contents());
+    return answers().refreshed(update.before()).condition().values().stream()
+        .anyMatch(it ->
+            it.isAnswered() && it.fact().health() == Fact.Health.UP && !next.contains(it.value()));
+  }
+}

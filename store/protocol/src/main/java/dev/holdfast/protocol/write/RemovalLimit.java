@@ -1,0 +1,187 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Removals;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.MaxRemoval;
+import dev.holdfast.guard.MinAddresses;
+import dev.holdfast.guard.Velocity;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.NameState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Applies the guards on removals to an [Answer]. They exist to keep capacity when checks are
+/// wrong, so they keep some addresses in it, where they would refuse an edit as a whole.
+///
+/// `max-removal` and `velocity` count the net loss of a pool that stays in use. A move to another
+/// pool is no removal. `min-addresses` holds for the clients of each variant.
+final class RemovalLimit {
+  /// @param guard the rule that keeps an address in `contents`, if one does
+  /// @param removals the count of `velocity` after the change
+  record Result(RecordSets contents, Optional<String> guard, Removals removals) {}
+
+  private final NameState name;
+  private final Answer answer;
+  private final GuardSettings guards;
+  private final OverrideUse overrides;
+  private final Instant now;
+  private RecordSets contents;
+  private Optional<String> guard = Optional.empty();
+
+  private RemovalLimit(NameState name, Answer answer, OverrideUse overrides, Instant now) {
+    this.name = name;
+    this.answer = answer;
+    this.guards = name.settings();
+    this.overrides = overrides;
+    this.now = now;
+    this.contents = answer.contents();
+  }
+
+  static Result apply(
+      NameState name, Definition definition, Answer answer, OverrideUse overrides, Instant now) {
+    Removals removals = name.endpoint().map(Endpoint::removals).orElse(Removals.NONE);
+    return name.settings().guardsEndpoints()
+        ? new RemovalLimit(name, answer, overrides, now).apply(definition, removals)
+        : new Result(answer.contents(), Optional.empty(), removals);
+  }
+
+  private Result apply(Definition definition, Removals removals) {
+    List<RecordSet> limited = new ArrayList<>(2);
+    for (PooledSet set : definition.pooled()) {
+      name.contents()
+          .find(set.type())
+          .filter(was -> was.type().isAddress() && was.conditions().equals(set.conditions()))
+          .ifPresent(was -> limited.add(was.withTtl(set.lastResort().ttlSeconds())));
+    }
+    Set<Rdata> before = Answer.valuesIn(name.contents());
+    Set<Rdata> after = Answer.valuesIn(contents);
+    int entering = (int) after.stream().filter(it -> !before.contains(it)).count();
+    List<Rdata> lost =
+        bestFirst(
+            limited.stream().flatMap(this::lostWithinPools).filter(it -> !after.contains(it)));
+    List<Rdata> kept = lost.subList(0, excess(lost.size() - entering, before.size(), removals));
+    limited.forEach(was -> keep(was, kept));
+
+    Set<Rdata> written = Answer.valuesIn(contents);
+    int net = (int) lost.stream().filter(it -> !written.contains(it)).count() - entering;
+    return new Result(
+        contents,
+        guard,
+        guards
+            .velocity()
+            .map(limit -> removals.without(-net).with(net, limit.window(), now))
+            .orElse(removals));
+  }
+
+  /// The dead and drained addresses of those variants that do not move to another pool.
+  private Stream<Rdata> lostWithinPools(RecordSet was) {
+    Optional<RecordSet> next = contents.find(was.type());
+    return IntStream.rangeClosed(0, was.variants().size())
+        .filter(it ->
+            next.isEmpty()
+                || !Collections.disjoint(was.variant(it).rdata(), next.get().variant(it).rdata()))
+        .boxed()
+        .flatMap(it -> was.variant(it).answered().stream())
+        .filter(it -> answer.facts().getOrDefault(it, Fact.NONE).isOut());
+  }
+
+  /// Those that are still wanted: healthy ones first, then drained ones, then dead ones.
+  private List<Rdata> bestFirst(Stream<Rdata> addresses) {
+    return addresses
+        .distinct()
+        .filter(answer.facts()::containsKey)
+        .sorted(
+            Comparator.comparing(
+                answer.facts()::get,
+                Comparator.comparing(Fact::isDown).thenComparing(Fact::drained)))
+        .toList();
+  }
+
+  /// How many of `lost` removals the guards do not allow.
+  private int excess(int lost, int addresses, Removals removals) {
+    int excess = beyond(MaxRemoval.RULE, lost - MaxRemoval.room(guards, addresses));
+    int lately = guards.velocity().map(limit -> removals.within(limit.window(), now)).orElse(0);
+    return Math.max(excess, beyond(Velocity.RULE, lost - Velocity.room(guards, addresses, lately)));
+  }
+
+  /// Returns 0 if there is no excess, or if an override lifts the rule.
+  private int beyond(String rule, int excess) {
+    if (excess <= 0 || overrides.lift(rule, name.owner())) {
+      return 0;
+    }
+    guard = Optional.of(rule);
+    return excess;
+  }
+
+  /// Leaves `kept` in the variants that had them, and as many more as `min-addresses` needs.
+  private void keep(RecordSet was, List<Rdata> kept) {
+    if (kept.isEmpty() && guards.minAddresses().isEmpty()) {
+      return;
+    }
+    List<RecordSet> parts = new ArrayList<>();
+    for (RecordSet old : was.split()) {
+      int variant = parts.size();
+      Optional<RecordSet> next = contents.find(was.type()).map(set -> set.variant(variant));
+      List<Rdata> selected = next.map(RecordSet::rdata).orElse(List.of());
+      List<Rdata> staying =
+          new ArrayList<>(
+              old.answered().stream()
+                  .filter(kept::contains)
+                  .filter(it -> !selected.contains(it))
+                  .toList());
+      List<Rdata> spare =
+          bestFirst(
+              old.answered().stream().filter(it -> !selected.contains(it) && !kept.contains(it)));
+      int least = Math.min(guards.minAddresses().orElse(0), size(name.contents(), was, variant));
+      int missing = least - size(contents, was, variant) - staying.size();
+      staying.addAll(spare.subList(0, beyond(MinAddresses.RULE, Math.min(missing, spare.size()))));
+      if (next.isEmpty() && staying.isEmpty()) {
+        return;
+      }
+      parts.add(staying.isEmpty() ? next.get() : joined(next, old, staying));
+    }
+    contents = contents.with(RecordSet.joined(parts, was.conditions()));
+  }
+
+  /// The addresses of both families that the clients of one variant of `set` get.
+  private static int size(RecordSets contents, RecordSet set, int variant) {
+    return contents.asList().stream()
+        .filter(it -> it.type().isAddress())
+        .mapToInt(it ->
+            it.conditions().equals(set.conditions())
+                ? it.variant(variant).answerable()
+                : it.split().stream().mapToInt(RecordSet::answerable).min().orElseThrow())
+        .sum();
+  }
+
+  private static RecordSet joined(Optional<RecordSet> next, RecordSet old, List<Rdata> staying) {
+    Map<Rdata, Integer> weights = new TreeMap<>();
+    next.ifPresent(set -> set.rdata().forEach(it -> weights.put(it, weight(set, it))));
+    staying.forEach(it -> weights.put(it, weight(old, it)));
+    boolean isWeighted = old.isWeighted() || next.filter(RecordSet::isWeighted).isPresent();
+    return new RecordSet(
+        old.type(),
+        old.ttlSeconds(),
+        List.copyOf(weights.keySet()),
+        isWeighted ? List.copyOf(weights.values()) : List.of());
+  }
+
+  private static int weight(RecordSet set, Rdata address) {
+    return set.isWeighted() ? set.weights().get(set.rdata().indexOf(address)) : 1;
+  }
+}

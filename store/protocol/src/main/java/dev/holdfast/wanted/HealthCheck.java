@@ -1,0 +1,202 @@
+package dev.holdfast.wanted;
+
+import dev.holdfast.record.Digest;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/// What is checked at a backend. Equal checks of several names are one.
+public record HealthCheck(Target target, Options options) {
+
+  /// The backend, as the plan files give it.
+  public sealed interface Target {
+    record Address(InetAddress address) implements Target {}
+
+    /// The target of a CNAME. Planners may find different addresses for it, so they vote on the
+    /// name.
+    record Name(DomainName name) implements Target {}
+
+    /// The addresses of one family at the target of an ALIAS. Nothing connects to them.
+    record Lookup(DomainName name, RecordType type) implements Target {}
+  }
+
+  /// How a backend is checked.
+  public enum Protocol {
+    /// A GET request must return a status of 200 to 299.
+    HTTP,
+    /// As HTTP, over TLS with a valid certificate for the host.
+    HTTPS,
+    /// The port must accept a connection.
+    TCP,
+    /// `grpc.health.v1.Health/Check` must return SERVING.
+    GRPC,
+    /// As GRPC, over TLS with a valid certificate for the host.
+    GRPCS,
+    /// The lookup of an ALIAS must succeed.
+    DNS
+  }
+
+  /// How often a backend is checked, and how many equal results in a row change its health.
+  ///
+  /// @param interval that of the planner if empty
+  public record Schedule(Optional<Duration> interval, int rise, int fall) {
+
+    public static final int RISE = 5;
+    public static final int FALL = 3;
+    public static final Schedule STANDARD = new Schedule(Optional.empty(), RISE, FALL);
+
+    public Schedule {
+      if (rise < 1
+          || fall < 1
+          || interval.filter(it -> !it.isPositive() || it.toDays() > LONGEST_DAYS).isPresent()) {
+        throw new InvalidRecordException(
+            "a check needs a rise and a fall of at least 1, and an interval of at most a year");
+      }
+    }
+
+    @Override
+    public String toString() {
+      String counts = "rise " + rise + ", fall " + fall;
+      return interval.map(time -> "every " + time.toMillis() + " ms, ").orElse("") + counts;
+    }
+  }
+
+  /// The options of a record's checks, which are the same for all its addresses.
+  ///
+  /// @param host the name in the Host header and in TLS; empty where there is neither, or if it is
+  ///   [#HOST_OF_BACKEND]
+  /// @param path of the URL; with gRPC the name of the service; empty with TCP
+  /// @param capacity where backends report their weights, if they do
+  public record Options(
+      Protocol protocol,
+      int port,
+      String host,
+      String path,
+      Schedule schedule,
+      Optional<Capacity> capacity) {
+
+    /// Stands for the address or name of each backend.
+    public static final String HOST_OF_BACKEND = "";
+
+    public static final Options OF_LOOKUPS =
+        new Options(
+            Protocol.DNS,
+            0,
+            "",
+            "",
+            new Schedule(Optional.empty(), 1, Schedule.FALL),
+            Optional.empty());
+
+    public Options(Protocol protocol, int port, String host, String path) {
+      this(protocol, port, host, path, Schedule.STANDARD, Optional.empty());
+    }
+
+    public HealthCheck at(Rdata address) {
+      return new HealthCheck(inetAddress(address), isForBackend() ? withHost(host(address)) : this);
+    }
+
+    public HealthCheck at(DomainName name) {
+      String host = name.toString().replaceFirst("\\.$", "");
+      return new HealthCheck(new Target.Name(name), isForBackend() ? withHost(host) : this);
+    }
+
+    private boolean isForBackend() {
+      return host.equals(HOST_OF_BACKEND) && (protocol != Protocol.TCP || capacity.isPresent());
+    }
+
+    private static String host(Rdata address) {
+      return address.length() == V4_OCTETS
+          ? Network.addressText(address)
+          : "[" + Network.addressText(address) + "]";
+    }
+
+    private Options withHost(String own) {
+      return new Options(
+          protocol,
+          port,
+          own,
+          path,
+          schedule,
+          capacity.map(it -> new Capacity(it.isSecure(), own, it.port(), it.path(), it.pointer())));
+    }
+  }
+
+  /// The most characters of a [#key].
+  public static final int LONGEST_KEY = 1_000;
+
+  private static final int LONGEST_DAYS = 366;
+  private static final int V4_OCTETS = 4;
+
+  public HealthCheck(InetAddress address, Options options) {
+    this(new Target.Address(address), options);
+  }
+
+  /// @throws IllegalStateException if the backend is a name, which has to be resolved first
+  public InetAddress address() {
+    if (target instanceof Target.Address(InetAddress address)) {
+      return address;
+    }
+    throw new IllegalStateException(this + " is not the check of an address");
+  }
+
+  private static InetAddress inetAddress(Rdata address) {
+    try {
+      return InetAddress.getByAddress(address.toBytes());
+    } catch (UnknownHostException impossible) {
+      throw new IllegalArgumentException("not the data of an A or AAAA record", impossible);
+    }
+  }
+
+  /// Leaves out options that seldom differ. With thousands of backends a planner calls this and
+  /// [#toString] so often that their time counts.
+  @Override
+  public int hashCode() {
+    return 31 * (31 * target.hashCode() + options.host().hashCode())
+        + options.path().hashCode()
+        + options.port();
+  }
+
+  /// `HTTPS 192.0.2.1 port 443, www.example/_dns`. Different checks have different texts.
+  @Override
+  public String toString() {
+    return switch (target) {
+      case Target.Address(InetAddress address) -> text(address.getHostAddress());
+      case Target.Name(DomainName name) -> text(name.toString());
+      case Target.Lookup(DomainName name, RecordType type) -> "lookup of " + name + " " + type;
+    };
+  }
+
+  private String text(String backend) {
+    String request =
+        switch (options.protocol()) {
+          case TCP, DNS -> "";
+          case HTTP, HTTPS -> ", " + options.host() + options.path();
+          case GRPC, GRPCS -> ", " + options.host() + ", service '" + options.path() + "'";
+        };
+    return options.protocol()
+        + " "
+        + backend
+        + " port "
+        + options.port()
+        + request
+        + (options.schedule().equals(Schedule.STANDARD) ? "" : ", " + options.schedule())
+        + options.capacity().map(source -> ", " + source).orElse("");
+  }
+
+  /// The text that stands for this check in reports. It is the same in all releases.
+  public String key() {
+    String text = toString();
+    return text.length() <= LONGEST_KEY
+        ? text
+        : text.substring(0, LONGEST_KEY / 2)
+            + "... "
+            + Digest.ofContent(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,101 @@
+package dev.holdfast.wanted;
+
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// How the answer of a name with a [Definition] stands to the facts.
+///
+/// @param values all that the name may answer with
+/// @param guard the rule's name if the obstacle is [Obstacle#GUARD]; otherwise empty
+public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, String guard) {
+  /// A name has the last of these that applies to it.
+  public enum Kind {
+    NORMAL,
+    /// Some values are down or drained, and no client gets them.
+    DEGRADED,
+    /// Some clients get values from outside their first pool.
+    ON_FALLBACK,
+    /// A check has no result, or an ALIAS has no addresses to follow.
+    UNCHECKED,
+    ANSWERS_DRAINED,
+    ANSWERS_DEAD,
+    /// A record has failed closed.
+    WITHDRAWN
+  }
+
+  /// Why the answer is not a better one.
+  public enum Obstacle {
+    NONE,
+    /// The next refresh changes the answer.
+    REFRESH_DUE,
+    FROZEN,
+    GUARD,
+    /// The record's failure policy asks for this answer.
+    POLICY,
+    /// A drain spares the last working value.
+    LAST_VALUE
+  }
+
+  public record Value(RecordType type, Rdata value, Fact fact, boolean isAnswered) {}
+
+  /// The condition of a name that has the answer which its facts ask for.
+  ///
+  /// @param isUnresolved whether its ALIAS has no addresses to follow
+  public static NameCondition of(Wanted live, List<Value> values, boolean isUnresolved) {
+    Kind kind =
+        Stream.concat(
+                values.stream().map(NameCondition::kind),
+                live.definition().pooled().stream()
+                    .map(set -> kind(set, live.contents().find(set.type()))))
+            .reduce(
+                isUnresolved ? Kind.UNCHECKED : Kind.NORMAL,
+                (one, other) -> one.compareTo(other) > 0 ? one : other);
+    Obstacle obstacle =
+        switch (kind) {
+          case NORMAL, DEGRADED, ON_FALLBACK, UNCHECKED -> Obstacle.NONE;
+          case ANSWERS_DRAINED -> Obstacle.LAST_VALUE;
+          case ANSWERS_DEAD, WITHDRAWN -> Obstacle.POLICY;
+        };
+    return new NameCondition(kind, List.copyOf(values), obstacle, "");
+  }
+
+  private static Kind kind(Value value) {
+    Fact fact = value.fact();
+    if (value.isAnswered() && fact.isOut()) {
+      return fact.isDown() ? Kind.ANSWERS_DEAD : Kind.ANSWERS_DRAINED;
+    }
+    if (fact.health() == Fact.Health.UNCHECKED) {
+      return Kind.UNCHECKED;
+    }
+    return fact.isOut() ? Kind.DEGRADED : Kind.NORMAL;
+  }
+
+  private static Kind kind(PooledSet set, Optional<RecordSet> answer) {
+    if (answer.isEmpty()) {
+      return Kind.WITHDRAWN;
+    }
+    List<RecordSet> usual = set.whole().split();
+    List<RecordSet> parts = answer.get().split();
+    boolean isUsual =
+        IntStream.range(0, Math.min(usual.size(), parts.size()))
+            .allMatch(it -> usual.get(it).rdata().containsAll(parts.get(it).rdata()));
+    return isUsual ? Kind.NORMAL : Kind.ON_FALLBACK;
+  }
+
+  public NameCondition because(Obstacle cause) {
+    return new NameCondition(kind, values, cause, "");
+  }
+
+  public NameCondition heldBy(String rule) {
+    return new NameCondition(kind, values, Obstacle.GUARD, rule);
+  }
+
+  public boolean isNormal() {
+    return kind == Kind.NORMAL && obstacle == Obstacle.NONE;
+  }
+}

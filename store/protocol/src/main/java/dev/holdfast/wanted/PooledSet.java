@@ -1,0 +1,117 @@
+package dev.holdfast.wanted;
+
+import dev.holdfast.record.Clients;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A record set whose values come from pools, as health and drains allow.
+///
+/// @param lastResort the record's own values, with its type and TTL
+/// @param pools those of the catch-all, each followed by its fallback
+/// @param rules one for each variant
+/// @param check how the members with the status `OBEY` are checked
+public record PooledSet(
+    RecordSet lastResort,
+    List<Pool> pools,
+    FailurePolicy policy,
+    List<Rule> rules,
+    HealthCheck.Options check) {
+  /// @param pools each followed by its fallback
+  public record Rule(Clients clients, List<Pool> pools) {
+    public Rule {
+      pools = List.copyOf(pools);
+    }
+  }
+
+  /// Every answer must be a valid record set, or selecting it would fail on all nodes at once.
+  public PooledSet {
+    pools = List.copyOf(pools);
+    rules = List.copyOf(rules);
+    if (!RecordSet.canVary(lastResort.type()) || lastResort.hasVariants()) {
+      throw new InvalidRecordException(
+          "a record with pools has the type A, AAAA or CNAME, and no variants of its own");
+    }
+    pools.forEach(pool -> validate(lastResort.type(), pool));
+    rules.forEach(rule -> rule.pools().forEach(pool -> validate(lastResort.type(), pool)));
+    if (!rules.isEmpty()) {
+      var _ =
+          RecordSet.joined(
+              Collections.nCopies(rules.size() + 1, lastResort),
+              rules.stream().map(Rule::clients).toList());
+    }
+  }
+
+  private static void validate(RecordType type, Pool pool) {
+    List<Rdata> values = Pool.valuesOf(pool.members());
+    var _ = new RecordSet(type, 0, values, Collections.nCopies(values.size(), 1));
+  }
+
+  public RecordType type() {
+    return lastResort.type();
+  }
+
+  public List<Clients> conditions() {
+    return rules.isEmpty() ? List.of() : rules.stream().map(Rule::clients).toList();
+  }
+
+  /// The pools of one variant in the order of preference; 0 is the catch-all.
+  public List<Pool> poolsOf(int variant) {
+    return variant == 0 ? pools : rules.get(variant - 1).pools();
+  }
+
+  /// The pools of the catch-all and of all rules, each once.
+  public List<Pool> allPools() {
+    return rules.isEmpty()
+        ? pools
+        : Stream.concat(pools.stream(), rules.stream().flatMap(rule -> rule.pools().stream()))
+            .distinct()
+            .toList();
+  }
+
+  /// All values that may be in an answer, those of the pools first.
+  public Set<Rdata> values() {
+    Set<Rdata> values = new LinkedHashSet<>();
+    allPools().forEach(pool -> values.addAll(pool.values()));
+    values.addAll(lastResort.rdata());
+    return values;
+  }
+
+  /// The check of each value that has one.
+  public Map<Rdata, HealthCheck> checks() {
+    Map<Rdata, HealthCheck> checks = new LinkedHashMap<>();
+    for (Pool pool : allPools()) {
+      for (Pool.Member member : pool.where(it -> it.status() == Pool.Status.OBEY)) {
+        checks.computeIfAbsent(
+            member.value(),
+            value ->
+                type().isAddress()
+                    ? check.at(value)
+                    : check.at(DomainName.fromWire(value.toBytes())));
+      }
+    }
+    return checks;
+  }
+
+  /// The answer while everything is healthy.
+  public RecordSet whole() {
+    return Selection.of(this, Map.of(), Optional.empty(), _ -> true).orElseThrow();
+  }
+
+  /// Whether `answer` has the TTL and the variants of this record, and only its values.
+  public boolean couldAnswer(RecordSet answer) {
+    return answer.ttlSeconds() == lastResort.ttlSeconds()
+        && answer.conditions().equals(conditions())
+        && values().containsAll(answer.answered());
+  }
+}
