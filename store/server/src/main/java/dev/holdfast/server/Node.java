@@ -43,6 +43,7 @@ import dev.holdfast.server.metrics.RollOutMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
 import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
+import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.service.BackendHistory;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.server.signing.KeyManager;
@@ -166,6 +167,8 @@ public final class Node implements AutoCloseable {
     WatchRegistry watches = closing.add(WatchRegistry.of(changes));
     ReplicaMeter.bind(replica, metrics.registry());
     StoreMeter.bind(replica, metrics.registry());
+    Refresher refresher = closing.add(new Refresher(config.node(), replica));
+    closing.add(replica.listen(refresher::notice));
     WaitingNames waiting = new WaitingNames();
     DriftMeter.bind(replica, waiting, metrics);
     BackendMeter.bind(replica, metrics.registry());

@@ -4,9 +4,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.protocol.write.PlannedChange;
-import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
@@ -15,12 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Finds the names at which sealed plans can still go live. One instance serves all threads of a
 /// node.
 ///
-/// A name's generation only grows while its zone exists. So each search looks only at the names
-/// that waited in the previous one, and a plan that is live costs nothing, however large it is.
+/// A name's fence only grows while its zone exists. So each search looks only at the names that
+/// waited in the previous one, and a plan that is live costs nothing, however large it is.
 public final class WaitingNames {
   /// A plan that can still go live at a name.
   ///
@@ -33,8 +32,7 @@ public final class WaitingNames {
   }
 
   /// @param apexes of the zones at that time
-  private record Found(
-      Set<DomainName> apexes, Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration) {}
+  private record Found(Set<DomainName> apexes, Map<Long, List<DomainName>> byGeneration) {}
 
   private volatile Found previous = new Found(Set.of(), Map.of());
 
@@ -44,22 +42,20 @@ public final class WaitingNames {
     boolean hasSameZones = known.apexes() == state.zones().apexes();
     NameLookup lookup = new NameLookup(state.zones());
     List<Waiting> all = new ArrayList<>();
-    Map<Long, List<Map.Entry<DomainName, RecordSets>>> byGeneration = new HashMap<>();
+    Map<Long, List<DomainName>> byGeneration = new HashMap<>();
     for (Plan.Sealed plan : state.plans().sealedNewestFirst()) {
-      Collection<Map.Entry<DomainName, RecordSets>> candidates =
+      Collection<DomainName> candidates =
           hasSameZones && known.byGeneration().containsKey(plan.generation())
               ? known.byGeneration().get(plan.generation())
-              : plan.contents().endpoints().entrySet();
-      Writer.OfPlan writer = Writer.of(plan);
-      List<Map.Entry<DomainName, RecordSets>> left = new ArrayList<>();
-      for (Map.Entry<DomainName, RecordSets> planned : candidates) {
-        DomainName owner = planned.getKey();
+              : plan.contents().endpoints().keySet();
+      Function<DomainName, PlannedChange> changes = PlannedChange.reader(state, plan);
+      List<DomainName> left = new ArrayList<>();
+      for (DomainName owner : candidates) {
         NameState name = lookup.at(owner);
         if (Fence.admits(plan.generation(), name)) {
-          left.add(planned);
-          PlannedChange change =
-              PlannedChange.of(state.zones(), writer, owner, planned.getValue(), name);
-          all.add(new Waiting(name, owner, plan, !change.isEmpty()));
+          left.add(owner);
+
+          all.add(new Waiting(name, owner, plan, !changes.apply(owner).isEmpty()));
         }
       }
       byGeneration.put(plan.generation(), left);

@@ -28,6 +28,7 @@ record WrittenSet(DomainName owner, RecordSet set) {
           Command.CleanUp _,
           Command.AbandonPlan _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

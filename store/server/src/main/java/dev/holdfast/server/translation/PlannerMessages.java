@@ -98,7 +98,7 @@ public final class PlannerMessages {
     if (!(status.provenance() instanceof Provenance.Unknown)) {
       message.setFilesVersion(files(status.provenance().files()));
     }
-    if (status.provenance() instanceof Provenance.ByHand(_, var planned, var types)) {
+    if (status.provenance() instanceof Provenance.ByHand(_, var planned, var types, _)) {
       message.setByHand(
           HandEdit.newBuilder().addAllPlanned(recordSets(planned)).addAllTypes(types(types)));
     }

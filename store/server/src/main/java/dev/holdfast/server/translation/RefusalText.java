@@ -155,6 +155,12 @@ public final class RefusalText {
           text("plan %d does not name %s", it.plan(), it.name())
               .then("Name only endpoints that the plan names");
 
+      case Refusal.Unchecked it ->
+          text(
+                  "%s waits for the first results of its new health checks; %d are missing",
+                  it.name(), it.checks())
+              .then("A planner of the zone makes these checks, and enactors then try again");
+
       // Roll-backs.
       case Refusal.NoEarlierContents it when it.kept().isEmpty() -> neverExisted(it.name());
       case Refusal.NoEarlierContents it ->

@@ -1,5 +1,6 @@
 package dev.holdfast.server.watch;
 
+import dev.holdfast.backend.BackendReports;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.plan.Plan;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// What one revision changed, as far as watches report it.
@@ -27,8 +29,8 @@ import java.util.stream.Stream;
 /// @param endpoints the endpoints that got new contents
 /// @param gone the endpoints that were removed with their zone
 /// @param plans the events of plans
-/// @param rules whether freezes or guards have changed, a roll-out has made room, or an override
-///   for enactors was granted
+/// @param rules whether freezes or guards have changed, a roll-out has made room, an override for
+///   enactors was granted, or a check has its first result
 public record Change(
     long revision, List<Enacted> endpoints, List<Gone> gone, List<PlanEvent> plans, boolean rules) {
 
@@ -84,6 +86,9 @@ public record Change(
     if (!step.events().isEmpty()) {
       return false;
     }
+    if (before.backends() != after.backends()) {
+      return bringsFirstResult(before, after);
+    }
     if (after.lastOverride() != before.lastOverride()) {
       GuardOverride granted = after.overrides().get(after.lastOverride());
       return granted != null && granted.forEnactors();
@@ -103,6 +108,23 @@ public record Change(
               }
             });
     return before.freezes() != after.freezes() || !guarded.isEmpty();
+  }
+
+  /// Whether a planner has reported a check for the first time. Sealed plans may wait for that.
+  private static boolean bringsFirstResult(State before, State after) {
+    if (after.plans().sealedNewestFirst().stream().noneMatch(Plan.Sealed::statesDefinitions)) {
+      return false;
+    }
+    BackendReports known = before.backends().withoutExpired(after.clock());
+    AtomicBoolean isNew = new AtomicBoolean();
+    known.differences(
+        after.backends(),
+        (planner, check) -> {
+          if (!known.resultsOf(planner).containsKey(check)) {
+            isNew.set(true);
+          }
+        });
+    return isNew.get();
   }
 
   /// Whether a roll-out has passed a stage or was resumed, so that plans can go on.
@@ -129,18 +151,26 @@ public record Change(
         .map(entry -> new Gone(zone.name(), entry.getKey(), entry.getValue().live().generation()));
   }
 
-  /// A command makes all its endpoints live under one generation: the enacted plan's, or a new one
-  /// for a direct write.
+  /// A command gives all endpoints that it edits one fence: the generation of the enacted plan, or
+  /// a new one for a direct write. A refresh keeps the fence of an earlier plan, and enacts
+  /// nothing.
   private static Optional<PlanEvent> enacted(Replica.Step step, List<Enacted> endpoints) {
-    if (endpoints.isEmpty()) {
-      return Optional.empty();
+    long fence = 0;
+    int edited = 0;
+    for (int i = 0; i < endpoints.size(); i++) {
+      Live live = endpoints.get(i).live();
+      if (!live.change().isRefresh()) {
+        fence = live.fence();
+        edited++;
+      }
     }
+    int count = edited;
     return step.after()
         .plans()
-        .find(endpoints.getFirst().live().generation())
+        .find(fence)
         .map(plan ->
             PlanMessages.event(PlanEvent.Kind.KIND_ENACTED, plan).toBuilder()
-                .setEnactedCount(endpoints.size())
+                .setEnactedCount(count)
                 .build());
   }
 
