@@ -41,7 +41,7 @@ public final class AliasResolver {
 
   /// The name itself, or the wildcard that answers for it; empty if the store does not answer for
   /// it.
-  static Optional<NameState> answering(Zones zones, DomainName name) {
+  public static Optional<NameState> answering(Zones zones, DomainName name) {
     return zones
         .enclosing(name)
         .filter(zone -> !leaves(zone, name))
