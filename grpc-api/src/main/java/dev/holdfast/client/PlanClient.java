@@ -25,6 +25,7 @@ import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,9 +52,19 @@ public final class PlanClient {
   /// Like [#submit], for contents that depend on the plan's generation.
   public Plan submitWithGeneration(
       String reason, LongFunction<? extends Iterable<PlannedEndpoint>> contents) {
-    long generation = open(reason);
+    return submit(
+        OpenPlanRequest.newBuilder().setHeader(header(reason)).build(),
+        opened -> contents.apply(opened.getGeneration()));
+  }
+
+  /// Opens a plan with `request`, and stages and seals contents that depend on the response.
+  public Plan submit(
+      OpenPlanRequest request,
+      Function<OpenPlanResponse, ? extends Iterable<PlannedEndpoint>> contents) {
+    OpenPlanResponse opened = open(request);
+    long generation = opened.getGeneration();
     try {
-      return seal(reason, stage(generation, contents.apply(generation)));
+      return seal(request.getHeader().getReason(), stage(generation, contents.apply(opened)));
     } catch (UnreachableException | OutcomeUnknownException lost) {
       throw lost;
     } catch (RuntimeException broken) {

@@ -1,5 +1,7 @@
 package dev.holdfast.client;
 
+import dev.holdfast.v1.FollowDefinitionsRequest;
+import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ForgetPlannerResponse;
 import dev.holdfast.v1.InspectEndpointsRequest;
@@ -35,5 +37,10 @@ public final class PlannerClient {
 
   public ForgetPlannerResponse forget(ForgetPlannerRequest request) {
     return calls.change(PlannerServiceGrpc.getForgetPlannerMethod(), request);
+  }
+
+  /// The next part of the definitions whose backends planners have to check.
+  public FollowDefinitionsResponse definitions(FollowDefinitionsRequest request) {
+    return calls.read(PlannerServiceGrpc.getFollowDefinitionsMethod(), request);
   }
 }

@@ -29,8 +29,8 @@ public sealed interface EnactmentOutcome {
     }
   }
 
-  /// Whether some endpoints wait for a roll-out.
-  default boolean waitsForStage() {
+  /// Whether some endpoints wait for a roll-out, or for the first results of health checks.
+  default boolean hasToWait() {
     Stream<Refusal> refusals =
         switch (this) {
           case Live live ->
@@ -38,7 +38,8 @@ public sealed interface EnactmentOutcome {
                   .flatMap(it -> it.getRefusalsList().stream());
           case Refused refused -> refused.refusals().stream();
         };
-    return refusals.anyMatch(one -> one.getRule().equals(RollOutPolicy.RULE));
+    return refusals.anyMatch(
+        one -> one.getRule().equals(RollOutPolicy.RULE) || one.getRule().equals(Rule.UNCHECKED));
   }
 
   /// Whether it was refused because something newer is live at one of its endpoints.

@@ -7,6 +7,7 @@ import dev.holdfast.client.OutcomeUnknownException;
 import dev.holdfast.client.UnauthenticatedException;
 import dev.holdfast.client.UnreachableException;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.Refusal;
@@ -31,9 +32,9 @@ import org.slf4j.LoggerFactory;
 /// that names it, or a refusal has been logged. Finally the pass requests a clean-up if there may
 /// be plans to delete.
 ///
-/// An atomic enactor writes the remaining endpoints of each plan in one step. A fail-over is the
-/// exception: it is always written endpoint by endpoint, so that one refused name does not keep
-/// dead backends in the answers of others.
+/// An atomic enactor writes the remaining endpoints of each plan in one step. The fail-over of an
+/// earlier release is the exception: it is always written endpoint by endpoint, so that one refused
+/// name does not keep dead backends in the answers of others.
 ///
 /// A failure of one plan holds up neither other plans nor the clean-up. A pass that fails half-way
 /// needs no repair, because the next one completes it. Several enactors can share a plan: each
@@ -297,7 +298,7 @@ public final class EnactorPass {
     hook.reached(new EnactorStep.BeforeWrite(generation, plan.slice(), plan.slices()));
     EnactmentOutcome outcome = plans.enact(generation, names);
     conclude(generation, plan.slice(), names, outcome, planLog);
-    if (outcome.waitsForStage()) {
+    if (outcome.hasToWait()) {
       // Most other slices would be refused too, and each refusal would take space in the store.
       plan.previewRest();
     }
@@ -311,6 +312,7 @@ public final class EnactorPass {
     if (isRetry) {
       SealedPlans.Due due = plans.due(generation, endpoints);
       if (due.endpoints().isEmpty()
+          || due.waitsForChecks()
           || refusals.isStillRefused(generation, endpoints, due.revision())) {
         return true;
       }
@@ -412,7 +414,7 @@ public final class EnactorPass {
       refusalsByRule.merge(refusal.getRule(), 1, Integer::sum);
       if (logged.isNew(generation, refusal)) {
         hasNewRefusals = true;
-        if (refusal.getCause().equals("stage-full")) {
+        if (refusal.getCause().equals("stage-full") || refusal.getRule().equals(Rule.UNCHECKED)) {
           log.info("Plan {} waits: {}.", generation, refusal.getMessage());
         } else {
           log.warn("Plan {} was refused: {}.", generation, refusal.getMessage());
@@ -424,6 +426,7 @@ public final class EnactorPass {
       refusalsByRule.forEach((rule, count) -> {
         if (count > LoggedRefusals.LINES_PER_RULE
             && !rulesBefore.contains(rule)
+            && !rule.equals(Rule.UNCHECKED)
             && !Guards.OF_ZONES.contains(rule)) {
           log.warn(
               "Plan {}: {} more refusals by {}.",
@@ -468,8 +471,12 @@ public final class EnactorPass {
       return logged.size() < LINES_PER_RULE && logged.add(place(refusal));
     }
 
-    /// The limit of a zone refuses all its names for one reason, which needs only one line.
+    /// The limit of a zone refuses all its names for one reason, which needs only one line. So does
+    /// the wait for new health checks.
     private static String place(Refusal refusal) {
+      if (refusal.getRule().equals(Rule.UNCHECKED)) {
+        return "";
+      }
       return Guards.OF_ZONES.contains(refusal.getRule())
           ? refusal.getFieldsOrDefault("name", refusal.getSubject())
           : refusal.getSubject();
@@ -528,13 +535,30 @@ public final class EnactorPass {
         boolean isRetry,
         Consumer<List<List<String>>> order) {
       this.isRetry = isRetry;
-      List<List<String>> slices = new ArrayList<>();
-      for (int from = 0; from < endpoints.size(); from += size) {
-        slices.add(endpoints.subList(from, Math.min(endpoints.size(), from + size)));
+      this.newest = newest;
+      // An apex must not be the first name of a roll-out. The store sees to that within one slice.
+      // Across slices, the names that have others below them go last, the outermost at the end.
+      List<String> leaves = new ArrayList<>();
+      List<String> parents = new ArrayList<>();
+      for (int i = 0; i < endpoints.size(); i++) {
+        String name = endpoints.get(i);
+        boolean isParent =
+            i + 1 < endpoints.size()
+                && (name.equals(".") || endpoints.get(i + 1).endsWith("." + name));
+        (isParent && endpoints.size() > size ? parents : leaves).add(name);
       }
+      List<List<String>> slices = sliced(leaves, size);
       order.accept(slices);
       remaining.addAll(slices);
-      this.newest = newest;
+      remaining.addAll(sliced(parents, size).reversed());
+    }
+
+    private static List<List<String>> sliced(List<String> names, int size) {
+      List<List<String>> slices = new ArrayList<>();
+      for (int from = 0; from < names.size(); from += size) {
+        slices.add(names.subList(from, Math.min(names.size(), from + size)));
+      }
+      return slices;
     }
 
     boolean isRetry() {

@@ -38,7 +38,12 @@ public interface SealedPlans {
   /// The result of [#due].
   ///
   /// @param revision the store's revision at which these endpoints were due
-  record Due(List<String> endpoints, long revision) {}
+  /// @param waitsForChecks whether some other endpoints wait for the first results of health checks
+  record Due(List<String> endpoints, long revision, boolean waitsForChecks) {
+    public Due(List<String> endpoints, long revision) {
+      this(endpoints, revision, false);
+    }
+  }
 
   /// Enacts the plan at each of these endpoints independently. The call is refused as a whole if it
   /// changes too many endpoints of one zone.

@@ -4,6 +4,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotFoundException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.CleanUpResponse;
 import dev.holdfast.v1.Consistency;
@@ -128,13 +129,15 @@ public final class StoredPlans implements SealedPlans {
             .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL))
             .build();
     return client.recordSets().read(request).getEndpointsList().stream()
-        .anyMatch(live -> live.getGeneration() == generation);
+        .anyMatch(
+            live -> (live.getFence() > 0 ? live.getFence() : live.getGeneration()) == generation);
   }
 
   @Override
   public Due due(long generation, List<String> endpoints) {
     List<String> due = new ArrayList<>();
     long oldest = Long.MAX_VALUE;
+    boolean waitsForChecks = false;
     for (int from = 0; from < endpoints.size(); from += Limits.NAMES_PER_CALL) {
       int end = Math.min(endpoints.size(), from + Limits.NAMES_PER_CALL);
       DiffPlanRequest.Builder request =
@@ -149,11 +152,15 @@ public final class StoredPlans implements SealedPlans {
             .filter(endpoint -> endpoint.getOutcome() == Verdict.Outcome.OUTCOME_ENACTED)
             .map(EndpointDiff::getName)
             .forEach(due::add);
+        waitsForChecks |=
+            page.getEndpointsList().stream()
+                .flatMap(it -> it.getRefusalsList().stream())
+                .anyMatch(it -> it.getRule().equals(Rule.UNCHECKED));
         oldest = Math.min(oldest, page.getHeader().getRevision());
         token = page.getNextPageToken();
       } while (!token.isEmpty());
     }
-    return new Due(due, oldest);
+    return new Due(due, oldest, waitsForChecks);
   }
 
   @Override

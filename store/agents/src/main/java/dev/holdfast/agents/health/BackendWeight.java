@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 /// The last usable weight that a backend has reported.
 final class BackendWeight {
 
-  /// Smaller changes are ignored, because each change makes a plan.
+  /// Smaller changes are ignored, because each one changes answers.
   static final int LEAST_CHANGE_PERCENT = 10;
 
   /// A weight that grows or shrinks by a greater factor may be a fault of the backend.

@@ -1,30 +1,37 @@
 package dev.holdfast.agents.health;
 
 import dev.holdfast.agents.health.HealthChecks.Result;
+import dev.holdfast.agents.health.PoolHealth.Checked;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.v1.AgreedBackend;
 import dev.holdfast.v1.AgreedHealth;
 import dev.holdfast.v1.BackendReport;
-import dev.holdfast.v1.ReportBackendsResponse;
+import dev.holdfast.v1.FoundAddresses;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The backends of one planner: the pools that need each, the results that the store does not have
-/// yet, and the agreed results. Backends are kept under their [ReportedHealth#name].
+/// The backends of one planner: the names that need each, and the results that the store does not
+/// have yet. Backends are kept under their [HealthCheck#key].
 ///
 /// It makes no calls and is not thread-safe.
 final class CheckedBackends {
@@ -36,22 +43,22 @@ final class CheckedBackends {
   static final int PART_BACKENDS = 2_500;
 
   private final HealthChecks checks;
+  private final long mostChecks;
   private final Map<String, Backend> backends = new HashMap<>();
-  private SortedTable<DomainName, List<PooledRecordSet>> pools = SortedTable.empty();
+  private SortedTable<DomainName, List<Checked>> pools = SortedTable.empty();
+  private final Set<Backend> failedLookups = new LinkedHashSet<>();
   private int withoutResult;
+  private boolean hasFirstResults;
+
+  /// The backends for which the report has no space.
+  private final Set<Backend> unstarted = new LinkedHashSet<>();
 
   // What the store does not have yet, in the order in which it is sent: backends that went down or
-  // came up, new backends that are down, and all other changes. A name without a backend is
-  // removed.
+  // came up, removals (which make space), new backends that are down, and all other changes.
   private final Set<String> urgent = new LinkedHashSet<>();
+  private final Set<String> removed = new LinkedHashSet<>();
   private final Set<String> newlyDown = new LinkedHashSet<>();
   private final Set<String> others = new LinkedHashSet<>();
-
-  private SortedTable<String, Agreed> agreed = SortedTable.empty();
-  private Set<DomainName> changedOwners = new HashSet<>();
-
-  /// Backends about which most planners report something else than this one.
-  private final Set<String> outvoted = new HashSet<>();
 
   /// While the store lists the whole report: the backends that it should have and has not listed.
   private Set<String> unlisted = new HashSet<>();
@@ -61,18 +68,18 @@ final class CheckedBackends {
 
   private boolean hasReadReport;
 
-  /// Whether the planner's own results count as the agreed ones.
-  private boolean isAlone;
-
   private static final class Backend {
     final HealthCheck check;
     final String name;
 
-    /// The record sets of each endpoint that needs this check.
-    final TreeMap<DomainName, List<PooledRecordSet>> users = new TreeMap<>();
+    /// The definition of each endpoint that needs this check.
+    final TreeMap<DomainName, Checked> users = new TreeMap<>();
 
     List<String> poolNames = List.of();
     Optional<Result> own = Optional.empty();
+
+    /// What the store has from this planner, which may be from an earlier run.
+    Optional<Boolean> storedDown = Optional.empty();
 
     Backend(HealthCheck check, String name) {
       this.check = check;
@@ -80,83 +87,33 @@ final class CheckedBackends {
     }
   }
 
-  /// @param addresses see [HealthResults#addresses]
-  private record Agreed(boolean isDown, int weight, Optional<List<Rdata>> addresses) {
-    static final Agreed UP = new Agreed(false, 0, Optional.empty());
-    static final Agreed DOWN = new Agreed(true, 0, Optional.empty());
-
-    static Agreed of(boolean isDown, int weight) {
-      return weight > 0 ? new Agreed(isDown, weight, Optional.empty()) : isDown ? DOWN : UP;
-    }
-
-    /// The weight of a lookup is a checksum of its addresses, and the store returns that of the
-    /// first planner by name that has one. So only planners with the addresses of that planner
-    /// publish.
-    Agreed with(Optional<Result> own) {
-      Optional<List<Rdata>> found =
-          own.filter(it -> it.weight() == weight).flatMap(Result::addresses);
-      return found.equals(addresses) ? this : new Agreed(isDown, weight, found);
-    }
-  }
-
-  private record Results(SortedTable<String, Agreed> byName) implements HealthResults {
-    @Override
-    public boolean isKnown(HealthCheck check) {
-      return byName.containsKey(ReportedHealth.name(check));
-    }
-
-    @Override
-    public boolean isDown(HealthCheck check) {
-      return byName.getOrDefault(ReportedHealth.name(check), Agreed.UP).isDown();
-    }
-
-    @Override
-    public OptionalInt weight(HealthCheck check) {
-      int weight = byName.getOrDefault(ReportedHealth.name(check), Agreed.UP).weight();
-      return weight > 0 ? OptionalInt.of(weight) : OptionalInt.empty();
-    }
-
-    @Override
-    public Optional<List<Rdata>> addresses(HealthCheck lookup) {
-      return byName.getOrDefault(ReportedHealth.name(lookup), Agreed.UP).addresses();
-    }
-  }
-
-  private Results results = new Results(agreed);
-
   /// Changes of the report that fit one request.
   record Part(List<BackendReport> backends, List<String> removed) {}
 
-  CheckedBackends(HealthChecks checks) {
+  CheckedBackends(HealthChecks checks, long mostChecks) {
+    this.mostChecks = mostChecks;
     this.checks = checks;
   }
 
-  /// Starts and stops checks as these pools require.
-  void check(SortedTable<DomainName, List<PooledRecordSet>> next) {
+  /// Starts and stops checks as these definitions require.
+  void check(SortedTable<DomainName, List<Checked>> next) {
     Set<Backend> touched = new LinkedHashSet<>();
-    List<HealthCheck> added = new ArrayList<>();
+    Map<Definition, List<Backend>> known = new IdentityHashMap<>();
     pools.differences(
         next,
         (owner, was, is) -> {
-          for (HealthCheck check : checksOf(was)) {
-            Backend backend = backends.get(ReportedHealth.name(check));
-            backend.users.remove(owner);
-            touched.add(backend);
+          for (Checked one : was.orElse(List.of())) {
+            known
+                .computeIfAbsent(one.definition(), it -> backendsOf(it, touched))
+                .forEach(backend -> backend.users.remove(owner));
           }
-          for (HealthCheck check : checksOf(is)) {
-            Backend backend =
-                backends.computeIfAbsent(
-                    ReportedHealth.name(check),
-                    name -> {
-                      added.add(check);
-                      return new Backend(check, name);
-                    });
-            backend.users.put(owner, is.orElseThrow());
-            touched.add(backend);
+          for (Checked one : is.orElse(List.of())) {
+            known
+                .computeIfAbsent(one.definition(), it -> backendsOf(it, touched))
+                .forEach(backend -> backend.users.putIfAbsent(owner, one));
           }
         });
     pools = next;
-    withoutResult += added.size();
     for (Backend backend : touched) {
       if (backend.users.isEmpty()) {
         remove(backend);
@@ -164,49 +121,53 @@ final class CheckedBackends {
         namePools(backend);
       }
     }
-    checks.start(added);
+    List<Backend> started = unstarted.stream().limit(mostChecks - size()).toList();
+    started.forEach(unstarted::remove);
+    withoutResult += started.size();
+    checks.start(started.stream().map(backend -> backend.check).toList());
+    touched.addAll(started);
     for (Backend backend : touched) {
-      if (!backend.users.isEmpty()) {
-        checks.name(backend.check, source(backend));
+      if (!backend.users.isEmpty() && !unstarted.contains(backend)) {
+        checks.name(backend.check, backend.users.firstEntry().getValue().source());
       }
     }
   }
 
-  private static Set<HealthCheck> checksOf(Optional<List<PooledRecordSet>> sets) {
-    Set<HealthCheck> all = new HashSet<>();
-    sets.orElse(List.of()).forEach(set -> all.addAll(set.checks()));
-    return all;
+  private List<Backend> backendsOf(Definition definition, Set<Backend> touched) {
+    List<Backend> found = new ArrayList<>();
+    for (HealthCheck check : definition.checks()) {
+      found.add(
+          backends.computeIfAbsent(
+              check.key(),
+              name -> {
+                Backend added = new Backend(check, name);
+                unstarted.add(added);
+                return added;
+              }));
+    }
+    touched.addAll(found);
+    return found;
   }
 
   private void remove(Backend backend) {
-    checks.stop(backend.check);
     backends.remove(backend.name);
-    withoutResult -= backend.own.isEmpty() ? 1 : 0;
-    agreed = agreed.minus(backend.name);
-    outvoted.remove(backend.name);
-    unqueue(backend.name);
-    others.add(backend.name);
+    failedLookups.remove(backend);
+    if (!unstarted.remove(backend)) {
+      checks.stop(backend.check);
+      withoutResult -= backend.own.isEmpty() ? 1 : 0;
+      unqueue(backend.name);
+      removed.add(backend.name);
+    }
   }
 
   private void namePools(Backend backend) {
     SortedSet<String> names = new TreeSet<>();
-    for (List<PooledRecordSet> sets : backend.users.values()) {
+    for (Map.Entry<DomainName, Checked> user : backend.users.entrySet()) {
       if (names.size() >= Limits.POOLS_OF_BACKEND) {
         break;
       }
-      for (PooledRecordSet set : sets) {
-        for (Pool pool : set.allPools()) {
-          if (has(pool, backend.check)) {
-            String name =
-                set.owner()
-                    + " "
-                    + (AliasRecord.is(set) ? "ALIAS" : set.lastResort().type())
-                    + " "
-                    + pool.name();
-            names.add(shortened(name, Limits.POOL_NAME));
-          }
-        }
-      }
+      poolsWith(backend.check, user.getValue().definition())
+          .forEach(pool -> names.add(shortened(user.getKey() + " " + pool, Limits.POOL_NAME)));
     }
     List<String> first = names.stream().limit(Limits.POOLS_OF_BACKEND).toList();
     if (!first.equals(backend.poolNames)) {
@@ -217,16 +178,27 @@ final class CheckedBackends {
     }
   }
 
-  private static boolean has(Pool pool, HealthCheck check) {
-    return pool.members().stream().anyMatch(member -> member.check().equals(check));
+  /// The pools of a definition that have this backend, each after its type.
+  private static List<String> poolsWith(HealthCheck check, Definition definition) {
+    return switch (check.target()) {
+      case HealthCheck.Target.Lookup _ -> List.of("ALIAS target");
+      case HealthCheck.Target.Address(InetAddress address) ->
+          poolsWith(Rdata.of(address.getAddress()), definition);
+      case HealthCheck.Target.Name(DomainName name) ->
+          poolsWith(Rdata.of(name.toWire()), definition);
+    };
   }
 
-  private static String source(Backend backend) {
-    return backend.users.firstEntry().getValue().stream()
-        .filter(set -> set.allPools().stream().anyMatch(pool -> has(pool, backend.check)))
-        .findFirst()
-        .orElseThrow()
-        .source();
+  private static List<String> poolsWith(Rdata value, Definition definition) {
+    List<String> names = new ArrayList<>();
+    for (PooledSet set : definition.pooled()) {
+      for (Pool pool : set.allPools()) {
+        if (pool.values().contains(value)) {
+          names.add(set.type() + " " + pool.name());
+        }
+      }
+    }
+    return names;
   }
 
   private static String shortened(String text, int most) {
@@ -239,28 +211,25 @@ final class CheckedBackends {
 
   /// Takes the current result of a check.
   void update(HealthCheck check) {
-    Backend backend = backends.get(ReportedHealth.name(check));
+    Backend backend = backends.get(check.key());
     Optional<Result> result = checks.result(check);
     if (backend == null || result.isEmpty()) {
       return;
     }
     boolean isDown = result.get().isDown();
-    Optional<Boolean> wasDown =
-        backend
-            .own
-            .map(Result::isDown)
-            .or(() -> Optional.ofNullable(agreed.get(backend.name)).map(Agreed::isDown));
+    Optional<Boolean> wasDown = backend.own.map(Result::isDown).or(() -> backend.storedDown);
     withoutResult -= backend.own.isEmpty() ? 1 : 0;
+    hasFirstResults |= backend.own.isEmpty();
     backend.own = result;
+    if (isDown && check.target() instanceof HealthCheck.Target.Lookup) {
+      failedLookups.add(backend);
+    } else {
+      failedLookups.remove(backend);
+    }
     if (wasDown.isPresent() && wasDown.get() != isDown) {
       queue(backend.name, urgent);
     } else {
       queue(backend.name, isDown ? newlyDown : others);
-    }
-    if (isAlone) {
-      agreeWithOwn(backend);
-    } else if (agreed.containsKey(backend.name)) {
-      setAgreed(backend, agreed.get(backend.name));
     }
   }
 
@@ -276,16 +245,22 @@ final class CheckedBackends {
 
   private void unqueue(String name) {
     urgent.remove(name);
+    removed.remove(name);
     newlyDown.remove(name);
     others.remove(name);
   }
 
+  /// The number of checks that run.
   int size() {
-    return backends.size();
+    return backends.size() - unstarted.size();
+  }
+
+  int unstarted() {
+    return unstarted.size();
   }
 
   int unsent() {
-    return urgent.size() + newlyDown.size() + others.size();
+    return urgent.size() + removed.size() + newlyDown.size() + others.size();
   }
 
   boolean hasUrgent() {
@@ -298,21 +273,15 @@ final class CheckedBackends {
 
   /// Whether first results wait to be sent, and no more are to come that could join them.
   boolean hasLastFirstResults() {
-    return hasAllResults() && agreed.size() < backends.size();
-  }
-
-  boolean isOutvoted() {
-    return !outvoted.isEmpty();
+    return hasAllResults() && hasFirstResults;
   }
 
   /// The changes to send next. They stay in their queues until they are [#sent].
-  ///
-  /// @param urgentOnly leaves out all that no fail-over waits for
-  Part nextPart(boolean urgentOnly) {
+  Part nextPart() {
     Part part = new Part(new ArrayList<>(), new ArrayList<>());
     int octets = 0;
     int count = 0;
-    for (Set<String> queue : urgentOnly ? List.of(urgent) : List.of(urgent, newlyDown, others)) {
+    for (Set<String> queue : List.of(urgent, removed, newlyDown, others)) {
       for (String name : queue) {
         if (octets >= PART_OCTETS || count++ == PART_BACKENDS) {
           return part;
@@ -334,20 +303,27 @@ final class CheckedBackends {
   Part whole() {
     return new Part(
         backends.keySet().stream().map(this::report).flatMap(Optional::stream).toList(),
-        others.stream().filter(name -> report(name).isEmpty()).toList());
+        List.copyOf(removed));
   }
 
   private Optional<BackendReport> report(String name) {
     Backend backend = backends.get(name);
-    return backend == null
-        ? Optional.empty()
-        : backend.own.map(own ->
-            BackendReport.newBuilder()
-                .setCheck(name)
-                .setProblem(shortened(own.problem(), Limits.PROBLEM))
-                .setWeight(own.weight())
-                .addAllPools(backend.poolNames)
-                .build());
+    if (backend == null || backend.own.isEmpty()) {
+      return Optional.empty();
+    }
+    Result own = backend.own.get();
+    BackendReport.Builder report =
+        BackendReport.newBuilder()
+            .setCheck(name)
+            .setProblem(shortened(own.problem(), Limits.PROBLEM))
+            .setWeight(own.weight())
+            .addAllPools(backend.poolNames);
+    own.addresses()
+        .ifPresent(found ->
+            report.setFound(
+                FoundAddresses.newBuilder()
+                    .addAllAddresses(found.stream().map(Network::addressText).toList())));
+    return Optional.of(report.build());
   }
 
   /// The store has this part. What has changed again during the call stays in its queue.
@@ -358,9 +334,10 @@ final class CheckedBackends {
       }
     }
     part.removed().stream().filter(name -> report(name).isEmpty()).forEach(this::unqueue);
+    hasFirstResults &= unsent() > 0;
   }
 
-  /// Takes in changes of the agreed results. Own results that the store lacks or has otherwise are
+  /// Takes in changes of the stored report. Own results that the store lacks or has otherwise are
   /// sent again: the report may have expired, or a delayed request may have overwritten them.
   void take(AgreedHealth changes) {
     if (changes.getFromStart()) {
@@ -370,7 +347,7 @@ final class CheckedBackends {
       Backend backend = backends.get(change.getCheck());
       if (backend != null) {
         unlisted.remove(backend.name);
-        agree(backend, Agreed.of(change.getDown(), change.getWeight()), change.getReportedDown());
+        backend.storedDown = Optional.of(change.getReportedDown());
         if (backend.own.filter(own -> own.isDown() != change.getReportedDown()).isPresent()) {
           queue(backend.name, urgent);
         }
@@ -393,80 +370,23 @@ final class CheckedBackends {
     }
   }
 
-  /// Takes in the response to a whole report.
-  void take(Part whole, ReportBackendsResponse response) {
-    Set<String> down = new HashSet<>(response.getDownList());
-    for (BackendReport sent : whole.backends()) {
-      Backend backend = backends.get(sent.getCheck());
-      if (backend != null) {
-        agree(
-            backend,
-            Agreed.of(down.contains(backend.name), response.getWeightsOrDefault(backend.name, 0)),
-            !sent.getProblem().isEmpty());
-      }
-    }
-  }
-
   /// Removes from the report what an earlier run has left there and this one does not check. This
   /// happens once, so that two planners with the same name do not keep removing each other's
   /// checks.
   void removeLeftOver() {
     if (hasReadReport) {
-      leftOver.stream().filter(name -> !backends.containsKey(name)).forEach(others::add);
+      leftOver.stream().filter(name -> !backends.containsKey(name)).forEach(removed::add);
       leftOver.clear();
     }
   }
 
-  boolean isAlone() {
-    return isAlone;
-  }
-
-  /// Sets whether the planner's own results count as the agreed ones.
-  void setAlone(boolean alone) {
-    if (alone && !isAlone) {
-      backends.values().forEach(this::agreeWithOwn);
+  /// See [PoolHealth#failedLookups].
+  Map<DomainName, String> failedLookups() {
+    Map<DomainName, String> byOwner = new HashMap<>();
+    for (Backend lookup : failedLookups) {
+      String text = "The %s fails: %s".formatted(lookup.check, lookup.own.orElseThrow().problem());
+      lookup.users.keySet().forEach(owner -> byOwner.putIfAbsent(owner, text));
     }
-    isAlone = alone;
-  }
-
-  private void agreeWithOwn(Backend backend) {
-    backend.own.ifPresent(
-        own -> agree(backend, Agreed.of(own.isDown(), own.weight()), own.isDown()));
-  }
-
-  private void agree(Backend backend, Agreed result, boolean reportedDown) {
-    if (result.isDown() == reportedDown) {
-      outvoted.remove(backend.name);
-    } else {
-      outvoted.add(backend.name);
-    }
-    setAgreed(backend, result);
-  }
-
-  private void setAgreed(Backend backend, Agreed votes) {
-    Agreed result = votes.with(backend.own);
-    if (!result.equals(agreed.get(backend.name))) {
-      agreed = agreed.plus(backend.name, result);
-      changedOwners.addAll(backend.users.keySet());
-    }
-  }
-
-  /// The agreed results; the same object while they are the same.
-  HealthResults results() {
-    if (results.byName() != agreed) {
-      results = new Results(agreed);
-    }
-    return results;
-  }
-
-  boolean hasChangedOwners() {
-    return !changedOwners.isEmpty();
-  }
-
-  /// The endpoints whose agreed results have changed since the last call.
-  Set<DomainName> takeChangedOwners() {
-    Set<DomainName> taken = changedOwners;
-    changedOwners = new HashSet<>();
-    return taken;
+    return byOwner;
   }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.health;
 
+import dev.holdfast.wanted.HealthCheck;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

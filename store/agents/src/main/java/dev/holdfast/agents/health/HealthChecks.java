@@ -2,11 +2,15 @@ package dev.holdfast.agents.health;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.agents.health.BackendState.Health;
-import dev.holdfast.agents.health.HealthCheck.Target;
 import dev.holdfast.contract.RepeatedWork;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Target;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -74,6 +78,7 @@ public final class HealthChecks implements AutoCloseable {
   private final LogBudget keptWeight = new LogBudget(log, "keep their weights");
   private volatile Consumer<HealthCheck> listener = _ -> {};
   private volatile TargetResolver resolver = TargetResolver.NONE;
+  private volatile List<Network> networks = List.of();
 
   private final Map<HealthCheck, Backend> backends = new HashMap<>();
   private long added;
@@ -83,8 +88,8 @@ public final class HealthChecks implements AutoCloseable {
   /// This planner's own result for a backend.
   ///
   /// @param problem why the backend went down; empty while it is up
-  /// @param weight 0 if the backend has reported none; of a lookup, the checksum of its addresses
-  /// @param addresses that a lookup has found
+  /// @param weight 0 if the backend has reported none
+  /// @param addresses that were found for the target of an ALIAS or a CNAME
   record Result(String problem, int weight, Optional<List<Rdata>> addresses) {
 
     Result(String problem, int weight) {
@@ -106,6 +111,10 @@ public final class HealthChecks implements AutoCloseable {
     /// Present if the check is the lookup of an ALIAS.
     final Optional<RecentAnswers> answers;
 
+    /// The addresses of a CNAME's target, if its last check has resolved both families.
+    volatile Optional<List<Rdata>> resolved = Optional.empty();
+
+    Optional<List<Rdata>> found = Optional.empty();
     String source = "Backend";
     String problem = "";
 
@@ -128,9 +137,7 @@ public final class HealthChecks implements AutoCloseable {
       if (state.health() == Health.UNKNOWN) {
         return Optional.empty();
       }
-      Optional<List<Rdata>> found = answers.flatMap(RecentAnswers::addresses);
-      int reported = found.map(RecentAnswers::checksum).orElse(weight.weight().orElse(0));
-      return Optional.of(new Result(problem, reported, found));
+      return Optional.of(new Result(problem, weight.weight().orElse(0), found));
     }
   }
 
@@ -229,6 +236,12 @@ public final class HealthChecks implements AutoCloseable {
   /// Sets how the targets of CNAMEs and of ALIAS records are resolved.
   public void resolveWith(TargetResolver resolver) {
     this.resolver = resolver;
+  }
+
+  /// Lets checks connect only to addresses in these networks; to any address if there are none.
+  /// Other backends get no result from this planner.
+  public void limitTo(List<Network> allowed) {
+    networks = List.copyOf(allowed);
   }
 
   /// Starts checks that are not running. They run as soon as possible, and from then on at times
@@ -331,8 +344,8 @@ public final class HealthChecks implements AutoCloseable {
     Optional<TargetResolver.Answer> answer = Optional.empty();
     try {
       switch (check.target()) {
-        case Target.Address _ -> await(probing(check), timeout);
-        case Target.Name(DomainName name) -> checkName(name, check.options());
+        case Target.Address _ -> awaitAny(probes(List.of(check)), timeout);
+        case Target.Name(DomainName name) -> checkName(name, backend);
         case Target.Lookup(DomainName name, RecordType type) ->
             answer = Optional.of(await(() -> resolver.forAlias(name, type), LOOKUP_TIMEOUT));
       }
@@ -345,10 +358,10 @@ public final class HealthChecks implements AutoCloseable {
                   + " limit of open files")
               .formatted(lacking.getMessage()));
       return;
-    } catch (UnresolvedException unresolved) {
+    } catch (NotCheckedException skipped) {
       noteTrouble(
-          "%s is not checked and keeps its state, because its name cannot be resolved: %s"
-              .formatted(named(backend), unresolved.getMessage()));
+          "%s is not checked and keeps its state, because %s"
+              .formatted(named(backend), skipped.getMessage()));
       return;
     } catch (IOException failed) {
       failure = Optional.of(failed.getMessage());
@@ -358,37 +371,62 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  /// A resolver that fails must not count against the backends, or all pools would go down
-  /// together.
-  private static final class UnresolvedException extends Exception {
+  /// The planner cannot or may not run a check. That must not count against the backend, or all
+  /// pools would go down together.
+  private static final class NotCheckedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    UnresolvedException(IOException cause) {
-      super(cause.getMessage(), cause);
+    NotCheckedException(String reason) {
+      super(reason);
     }
   }
 
   /// Returns if any address of the name is healthy, as clients then reach it.
-  private void checkName(DomainName name, HealthCheck.Options options)
-      throws IOException, UnresolvedException, InterruptedException {
-    List<Callable<Boolean>> probes = new ArrayList<>();
+  private void checkName(DomainName name, Backend backend)
+      throws IOException, NotCheckedException, InterruptedException {
+    List<HealthCheck> checks = new ArrayList<>();
+    List<Rdata> all = new ArrayList<>();
     Optional<IOException> unresolved = Optional.empty();
-    for (RecordType type : AliasRecord.FAMILIES) {
+    for (RecordType type : TargetResolver.FAMILIES) {
       try {
-        await(() -> resolver.resolve(name, type), LOOKUP_TIMEOUT).addresses().stream()
+        List<Rdata> addresses =
+            await(() -> resolver.resolve(name, type), LOOKUP_TIMEOUT).addresses();
+        all.addAll(addresses);
+        addresses.stream()
             .limit(MOST_OF_NAME)
-            .forEach(address -> probes.add(probing(options.at(address))));
+            .map(backend.check.options()::at)
+            .forEach(checks::add);
       } catch (IOException failed) {
         unresolved = Optional.of(failed);
       }
     }
-    if (probes.isEmpty() && unresolved.isPresent()) {
-      throw new UnresolvedException(unresolved.get());
+    backend.resolved =
+        unresolved.isPresent() || all.size() > Limits.FOUND_ADDRESSES
+            ? Optional.empty()
+            : Optional.of(all.stream().sorted().toList());
+    if (checks.isEmpty() && unresolved.isPresent()) {
+      throw new NotCheckedException(
+          "its name cannot be resolved: " + unresolved.get().getMessage());
     }
-    if (probes.isEmpty()) {
+    if (checks.isEmpty()) {
       throw new IOException(name + " has no address");
     }
-    awaitAny(probes, timeout);
+    awaitAny(probes(checks), timeout);
+  }
+
+  /// The probes of those addresses that this planner may connect to.
+  private List<Callable<Boolean>> probes(List<HealthCheck> checks) throws NotCheckedException {
+    List<Callable<Boolean>> probes = new ArrayList<>(checks.size());
+    for (HealthCheck check : checks) {
+      if (networks.isEmpty()
+          || networks.stream().anyMatch(it -> it.holds(Rdata.of(check.address().getAddress())))) {
+        probes.add(probing(check));
+      }
+    }
+    if (probes.isEmpty()) {
+      throw new NotCheckedException("it is outside the networks of --check-networks");
+    }
+    return probes;
   }
 
   private Callable<Boolean> probing(HealthCheck check) {
@@ -426,6 +464,7 @@ public final class HealthChecks implements AutoCloseable {
     backend.answers.ifPresent(recent ->
         answer.ifPresentOrElse(
             recent::add, () -> recent.addFailure(backend.state.health() == Health.DOWN)));
+    backend.found = backend.answers.map(RecentAnswers::addresses).orElse(backend.resolved);
     return !backend.result().equals(before);
   }
 

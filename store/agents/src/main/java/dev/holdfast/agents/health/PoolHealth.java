@@ -2,34 +2,33 @@ package dev.holdfast.agents.health;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.Definition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/// The health of a planner's backends, as most planners report it. Any thread may call any method.
+/// Checks a planner's backends, and reports the results to the store. Any thread may call any
+/// method.
 public interface PoolHealth extends AutoCloseable {
+  /// @param source where the definition comes from, for messages
+  record Checked(String source, Definition definition) {}
 
-  /// Checks the backends of these pools from here on, and no others. Costs as much as `pools`
-  /// differs from the table of the last call.
-  void check(SortedTable<DomainName, List<PooledRecordSet>> pools);
+  /// Runs the checks and lookups of these definitions from here on, and no others. Costs as much as
+  /// `all` differs from the table of the last call.
+  void check(SortedTable<DomainName, List<Checked>> all);
 
-  /// Sends changed results to the store or renews the report, and reads what most planners report.
-  /// A failure of the store is logged once and shown by [#trouble]; the last results stay.
-  ///
-  /// @param confirm whether to ask the store even if nothing has changed and no call is due. A
-  ///   planner does so after it has drawn a generation, so that its plan cannot undo a newer one.
-  void exchange(boolean confirm);
+  /// Sends changed results to the store, or renews the report, if that is due. A failure of the
+  /// store is logged once and shown by [#trouble].
+  void exchange();
 
-  /// The owners of pools with a backend whose agreed health or weight has changed, or become known,
-  /// since the last call.
-  Set<DomainName> takeChanged();
-
-  /// The agreed results as of the last exchange; the same object while nothing has changed.
-  HealthResults results();
-
-  /// Waits until `exchange(false)` has something to do, but no longer than `longest`.
+  /// Waits until [#exchange] has something to do, but no longer than `longest`.
   void awaitChange(Duration longest) throws InterruptedException;
+
+  /// By name, why this planner's lookup for its ALIAS fails.
+  default Map<DomainName, String> failedLookups() {
+    return Map.of();
+  }
 
   /// Why backends are not checked or reported as they should be.
   Optional<String> trouble();

@@ -1,5 +1,7 @@
 package dev.holdfast.agents.health;
 
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.HealthCheck;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -107,7 +109,7 @@ record Probe(Supplier<SocketFactory> tls, Supplier<ChannelCredentials> grpcTls) 
             secureHost(capacity.isSecure(), capacity.host()),
             request::body);
     try {
-      return capacity.weight(answer);
+      return CapacityAnswer.weight(answer, capacity.pointer());
     } catch (IllegalArgumentException unusable) {
       throw new IOException(unusable.getMessage(), unusable);
     }

@@ -14,21 +14,18 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Rule;
-import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.AgreedHealth;
 import dev.holdfast.v1.GetAgreedHealthRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
-import dev.holdfast.v1.ReportBackendsResponse;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.UpdateBackendsRequest;
+import dev.holdfast.wanted.HealthCheck;
 import io.grpc.Status;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -36,23 +33,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports a planner's results to the store, and follows what most planners report. So all planners
-/// choose the same addresses.
+/// Reports a planner's results to the store. It reads its stored report back, to send again what
+/// the store has lost.
 ///
 /// | if the store | the planner |
 /// |---|---|
 /// | takes the report | sends only changes, and reads only changes |
 /// | is in a format without parts | sends whole reports, as far as one request holds them |
-/// | refuses the report | follows its own results, and tries again |
-/// | does not answer | keeps the last results, and tries again |
+/// | refuses the report, or does not answer | reports trouble, and tries again |
 public final class ReportedHealth implements PoolHealth {
 
   /// How often an unchanged report is renewed: four times while it counts.
   static final Duration RENEWAL = PlannerReport.VALID_FOR.dividedBy(4);
-
-  /// How often the results are read while other planners outvote this one: one of them may complete
-  /// a majority at any time.
-  static final Duration READ_WHILE_OUTVOTED = Duration.ofSeconds(1);
 
   /// The time between writes of results that are not urgent, unless they fill a part.
   private static final Duration BATCH = Duration.ofMillis(500);
@@ -79,7 +71,7 @@ public final class ReportedHealth implements PoolHealth {
 
   private final CheckedBackends backends;
   private final Timer renewal = new Timer();
-  private final Timer reading = new Timer();
+
   private final Timer batch = new Timer();
   private final Timer retry = new Timer();
   private final Timer tryParts = new Timer();
@@ -92,8 +84,6 @@ public final class ReportedHealth implements PoolHealth {
   private Optional<Part> storedWhole = Optional.empty();
 
   private Optional<String> trouble = Optional.empty();
-  private Set<DomainName> changed = new HashSet<>();
-  private volatile HealthResults results;
 
   /// Is over until it is set.
   private final class Timer {
@@ -131,96 +121,75 @@ public final class ReportedHealth implements PoolHealth {
     this.planner = planner;
     this.nanos = nanos;
     this.mostChecks = mostChecks;
-    this.backends = new CheckedBackends(checks);
-    this.results = backends.results();
+    this.backends = new CheckedBackends(checks, mostChecks);
     restart.set(PlannerReport.VALID_FOR);
     checks.listen(this::update);
   }
 
-  /// The text that stands for a check in reports, the same at all planners.
-  public static String name(HealthCheck check) {
-    String text = check.toString();
-    if (text.length() <= Limits.CHECK) {
-      return text;
-    }
-    Digest digest = Digest.ofContent(text.getBytes(StandardCharsets.UTF_8));
-    return text.substring(0, Limits.CHECK / 2) + "... " + digest;
-  }
-
   @Override
-  public synchronized void check(SortedTable<DomainName, List<PooledRecordSet>> pools) {
-    backends.check(pools);
+  public synchronized void check(SortedTable<DomainName, List<Checked>> all) {
+    boolean hasFitted = backends.unstarted() == 0;
+    backends.check(all);
+    if (hasFitted) {
+      surplus().ifPresent(log::warn);
+    }
     notifyAll();
   }
 
   private synchronized void update(HealthCheck check) {
     backends.update(check);
     // Other results join a batch whose time is already awaited.
-    if (backends.unsent() == 1 || untilCallNanos() == 0 || backends.hasChangedOwners()) {
+    if (backends.unsent() == 1 || untilCallNanos() == 0) {
       notifyAll();
     }
   }
 
   @Override
-  public void exchange(boolean confirm) {
+  public void exchange() {
     synchronized (exchanging) {
       try {
-        if (shouldCall(confirm)) {
-          call(confirm);
+        if (locked(this::untilCallNanos) == 0) {
+          call();
         }
       } catch (RefusedException
           | ThrottledException
           | OverLimitException
           | InvalidInputException
           | NotPermittedException refusal) {
-        goAlone("the store refuses its report. " + refusal.getMessage());
+        failed(refusal.getMessage(), AFTER_REFUSAL);
       } catch (HoldfastException failure) {
-        failed(failure);
+        failed(failure.getMessage(), AFTER_FAILURE);
       }
-      publish();
     }
   }
 
-  private synchronized boolean shouldCall(boolean confirm) {
-    return untilCallNanos() == 0 || confirm && backends.size() > 0 && !backends.isAlone();
-  }
-
-  private void call(boolean confirm) {
+  private void call() {
     int size = locked(backends::size);
-    if (size > mostChecks) {
-      goAlone(
-          "it has %d checks, and a report holds %d. Divide the zones among more planners"
-              .formatted(size, mostChecks));
-    } else if (locked(() -> !sendsWhole || tryParts.isOver()) && exchangeParts(confirm)) {
+    if (locked(() -> !sendsWhole || tryParts.isOver()) && exchangeParts()) {
       succeeded();
     } else if (size > Limits.REPORTED_BACKENDS) {
-      goAlone(
-          ("it has %d checks, and a report holds %d until all nodes run this release. Complete"
-                  + " the upgrade")
-              .formatted(size, Limits.REPORTED_BACKENDS));
+      failed(
+          "This planner has %d checks, and a report holds %d until all nodes run this release. Complete the upgrade"
+              .formatted(size, Limits.REPORTED_BACKENDS),
+          AFTER_REFUSAL);
     } else {
       exchangeWhole();
       succeeded();
     }
   }
 
-  /// A confirmation reads to the end, because the plan must follow all earlier reports.
-  ///
   /// @return false if the cluster cannot take parts yet
-  private boolean exchangeParts(boolean confirm) {
+  private boolean exchangeParts() {
     long start = nanos.getAsLong();
     try {
       do {
-        Optional<Part> part = nextPart(confirm);
-        if (part.isPresent()) {
-          send(part.get());
+        if (locked(() -> sendsWhole || trouble.isPresent() || untilWriteNanos() == 0)) {
+          send(locked(backends::nextPart));
         } else {
           read();
         }
-      } while (confirm
-          ? locked(() -> hasMore)
-          : locked(() -> hasMore || untilWriteNanos() == 0)
-              && nanos.getAsLong() - start < LONG_EXCHANGE.toNanos());
+      } while (locked(() -> hasMore || untilWriteNanos() == 0)
+          && nanos.getAsLong() - start < LONG_EXCHANGE.toNanos());
       return true;
     } catch (RefusedException refusal) {
       if (!refusal.names(FORMAT_NOT_YET)) {
@@ -238,15 +207,6 @@ public final class ReportedHealth implements PoolHealth {
       tryParts.set(AFTER_REFUSAL);
     }
     return false;
-  }
-
-  /// Empty if a read is enough.
-  private synchronized Optional<Part> nextPart(boolean confirm) {
-    if (backends.isAlone() || sendsWhole) {
-      return Optional.of(backends.nextPart(false));
-    }
-    boolean isDue = confirm ? backends.hasUrgent() || renewal.isOver() : untilWriteNanos() == 0;
-    return isDue ? Optional.of(backends.nextPart(confirm)) : Optional.empty();
   }
 
   private void send(Part part) {
@@ -268,14 +228,7 @@ public final class ReportedHealth implements PoolHealth {
       renewal.set(RENEWAL);
       batch.set(BATCH);
       backends.sent(part);
-      if (!backends.isAlone()) {
-        take(agreed);
-      } else if (!backends.hasUrgent() && backends.unsent() < CheckedBackends.PART_BACKENDS) {
-        // Until here the report held older results than those that the planner has followed.
-        backends.setAlone(false);
-        position = "";
-        hasMore = true;
-      }
+      take(agreed);
     }
   }
 
@@ -291,14 +244,11 @@ public final class ReportedHealth implements PoolHealth {
   private synchronized void take(AgreedHealth agreed) {
     backends.take(agreed);
     position = agreed.getPosition();
-    hasMore = agreed.getMore() || agreed.getExpiredReports();
-    reading.set(READ_WHILE_OUTVOTED);
+    hasMore = agreed.getMore();
+
     // The votes of the last run count until this run has replaced them, as if it had not stopped.
     if (backends.hasAllResults() || restart.isOver()) {
       backends.removeLeftOver();
-    }
-    if (agreed.getExpiredReports()) {
-      renewal.set(Duration.ZERO);
     }
   }
 
@@ -311,33 +261,31 @@ public final class ReportedHealth implements PoolHealth {
     }
     // An empty report would withdraw the votes of a planner that has only restarted.
     if (!whole.backends().isEmpty() || !whole.removed().isEmpty()) {
-      ReportBackendsResponse response = sendWhole(whole, stored.isPresent());
+      sendWhole(whole, stored.isPresent());
       synchronized (this) {
         storedWhole = Optional.of(whole);
         backends.sent(whole);
-        backends.take(whole, response);
       }
     }
     synchronized (this) {
-      backends.setAlone(false);
       renewal.set(RENEWAL);
       batch.set(BATCH);
-      reading.set(READ_WHILE_OUTVOTED);
     }
   }
 
-  private ReportBackendsResponse sendWhole(Part whole, boolean unchanged) {
+  private void sendWhole(Part whole, boolean unchanged) {
     ReportBackendsRequest.Builder request =
         ReportBackendsRequest.newBuilder().setHeader(header()).setPlanner(planner);
     try {
-      return client
+      client
           .backends()
           .report(
               (unchanged ? request.setUnchanged(true) : request.addAllBackends(whole.backends()))
                   .build());
     } catch (RefusedException refusal) {
       if (unchanged && refusal.names(Rule.NO_BACKEND_REPORT)) {
-        return sendWhole(whole, false);
+        sendWhole(whole, false);
+        return;
       }
       throw refusal;
     }
@@ -351,39 +299,24 @@ public final class ReportedHealth implements PoolHealth {
 
   private synchronized void succeeded() {
     retry.set(Duration.ZERO);
-    if (trouble.isPresent() && !backends.isAlone()) {
+    if (trouble.isPresent()) {
       log.info("The health of backends is reported again");
       trouble = Optional.empty();
     }
   }
 
-  private synchronized void goAlone(String reason) {
-    String text = "This planner follows its own health checks alone, because " + reason;
-    if (!backends.isAlone()) {
-      log.warn(text);
-    }
-    trouble = Optional.of(text);
-    backends.setAlone(true);
-    retry.set(AFTER_REFUSAL);
-  }
-
-  private synchronized void failed(HoldfastException failure) {
-    String text = "The health of backends could not be reported. " + failure.getMessage();
+  private synchronized void failed(String cause, Duration pause) {
+    String text = "The health of backends could not be reported. " + cause;
     if (trouble.isEmpty()) {
       log.warn(text);
     }
     trouble = Optional.of(text);
-    retry.set(AFTER_FAILURE);
-  }
-
-  private synchronized void publish() {
-    results = backends.results();
-    changed.addAll(backends.takeChangedOwners());
+    retry.set(pause);
   }
 
   private long untilWriteNanos() {
     int unsent = backends.unsent();
-    if (backends.hasUrgent() || backends.isAlone() || unsent >= CheckedBackends.PART_BACKENDS) {
+    if (backends.hasUrgent() || unsent >= CheckedBackends.PART_BACKENDS) {
       return 0;
     }
     if (unsent > 0) {
@@ -393,7 +326,7 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   private long untilCallNanos() {
-    long untilRead = hasMore ? 0 : backends.isOutvoted() ? reading.leftNanos() : Long.MAX_VALUE;
+    long untilRead = hasMore ? 0 : Long.MAX_VALUE;
     return trouble.isPresent() ? retry.leftNanos() : Math.min(untilRead, untilWriteNanos());
   }
 
@@ -402,21 +335,9 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   @Override
-  public synchronized Set<DomainName> takeChanged() {
-    Set<DomainName> taken = changed;
-    changed = new HashSet<>();
-    return taken;
-  }
-
-  @Override
-  public HealthResults results() {
-    return results;
-  }
-
-  @Override
   public synchronized void awaitChange(Duration longest) throws InterruptedException {
     long start = System.nanoTime();
-    while (!backends.hasChangedOwners()) {
+    while (true) {
       long left = Math.min(untilCallNanos(), longest.toNanos() - (System.nanoTime() - start));
       if (left <= 0) {
         return;
@@ -427,7 +348,20 @@ public final class ReportedHealth implements PoolHealth {
 
   @Override
   public synchronized Optional<String> trouble() {
-    return trouble.or(checks::trouble);
+    return trouble.or(this::surplus).or(checks::trouble);
+  }
+
+  private Optional<String> surplus() {
+    return backends.unstarted() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "This planner leaves checks out, because it has %d checks, and a report holds %d. Divide the zones among more planners"
+                .formatted(backends.size() + backends.unstarted(), mostChecks));
+  }
+
+  @Override
+  public synchronized Map<DomainName, String> failedLookups() {
+    return backends.failedLookups();
   }
 
   @Override

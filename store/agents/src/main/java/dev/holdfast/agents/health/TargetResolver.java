@@ -38,6 +38,8 @@ import org.xbill.DNS.Section;
 /// @param resolvers are tried in this order
 public record TargetResolver(Store store, List<InetSocketAddress> resolvers) {
 
+  public static final List<RecordType> FAMILIES = List.of(RecordType.A, RecordType.AAAA);
+
   static final TargetResolver NONE = new TargetResolver(_ -> Map.of(), List.of());
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -1,9 +1,8 @@
-/// Health checks: which addresses of a pool are published.
+/// Health checks and lookups: the facts from which the store selects answers.
 ///
-/// A [dev.holdfast.agents.health.PooledRecordSet] is a record set whose addresses are chosen from
-/// pools. [dev.holdfast.agents.health.HealthChecks] checks the backends at intervals and finds
-/// which are down. [dev.holdfast.agents.health.ReportedHealth] reports that to the store and reads
-/// what most planners report. The plan files define the pools; the planner publishes the addresses.
+/// [dev.holdfast.agents.health.HealthChecks] checks backends and resolves targets at intervals.
+/// [dev.holdfast.agents.health.ReportedHealth] reports the results to the store, which counts the
+/// votes of all planners.
 ///
-/// Invariant: a pooled record set is never empty, whatever the checks report.
+/// Invariant: a fault of the planner itself, such as a lack of sockets, takes no backend down.
 package dev.holdfast.agents.health;

@@ -1,10 +1,10 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.AliasRecord;
-import dev.holdfast.agents.health.HealthCheck.Target.Lookup;
-import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.agents.health.TargetResolver;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.HealthCheck.Target.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ record AliasReader(DomainName owner, Fields fields, ValueReader names) {
     }
   }
 
-  PooledRecordSet read(Kind kind, int ttlSeconds) {
+  DynamicRecord read(Kind kind, int ttlSeconds) {
     if (fields.has(PoolReader.KEY)) {
       throw fields.problem(PoolReader.KEY, "an ALIAS cannot have pools; give its target the pools");
     }
@@ -49,24 +49,24 @@ record AliasReader(DomainName owner, Fields fields, ValueReader names) {
       throw fields.problem("values", "the record has both 'value' and 'values'; write one");
     }
     String key = fields.has("values") ? "values" : "value";
-    AliasRecord alias =
-        switch (kind) {
-          case PLAIN -> new AliasRecord(ttlSeconds, plain(key));
-          case ROUTE_53 -> new AliasRecord(ROUTE_53_TTL_SECONDS, ofRoute53(key));
-        };
-    if (alias.lookups().stream().anyMatch(lookup -> lookup.name().equals(owner))) {
+    List<Lookup> lookups = kind == Kind.PLAIN ? plain(key) : ofRoute53(key);
+    int ttl = kind == Kind.PLAIN ? ttlSeconds : ROUTE_53_TTL_SECONDS;
+    if (lookups.stream().anyMatch(lookup -> lookup.name().equals(owner))) {
       throw fields.problem(key, "the target is the record's own name; write another name");
     }
-    if (!fields.has("ttl") && alias.ttlSeconds() > LONG_TTL_SECONDS) {
+    if (!fields.has("ttl") && ttl > LONG_TTL_SECONDS) {
       names
           .remarks()
           .add(
               fields.mapping().line(),
               fields.key(),
               "the ALIAS has the default TTL, so caches keep an address for %d seconds after its target has dropped it; write a 'ttl' such as 60"
-                  .formatted(alias.ttlSeconds()));
+                  .formatted(ttl));
     }
-    return alias.asPooled(PoolReader.source(fields, names.remarks()), owner);
+    return DynamicRecord.of(
+        PoolReader.source(fields, names.remarks()),
+        owner,
+        lookups.stream().map(it -> new Alias(it.type(), ttl, it.name())).toArray(Alias[]::new));
   }
 
   private List<YamlTree> values(String key) {
@@ -80,7 +80,7 @@ record AliasReader(DomainName owner, Fields fields, ValueReader names) {
       throw fields.problem(key, "it has %d targets; write one".formatted(values.size()));
     }
     DomainName target = name(values.getFirst(), YamlPath.below(fields.key(), key));
-    return AliasRecord.FAMILIES.stream().map(type -> new Lookup(target, type)).toList();
+    return TargetResolver.FAMILIES.stream().map(type -> new Lookup(target, type)).toList();
   }
 
   private List<Lookup> ofRoute53(String key) {

@@ -1,11 +1,13 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.AliasRecord;
-import dev.holdfast.agents.health.HealthCheck.Target.Lookup;
 import dev.holdfast.agents.health.TargetResolver;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.HealthCheck.Target.Lookup;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,16 +29,16 @@ public record AliasTargets(PlannedContents files) {
 
   private static final int LOOKUPS_AT_A_TIME = 32;
 
-  private Optional<AliasRecord> aliasAt(DomainName owner) {
-    return files.endpoints().containsKey(owner)
-        ? AliasRecord.among(files.pools().getOrDefault(owner, List.of()))
-        : Optional.empty();
+  private boolean hasAlias(DomainName owner) {
+    return files.pools().getOrDefault(owner, List.of()).stream().anyMatch(DynamicRecord::isAlias);
   }
 
   private List<Lookup> lookupsAt(DomainName owner) {
-    return aliasAt(owner)
-        .map(alias -> alias.lookupsBeside(files.endpoints().get(owner)))
-        .orElse(List.of());
+    return hasAlias(owner)
+        ? files.definition(owner).aliases().stream()
+            .map(it -> new Lookup(it.target(), it.type()))
+            .toList()
+        : List.of();
   }
 
   /// Whether the name has an ALIAS that returns to it through the files. Such names would only copy
@@ -70,14 +72,13 @@ public record AliasTargets(PlannedContents files) {
   /// that is in the files gets the addresses that it has there. A name that would get no records at
   /// all is left out.
   ///
-  /// @param reader returns the live contents of names
+  /// @param reader returns the contents whose addresses are copied where a lookup fails
   /// @throws InvalidPlanException if ALIAS records form a loop
   public PlannedContents resolved(
       TargetResolver resolver,
       Function<Collection<DomainName>, Map<DomainName, RecordSets>> reader,
       Consumer<String> warnings) {
-    List<DomainName> owners =
-        files.pools().keySet().stream().filter(owner -> aliasAt(owner).isPresent()).toList();
+    List<DomainName> owners = files.pools().keySet().stream().filter(this::hasAlias).toList();
     if (owners.isEmpty()) {
       return files;
     }
@@ -94,11 +95,7 @@ public record AliasTargets(PlannedContents files) {
                   .formatted(owner, lookup.type(), found.get(lookup).problem()));
         }
       }
-      RecordSets contents =
-          aliasAt(owner)
-              .orElseThrow()
-              .resolved(
-                  files.endpoints().get(owner), live.get(owner), it -> found.get(it).addresses());
+      RecordSets contents = withAddresses(owner, found, live.getOrDefault(owner, RecordSets.NONE));
       resolved.put(owner, contents);
       if (contents.isEmpty()) {
         planned.remove(owner);
@@ -108,9 +105,36 @@ public record AliasTargets(PlannedContents files) {
     return planned.size() == all.endpoints().size() ? all : all.only(planned);
   }
 
+  /// @return `live` if that has a CNAME and no address is there to take its place
+  private RecordSets withAddresses(DomainName owner, Map<Lookup, Found> found, RecordSets live) {
+    RecordSets wanted = files.desired(owner).contents();
+    RecordSets keeping = wanted;
+    for (Alias alias : files.definition(owner).aliases()) {
+      Optional<RecordSet> was = live.find(alias.type()).map(set -> set.withTtl(alias.ttlSeconds()));
+      Optional<List<Rdata>> addresses =
+          found.get(new Lookup(alias.target(), alias.type())).addresses();
+      Optional<RecordSet> set =
+          addresses.isEmpty()
+              ? was
+              : addresses
+                  .filter(some -> !some.isEmpty())
+                  .map(some -> new RecordSet(alias.type(), alias.ttlSeconds(), some));
+      wanted = set.map(wanted::with).orElse(wanted);
+      keeping = was.map(keeping::with).orElse(keeping);
+    }
+    if (TargetResolver.FAMILIES.stream().anyMatch(wanted::has)) {
+      return wanted;
+    }
+    return live.has(RecordType.CNAME) ? live : keeping;
+  }
+
   private void refuseLoop(DomainName owner) {
     String source =
-        files.pools().get(owner).stream().filter(AliasRecord::is).findAny().orElseThrow().source();
+        files.pools().get(owner).stream()
+            .filter(DynamicRecord::isAlias)
+            .findAny()
+            .orElseThrow()
+            .source();
     throw new InvalidPlanException(
         List.of(new PlanProblem(source, 0, "", "the ALIAS leads back to " + owner)), 1);
   }
@@ -140,7 +164,7 @@ public record AliasTargets(PlannedContents files) {
     Lookup last = followed(first).getLast();
     RecordSets stated = files.endpoints().get(last.name());
     if (stated != null) {
-      boolean hasAddress = AliasRecord.FAMILIES.stream().anyMatch(stated::has);
+      boolean hasAddress = TargetResolver.FAMILIES.stream().anyMatch(stated::has);
       return hasAddress
           ? new Found(Optional.of(TargetResolver.answered(stated, last.type())), "")
           : new Found(Optional.empty(), last.name() + " has no such address in the files");

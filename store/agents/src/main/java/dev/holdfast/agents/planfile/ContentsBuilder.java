@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -26,7 +25,7 @@ final class ContentsBuilder {
   private final DomainName zone;
   private final SortedMap<DomainName, RecordSets> endpoints = new TreeMap<>();
   private final SortedMap<DomainName, SequencedSet<RecordType>> kept = new TreeMap<>();
-  private final SortedMap<DomainName, List<PooledRecordSet>> pools = new TreeMap<>();
+  private final SortedMap<DomainName, List<DynamicRecord>> pools = new TreeMap<>();
   private final Map<DomainName, PlanLayout.Input> sources = new HashMap<>();
   private final Set<DomainName> shared = new HashSet<>();
   private final Set<DomainName> skipped = new HashSet<>();
@@ -62,7 +61,7 @@ final class ContentsBuilder {
       }
     }
     if (pools.containsKey(owner)) {
-      pools.get(owner).removeIf(set -> set.whole().type().equals(type));
+      pools.get(owner).removeIf(set -> set.stated().type().equals(type));
       pools.remove(owner, List.of());
     }
   }
@@ -81,7 +80,7 @@ final class ContentsBuilder {
 
   /// Notes that health checks choose the addresses of this record set. The set must also be among
   /// the contents that are passed to [#add].
-  void addPooled(PooledRecordSet set) {
+  void addPooled(DynamicRecord set) {
     pools.computeIfAbsent(set.owner(), _ -> new ArrayList<>(1)).add(set);
   }
 

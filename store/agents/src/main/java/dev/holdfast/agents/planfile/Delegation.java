@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -92,17 +91,17 @@ public final class Delegation {
   /// The record sets that the outer side of a cut gets from the entry that `files` have at `owner`.
   static Optional<RecordSets> outerSide(DomainName owner, PlannedContents files) {
     RecordSets sets = files.endpoints().get(owner);
-    if (AliasRecord.among(files.pools().getOrDefault(owner, List.of())).isEmpty()) {
+    if (files.pools().getOrDefault(owner, List.of()).stream().noneMatch(DynamicRecord::isAlias)) {
       return Optional.of(sets);
     }
     // The outer side has no pools, so nothing would replace the stand-in of the ALIAS.
-    return Optional.of(sets.without(AliasRecord.TYPE)).filter(rest -> !rest.isEmpty());
+    return Optional.of(sets.without(DynamicRecord.ALIAS)).filter(rest -> !rest.isEmpty());
   }
 
   /// The remarks on an entry of `zone` that lies within another zone.
   static List<String> remarks(DomainName owner, DomainName zone, PlannedContents files) {
     List<String> remarks = new ArrayList<>(0);
-    if (!files.pools().getOrDefault(owner, List.of()).stream().allMatch(AliasRecord::is)) {
+    if (!files.pools().getOrDefault(owner, List.of()).stream().allMatch(DynamicRecord::isAlias)) {
       remarks.add(
           "%s is glue of a delegation, so its backends are not checked and its first pool is published"
               .formatted(owner));
@@ -112,7 +111,7 @@ public final class Delegation {
             .map(RecordSet::type)
             .filter(type -> !type.equals(RecordType.NS) && !type.equals(RecordType.DS))
             .filter(type -> !type.isAddress() || !isNameServer(owner, zone, files))
-            .map(type -> type.equals(AliasRecord.TYPE) ? "ALIAS" : TypeText.print(type))
+            .map(type -> type.equals(DynamicRecord.ALIAS) ? "ALIAS" : TypeText.print(type))
             .toList();
     if (!hidden.isEmpty()) {
       remarks.add(

@@ -1,8 +1,8 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.Capacity;
-import dev.holdfast.agents.health.FailurePolicy;
-import dev.holdfast.agents.health.FailurePolicy.Action;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
-import dev.holdfast.agents.health.HealthCheck.Schedule;
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.FailurePolicy.Action;
+import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

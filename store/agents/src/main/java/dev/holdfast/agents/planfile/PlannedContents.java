@@ -1,10 +1,8 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.PooledRecordSet;
-import dev.holdfast.agents.health.PooledRecordSet.Change;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.plan.PlanDigest;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -12,12 +10,15 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.PooledSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,10 +33,9 @@ import java.util.stream.Stream;
 ///
 /// @param endpoints the record sets by owner name, in canonical order. Empty [RecordSets] retire
 ///   the endpoint
-/// @param kept by owner name, the types whose live record sets must stay; [#completed] adds those
-///   sets to `endpoints`
-/// @param pools by owner name, the record sets that depend on health checks. `endpoints` has their
-///   selected addresses, which are all addresses of the first pool until [#withoutDown] is applied
+/// @param kept by owner name, the types whose live record sets must stay
+/// @param pools by owner name, the records whose values the store selects. `endpoints` has their
+///   [DynamicRecord#stated] record sets
 /// @param zones the zones that the files describe
 /// @param files the plan files that were read
 /// @param included the files that were read because a zone file includes them, or because they are
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 public record PlannedContents(
     SortedTable<DomainName, RecordSets> endpoints,
     SortedTable<DomainName, SequencedSet<RecordType>> kept,
-    SortedTable<DomainName, List<PooledRecordSet>> pools,
+    SortedTable<DomainName, List<DynamicRecord>> pools,
     Set<DomainName> zones,
     List<String> files,
     List<Path> included,
@@ -63,9 +63,6 @@ public record PlannedContents(
           List.of(),
           List.of(),
           List.of());
-
-  private static final SequencedSet<RecordType> NO_TYPES =
-      Collections.unmodifiableSequencedSet(new LinkedHashSet<>());
 
   public PlannedContents {
     zones = Set.copyOf(zones);
@@ -127,13 +124,13 @@ public record PlannedContents(
   /// [plain][PlannedEntry#isPlain].
   PlannedContents replaced(Set<DomainName> removed, SortedMap<DomainName, PlannedEntry> added) {
     SortedTable<DomainName, RecordSets> newEndpoints = endpoints;
-    SortedTable<DomainName, List<PooledRecordSet>> newPools = pools;
+    SortedTable<DomainName, List<DynamicRecord>> newPools = pools;
     for (DomainName owner : removed) {
       newEndpoints = added.containsKey(owner) ? newEndpoints : newEndpoints.minus(owner);
       newPools = newPools.containsKey(owner) ? newPools.minus(owner) : newPools;
     }
     for (PlannedEntry entry : added.values()) {
-      List<PooledRecordSet> pooled = entry.pooled();
+      List<DynamicRecord> pooled = entry.pooled();
       newPools = pooled.isEmpty() ? newPools : newPools.plus(entry.owner(), pooled);
     }
     return new PlannedContents(
@@ -151,7 +148,7 @@ public record PlannedContents(
   PlannedContents withTables(
       SortedTable<DomainName, RecordSets> endpoints,
       SortedTable<DomainName, SequencedSet<RecordType>> kept,
-      SortedTable<DomainName, List<PooledRecordSet>> pools) {
+      SortedTable<DomainName, List<DynamicRecord>> pools) {
     return new PlannedContents(endpoints, kept, pools, zones, files, included, ignored, remarks);
   }
 
@@ -196,8 +193,8 @@ public record PlannedContents(
         });
   }
 
-  /// Adds the kept record sets from `live` to these contents. A plan replaces an endpoint as a
-  /// whole, so it must also contain the sets that stay.
+  /// Adds the kept record sets from `live` to these contents. A store in a format without
+  /// definitions cannot keep them by itself.
   ///
   /// @throws InvalidPlanException if a set that stays conflicts with a new one
   public PlannedContents completed(Map<DomainName, RecordSets> live) {
@@ -217,64 +214,6 @@ public record PlannedContents(
     return new PlannedContents(complete, newKept, pools, zones, files, included, ignored, remarks);
   }
 
-  /// These contents with the weights that backends report. They show in `endpoints` after
-  /// [#withoutDown].
-  public PlannedContents withWeights(Map<HealthCheck, Integer> weights) {
-    if (weights.isEmpty() || pools.isEmpty()) {
-      return this;
-    }
-    SortedTable<DomainName, List<PooledRecordSet>> weighted =
-        table(
-            pools.keySet().stream(),
-            owner -> pools.get(owner).stream().map(set -> set.withWeights(weights)).toList());
-    return new PlannedContents(endpoints, kept, weighted, zones, files, included, ignored, remarks);
-  }
-
-  /// These contents as they must be published while the backends of the checks in `down` are down.
-  public PlannedContents withoutDown(Set<HealthCheck> down) {
-    if (pools.isEmpty()) {
-      return this;
-    }
-    SortedTable<DomainName, SequencedSet<RecordType>> newKept = kept;
-    List<RecordSets> chosen = new ArrayList<>(pools.size());
-    for (Map.Entry<DomainName, List<PooledRecordSet>> pooled : pools.entrySet()) {
-      DomainName owner = pooled.getKey();
-      RecordSets sets = endpoints.get(owner);
-      SequencedSet<RecordType> before = kept.get(owner);
-      SequencedSet<RecordType> types = new LinkedHashSet<>(before == null ? NO_TYPES : before);
-      for (PooledRecordSet set : pooled.getValue()) {
-        RecordType type = set.lastResort().type();
-        types.remove(type);
-        sets =
-            switch (set.select(down).change()) {
-              case Change.Publish(RecordSet healthy) -> replaced(sets, healthy);
-              case Change.Keep _, Change.KeepSome _ -> {
-                types.add(type);
-                yield sets.without(type);
-              }
-              case Change.Delete _ -> sets.without(type);
-            };
-      }
-      if (!types.equals(before == null ? NO_TYPES : before)) {
-        newKept = types.isEmpty() ? newKept.minus(owner) : newKept.plus(owner, types);
-      }
-      chosen.add(sets);
-    }
-    return new PlannedContents(
-        endpoints.plusAll(List.copyOf(pools.keySet()), chosen),
-        newKept,
-        pools,
-        zones,
-        files,
-        included,
-        ignored,
-        remarks);
-  }
-
-  private static RecordSets replaced(RecordSets sets, RecordSet by) {
-    return sets.find(by.type()).equals(Optional.of(by)) ? sets : sets.with(by);
-  }
-
   /// These contents, with the record sets of `others` at their endpoints.
   public PlannedContents with(Map<DomainName, RecordSets> others) {
     List<DomainName> owners = others.keySet().stream().sorted().toList();
@@ -289,31 +228,41 @@ public record PlannedContents(
         remarks);
   }
 
-  /// Whether [#withoutDown] would change nothing.
-  public boolean isWithoutDown(Set<HealthCheck> down) {
-    return pools.keySet().stream().allMatch(owner -> isWithoutDown(owner, down));
+  /// All that the files want at one of their endpoints, as a plan states it.
+  public Command.Desired desired(DomainName owner) {
+    RecordSets stated = endpoints.get(owner);
+    List<DynamicRecord> dynamic = pools.getOrDefault(owner, List.of());
+    SequencedSet<RecordType> types = kept.get(owner);
+    if (dynamic.isEmpty() && types == null) {
+      return new Command.Desired(owner, stated);
+    }
+    List<PooledSet> pooled = new ArrayList<>();
+    List<Alias> aliases = new ArrayList<>();
+    for (DynamicRecord record : dynamic) {
+      pooled.addAll(record.definition().pooled());
+      aliases.addAll(record.definition().aliases());
+    }
+    RecordSets contents = aliases.isEmpty() ? stated : stated.without(DynamicRecord.ALIAS);
+    // A record set of the name's own takes the place of that family of its ALIAS.
+    aliases.removeIf(alias -> contents.has(alias.type()));
+    return new Command.Desired(
+        owner,
+        contents,
+        new Intent(
+            new Definition(pooled, aliases),
+            types == null ? List.of() : List.copyOf(types),
+            false));
   }
 
-  /// Whether [#withoutDown] would change nothing at this endpoint.
-  public boolean isWithoutDown(DomainName owner, Set<HealthCheck> down) {
-    return pools.get(owner).stream()
-        .allMatch(set -> {
-          Optional<RecordSet> now = endpoints.get(owner).find(set.lastResort().type());
-          return switch (set.select(down).change()) {
-            case Change.Publish(RecordSet healthy) -> now.equals(Optional.of(healthy));
-            case Change.Keep _, Change.KeepSome _ -> true;
-            case Change.Delete _ -> now.isEmpty() && !isKept(set);
-          };
-        });
-  }
-
-  private boolean isKept(PooledRecordSet set) {
-    SequencedSet<RecordType> types = kept.get(set.owner());
-    return types != null && types.contains(set.lastResort().type());
+  /// Empty if the files lack the endpoint, or have only static record sets there.
+  public Definition definition(DomainName owner) {
+    return pools.containsKey(owner) && endpoints.containsKey(owner)
+        ? desired(owner).intent().orElse(Intent.NONE).definition()
+        : Definition.NONE;
   }
 
   /// The record sets that depend on health checks.
-  public List<PooledRecordSet> pooled() {
+  public List<DynamicRecord> pooled() {
     return pools.values().stream().flatMap(List::stream).toList();
   }
 
@@ -321,7 +270,7 @@ public record PlannedContents(
   public Set<HealthCheck> checks() {
     return pools.values().stream()
         .flatMap(List::stream)
-        .flatMap(set -> set.checks().stream())
+        .flatMap(set -> set.definition().checks().stream())
         .collect(Collectors.toSet());
   }
 
@@ -330,8 +279,7 @@ public record PlannedContents(
     RecordSets complete = planned;
     try {
       for (RecordType type : types) {
-        Optional<RecordSet> set =
-            live.find(type).or(() -> whole(owner, type)).filter(_ -> !planned.has(type));
+        Optional<RecordSet> set = live.find(type).filter(_ -> !planned.has(type));
         complete = set.isPresent() ? complete.with(set.get()) : complete;
       }
     } catch (InvalidRecordException clash) {
@@ -342,15 +290,6 @@ public record PlannedContents(
           List.of(new PlanProblem(String.join(", ", files), 0, "", reason)), 1);
     }
     return complete;
-  }
-
-  /// The set to publish if a pooled record set must stay as it is, but is not live yet.
-  private Optional<RecordSet> whole(DomainName owner, RecordType type) {
-    return Optional.ofNullable(pools.get(owner)).stream()
-        .flatMap(List::stream)
-        .filter(set -> set.lastResort().type().equals(type))
-        .map(PooledRecordSet::whole)
-        .findFirst();
   }
 
   /// The digest that the store computes for a plan with these contents, if they are staged in

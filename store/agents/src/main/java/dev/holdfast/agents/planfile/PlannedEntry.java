@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
@@ -27,7 +26,7 @@ record PlannedEntry(
   }
 
   /// The record sets that depend on health checks.
-  List<PooledRecordSet> pooled() {
+  List<DynamicRecord> pooled() {
     return records.stream()
         .filter(PlannedRecord.Pooled.class::isInstance)
         .map(record -> ((PlannedRecord.Pooled) record).set())

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import java.util.List;
@@ -12,7 +11,7 @@ sealed interface PlannedRecord {
   record Stated(RecordSet set) implements PlannedRecord {}
 
   /// The file has pools, and health checks choose from them. An ALIAS is one of these too.
-  record Pooled(PooledRecordSet set) implements PlannedRecord {}
+  record Pooled(DynamicRecord set) implements PlannedRecord {}
 
   /// The file leaves the set out, so the live set stays.
   ///

@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.endpoint.Pools;
@@ -11,23 +10,10 @@ import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannedPool;
 import java.util.List;
 
-/// Converts the pools of endpoints to and from API messages.
+/// Converts the pools that format 6 has in place of definitions to and from API messages.
 public final class PoolMessages {
 
   private PoolMessages() {}
-
-  /// The endpoints of the files with their pools, in canonical order. Each iterator converts them
-  /// one at a time, so that a large plan is never in memory twice.
-  public static Iterable<PlannedEndpoint> planned(PlannedContents files) {
-    return () ->
-        files.endpoints().entrySet().stream()
-            .map(it ->
-                planned(
-                    it.getKey(),
-                    it.getValue(),
-                    PooledRecordSet.stored(files.pools().getOrDefault(it.getKey(), List.of()))))
-            .iterator();
-  }
 
   public static PlannedEndpoint planned(DomainName owner, RecordSets contents, Pools pools) {
     PlannedEndpoint endpoint = EndpointMessages.planned(owner, contents);

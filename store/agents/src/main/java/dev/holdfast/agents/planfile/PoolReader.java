@@ -1,12 +1,12 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.Pool;
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,19 +32,18 @@ final class PoolReader {
 
   private final Fields pools;
   private final RecordSet lastResort;
-  private final HealthCheck.Options options;
+
   private final ValueReader reader;
 
-  private PoolReader(
-      Fields pools, RecordSet lastResort, HealthCheck.Options options, ValueReader reader) {
+  private PoolReader(Fields pools, RecordSet lastResort, ValueReader reader) {
     this.pools = pools;
     this.lastResort = lastResort;
-    this.options = options;
+
     this.reader = reader;
   }
 
   /// @param lastResort the record's own values
-  static PooledRecordSet read(
+  static DynamicRecord read(
       DomainName owner, Fields record, RecordSet lastResort, ValueReader reader) {
     boolean isOfNames = lastResort.type().equals(RecordType.CNAME);
     if (!lastResort.type().isAddress() && !isOfNames) {
@@ -54,49 +53,27 @@ final class PoolReader {
     dynamic.allowOnly(List.of(POOLS, RuleReader.KEY), "'dynamic'");
     HoldfastOptions own = HoldfastOptions.of(record);
     HealthCheck.Options options = HealthCheckReader.read(owner, record, own, reader.remarks());
-    PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, options, reader);
+    PoolReader pools = new PoolReader(dynamic.child(POOLS), lastResort, reader);
     SequencedMap<String, Pool> all = new LinkedHashMap<>();
     pools.pools.mapping().entries().keySet().forEach(name -> all.put(name, pools.pool(name)));
     RuleReader.Rules stated = RuleReader.read(dynamic);
-    List<PooledRecordSet.Rule> rules =
+    List<PooledSet.Rule> rules =
         stated.conditional().stream()
-            .map(rule -> new PooledRecordSet.Rule(rule.clients(), pools.chain(rule.fields(), all)))
+            .map(rule -> new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)))
             .toList();
     List<Pool> chain = pools.chain(stated.catchAll(), all);
     if (isOfNames) {
       own.refuseCapacity();
     }
-    PooledRecordSet set =
-        new PooledRecordSet(
-            source(record, reader.remarks()), owner, lastResort, chain, own.policy(), rules);
+    PooledSet set = new PooledSet(lastResort, chain, own.policy(), rules, options);
     all.values().removeAll(set.allPools());
     all.keySet().forEach(pools::remarkUnused);
-    if (isOfNames && set.split().stream().anyMatch(part -> pools.targetsInZone(part.pools()) > 1)) {
-      pools.remarkTargetsInZone(dynamic);
-    }
-    return set;
+    return DynamicRecord.of(source(record, reader.remarks()), owner, set);
   }
 
   /// The file, line and key of a record, for the planner's log.
   static String source(Fields record, PlanRemarks.OnFile remarks) {
     return "%s:%d: %s".formatted(remarks.file(), record.mapping().line(), record.key());
-  }
-
-  private long targetsInZone(List<Pool> chain) {
-    return chain.stream()
-        .flatMap(pool -> pool.members().stream())
-        .filter(member -> DomainName.fromWire(member.address().toBytes()).isWithin(reader.zone()))
-        .count();
-  }
-
-  /// The store counts the addresses behind a CNAME if it has them.
-  private void remarkTargetsInZone(Fields dynamic) {
-    reader
-        .remarks()
-        .add(
-            dynamic.mapping().line(),
-            dynamic.key(),
-            "a fail-over between names of this zone replaces all addresses at once, which the guards max-removal and velocity can refuse; if they are set, use pools of addresses");
   }
 
   /// Returns the pool that the rule names, followed by its chain of fallbacks.
@@ -139,7 +116,7 @@ final class PoolReader {
     if (members.isEmpty()) {
       throw pool.problem(VALUES, "the list is empty");
     }
-    if (members.stream().map(Pool.Member::address).distinct().count() < members.size()) {
+    if (members.stream().map(Pool.Member::value).distinct().count() < members.size()) {
       throw pool.problem(
           VALUES,
           lastResort.type().isAddress() ? "an address is given twice" : "a name is given twice");
@@ -151,9 +128,7 @@ final class PoolReader {
     member.allowOnly(List.of(VALUE, WEIGHT, STATUS), "a value of a pool");
     int weight = member.number(WEIGHT, 1, MAX_WEIGHT).orElse(1);
     Rdata address = reader.read(member.required(VALUE), YamlPath.below(member.key(), VALUE));
-    return lastResort.type().isAddress()
-        ? Pool.Member.of(address, weight, status(member), options)
-        : Pool.Member.ofName(address, weight, status(member), options);
+    return new Pool.Member(address, weight, status(member));
   }
 
   private static Pool.Status status(Fields member) {

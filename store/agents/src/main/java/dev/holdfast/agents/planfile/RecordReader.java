@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.AliasRecord;
+import dev.holdfast.agents.health.TargetResolver;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -104,7 +104,7 @@ final class RecordReader {
 
   private List<RecordType> typesIfKnown() {
     if (AliasReader.Kind.of(fields).isPresent()) {
-      return AliasRecord.FAMILIES;
+      return TargetResolver.FAMILIES;
     }
     try {
       return List.of(TypeText.parse(fields.text(List.of("type"))));

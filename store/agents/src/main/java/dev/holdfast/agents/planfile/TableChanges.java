@@ -1,6 +1,5 @@
 package dev.holdfast.agents.planfile;
 
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
@@ -64,13 +63,9 @@ final class TableChanges<V> {
   }
 
   /// Whether the pools are equal, apart from their position in the files.
-  static boolean isSamePools(List<PooledRecordSet> before, List<PooledRecordSet> after) {
+  static boolean isSamePools(List<DynamicRecord> before, List<DynamicRecord> after) {
     return before.size() == after.size()
         && IntStream.range(0, before.size())
-            .allMatch(i ->
-                before.get(i).lastResort().equals(after.get(i).lastResort())
-                    && before.get(i).pools().equals(after.get(i).pools())
-                    && before.get(i).rules().equals(after.get(i).rules())
-                    && before.get(i).policy().equals(after.get(i).policy()));
+            .allMatch(i -> before.get(i).definition().equals(after.get(i).definition()));
   }
 }

@@ -62,7 +62,7 @@ final class YamlEntryReader {
     for (PlannedRecord record : records) {
       switch (record) {
         case PlannedRecord.Stated(RecordSet set) -> stated.add(set);
-        case PlannedRecord.Pooled(var set) -> stated.add(set.whole());
+        case PlannedRecord.Pooled(var set) -> stated.add(set.stated());
         case PlannedRecord.Kept _ -> {
           // It is not in the file.
         }

@@ -1,8 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import com.google.protobuf.Timestamp;
-import dev.holdfast.access.Scope;
 import dev.holdfast.agents.health.TargetResolver;
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planfile.PoolMessages;
@@ -16,28 +15,24 @@ import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.dns.text.TypeText;
-import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.Drift;
-import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.Consistency;
-import dev.holdfast.v1.DrainInForce;
+import dev.holdfast.v1.DefinedName;
 import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.FollowDefinitionsRequest;
+import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.InspectEndpointsRequest;
 import dev.holdfast.v1.InspectEndpointsResponse;
-import dev.holdfast.v1.ListDrainsRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OpenPlanResponse;
@@ -51,11 +46,13 @@ import dev.holdfast.v1.ReportedDrift;
 import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.WaitingPlan;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.Intent;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,8 +74,8 @@ public final class ClusterStore implements PlannerStore {
 
   private final HoldfastClient client;
   private final StoreWatch watch;
-  private final DrainWatch drainWatch;
-  private volatile boolean storesPools;
+
+  private volatile boolean storesDefinitions;
 
   /// By generation, how far the open plans of other planners were when they last grew.
   private final Map<Long, Progress> progress = new HashMap<>();
@@ -88,7 +85,6 @@ public final class ClusterStore implements PlannerStore {
   public ClusterStore(HoldfastClient client) {
     this.client = client;
     this.watch = new StoreWatch(client);
-    this.drainWatch = new DrainWatch(client);
   }
 
   /// Resolves names in this store, and at `resolvers` if they are outside it.
@@ -125,10 +121,7 @@ public final class ClusterStore implements PlannerStore {
     int done = 0;
     while (done < owners.size()) {
       InspectEndpointsResponse response = inspect(owners.subList(done, owners.size()), read);
-      // A format is never lowered, but a node may be behind.
-      if (response.getStoresPools()) {
-        storesPools = true;
-      }
+
       for (var status : response.getEndpointsList()) {
         DomainName owner = owners.get(done++);
         if (!status.getNotPermitted()) {
@@ -141,13 +134,20 @@ public final class ClusterStore implements PlannerStore {
 
   private InspectEndpointsResponse inspect(List<DomainName> owners, ReadOptions read) {
     try {
-      return client
-          .planners()
-          .inspect(
-              InspectEndpointsRequest.newBuilder()
-                  .addAllNames(texts(owners))
-                  .setRead(read)
-                  .build());
+      InspectEndpointsResponse response =
+          client
+              .planners()
+              .inspect(
+                  InspectEndpointsRequest.newBuilder()
+                      .addAllNames(texts(owners))
+                      .setRead(read)
+                      .setWithDefinitions(true)
+                      .build());
+      // A format is never lowered, but a node may be behind.
+      if (response.getStoresDefinitions()) {
+        storesDefinitions = true;
+      }
+      return response;
     } catch (BrokenException failure) {
       if (failure.code() == Status.Code.UNIMPLEMENTED) {
         throw new NotAcceptedException(
@@ -164,7 +164,12 @@ public final class ClusterStore implements PlannerStore {
         status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
     if (status.hasByHand()) {
       RecordSets planned = EndpointMessages.contents(status.getByHand().getPlannedList());
-      provenance = new Provenance.ByHand(files, planned, types(status.getByHand().getTypesList()));
+      provenance =
+          new Provenance.ByHand(
+              files,
+              planned,
+              types(status.getByHand().getTypesList()),
+              DefinitionMessages.definition(status.getByHand().getDefinition()));
     }
     return new EndpointStatus(
         owner,
@@ -182,7 +187,9 @@ public final class ClusterStore implements PlannerStore {
             ? Optional.of(owner.plain().ancestor(status.getZoneLabelCount()))
             : Optional.empty(),
         status.getStaged(),
-        PoolMessages.pools(status.getRestorablePoolsList()));
+        PoolMessages.pools(status.getRestorablePoolsList()),
+        DefinitionMessages.definition(status.getDefinition()),
+        status.getCountsPlans());
   }
 
   private static EndpointStatus.Waiting waiting(WaitingPlan plan) {
@@ -194,10 +201,15 @@ public final class ClusterStore implements PlannerStore {
             isHealth ? PlanOrigin.Source.HEALTH : PlanOrigin.Source.FILES,
             plan.getPlanner(),
             files(plan.getFilesVersion()),
-            plan.getKeepsHandEdits()),
+            plan.getKeepsHandEdits(),
+            plan.getStatesDefinitions()),
         EndpointMessages.contents(plan.getRecordSetsList()),
         PoolMessages.pools(plan.getPoolsList()),
-        plan.getHeld());
+        plan.getHeld(),
+        new Intent(
+            DefinitionMessages.definition(plan.getDefinition()),
+            types(plan.getKeptTypesList()),
+            plan.getEndsHandEdit()));
   }
 
   private static FilesVersion files(dev.holdfast.v1.FilesVersion version) {
@@ -228,69 +240,56 @@ public final class ClusterStore implements PlannerStore {
                 dev.holdfast.v1.FilesVersion.newBuilder()
                     .setDigest(origin.files().digest())
                     .setSinceRevision(origin.files().since()))
-            .setKeepsHandEdits(origin.keepsHandEdits())
+            .setStatesDefinitions(origin.statesDefinitions())
             .build();
     OpenPlanResponse opened = accepted(() -> client.plans().open(request));
     return new Opened(opened.getGeneration(), opened.getHeader().getRevision());
   }
 
   @Override
-  public boolean storesPools() {
-    return storesPools;
+  public boolean storesDefinitions() {
+    return storesDefinitions;
   }
 
   @Override
-  public List<Drain> drains() {
+  public Definitions definitions(String planner, String position) {
+    var request =
+        FollowDefinitionsRequest.newBuilder().setPlanner(planner).setPosition(position).build();
     try {
-      return accepted(() ->
-          client
-              .drains()
-              .list(ListDrainsRequest.getDefaultInstance())
-              .map(ClusterStore::drain)
-              .toList());
+      return definitions(accepted(() -> client.planners().definitions(request)));
     } catch (BrokenException failure) {
-      // While a node of an earlier release runs, the format of the store has no drains.
+      // While a node of an earlier release runs, the format of the store has no definitions.
       if (failure.code() == Status.Code.UNIMPLEMENTED) {
-        return List.of();
+        return new Definitions(List.of(), List.of(), "", false, false);
       }
       throw failure;
     }
   }
 
-  private static Drain drain(DrainInForce drain) {
-    return new Drain(
-        drain.getId(),
-        drain.getNetworksList().stream().map(Network::of).toList(),
-        drain.getScopesList().stream().map(ClusterStore::scope).toList(),
-        drain.hasUntil() ? Optional.of(instant(drain.getUntil())) : Optional.empty(),
-        new Change(
-            drain.getDrainedBy(), drain.getReason(), instant(drain.getDrainedAt()), drain.getId()));
-  }
-
-  private static Scope scope(AccessScope scope) {
-    if (scope.hasZone()) {
-      return new Scope.OneZone(DomainName.of(scope.getZone()));
+  private static Definitions definitions(FollowDefinitionsResponse response) {
+    List<Definition> all =
+        response.getDefinitionsList().stream().map(DefinitionMessages::definition).toList();
+    List<Defined> names = new ArrayList<>();
+    for (DefinedName name : response.getNamesList()) {
+      DomainName owner = DomainName.ofEndpoint(name.getName());
+      names.add(
+          new Defined(
+              owner,
+              owner.plain().ancestor(name.getZoneLabelCount()),
+              name.getDefinitionsList().stream().map(all::get).toList()));
     }
-    return scope.hasSuffix() ? new Scope.Suffix(DomainName.of(scope.getSuffix())) : Scope.STORE;
-  }
-
-  private static Instant instant(Timestamp time) {
-    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
-  }
-
-  @Override
-  public boolean haveDrainsChanged() {
-    return drainWatch.takeChange();
+    return new Definitions(
+        names,
+        response.getReportedZonesList().stream().map(DomainName::of).toList(),
+        response.getPosition(),
+        response.getFromStart(),
+        response.getMore());
   }
 
   @Override
   public void seal(long generation, List<Command.Desired> endpoints, String reason) {
     Iterable<PlannedEndpoint> messages =
-        () ->
-            endpoints.stream()
-                .map(it ->
-                    PoolMessages.planned(it.owner(), it.contents(), it.pools().orElse(Pools.NONE)))
-                .iterator();
+        () -> endpoints.stream().map(DefinitionMessages::planned).iterator();
     accepted(() -> client.plans().seal(reason, client.plans().stage(generation, messages)));
   }
 
@@ -365,11 +364,6 @@ public final class ClusterStore implements PlannerStore {
   }
 
   @Override
-  public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
-    return KeptRecordSets.undone(client, generation, contents);
-  }
-
-  @Override
   public boolean report(Command.ReportPlanner report) {
     ReportPlannerRequest.Builder request =
         ReportPlannerRequest.newBuilder()
@@ -417,6 +411,5 @@ public final class ClusterStore implements PlannerStore {
   @Override
   public void close() {
     watch.close();
-    drainWatch.close();
   }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.agents.planfile.DynamicRecord;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.plan.PlanDigest;
@@ -55,10 +55,9 @@ record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
   }
 
   /// Leaves out the place in the file, which differs between planners.
-  private static Digest pools(DomainName owner, List<PooledRecordSet> sets) {
+  private static Digest pools(DomainName owner, List<DynamicRecord> sets) {
     StringBuilder text = new StringBuilder(owner.toString());
-    sets.forEach(set -> text.append(set.lastResort()).append(set.pools()).append(set.policy()));
-    sets.forEach(set -> set.rules().forEach(text::append));
+    sets.forEach(set -> text.append(set.definition()));
     return Digest.ofContent(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -23,13 +23,13 @@ import org.slf4j.LoggerFactory;
 final class Findings {
 
   /// A plan can be abandoned or overtaken without any change of the live contents, so no watch
-  /// shows that. A fail-over may depend on it.
+  /// shows that.
   private static final Duration SOON = Duration.ofSeconds(2);
 
   /// Each attempt to propose may open a plan and add to the audit log.
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
 
-  /// For causes that end with a change of the files, the health results or the live contents.
+  /// For causes that end with a change of the files or the live contents.
   private static final Duration SELDOM = Duration.ofMinutes(1);
 
   /// A roll-back can leave a hundred thousand names changed by hand.
@@ -39,7 +39,8 @@ final class Findings {
 
   private record Due(Instant at, DomainName owner) {}
 
-  private record Unsettled(Due due, Optional<Drift> drift, Optional<Long> ownPlan) {}
+  private record Unsettled(
+      Due due, Optional<Drift> drift, Optional<Long> ownPlan, boolean isWaiting) {}
 
   private final InstantSource clock;
   private final DriftReport report;
@@ -50,7 +51,6 @@ final class Findings {
   /// By generation, how many names wait for each plan of this planner.
   private final NavigableMap<Long, Integer> ownPlans = new TreeMap<>();
 
-  private final Map<DomainName, List<String>> warnings = new HashMap<>();
   private Instant minuteEnds = Instant.MIN;
   private int lines;
 
@@ -60,7 +60,7 @@ final class Findings {
   }
 
   synchronized void put(DomainName owner, Verdict verdict) {
-    logWarnings(owner, verdict.warnings());
+
     Unsettled before = unsettled.remove(owner);
     if (before != null) {
       schedule.remove(before.due());
@@ -76,7 +76,7 @@ final class Findings {
               ? Optional.of(plan)
               : Optional.empty();
       ownPlan.ifPresent(plan -> ownPlans.merge(plan, 1, Integer::sum));
-      unsettled.put(owner, new Unsettled(due, verdict.drift(), ownPlan));
+      unsettled.put(owner, new Unsettled(due, verdict.drift(), ownPlan, verdict.isWaiting()));
       schedule.add(due);
     }
     Optional<Drift> was = before == null ? Optional.empty() : before.drift();
@@ -84,31 +84,27 @@ final class Findings {
       report.put(owner, verdict.drift());
       verdict
           .drift()
-          .filter(drift -> drift.cause() != Drift.Cause.HEALTH_UNKNOWN)
           .ifPresent(drift -> warn("%s %s. %s.".formatted(owner, words(drift), drift.detail())));
     }
   }
 
-  private static Duration pause(Verdict verdict) {
+  private Duration pause(Verdict verdict) {
     if (verdict.drift().isEmpty() || !(verdict.action() instanceof Verdict.Action.None)) {
       return SOON;
     }
     return switch (verdict.drift().get().cause()) {
-      case REMOVAL_LIMITED -> SOON;
-      case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES, LOOKUP_FAILED -> AFTER_REFUSAL;
-      case CHANGED_BY_HAND, FILE_ERROR -> SELDOM;
+      // No watch shows that a name is given back. Very many names must not crowd out the others.
+      case CHANGED_BY_HAND -> unsettled.size() < Proposer.BATCH ? SOON : SELDOM;
+      case NOT_PROPOSED, HEALTH_UNKNOWN, NEWER_FILES, LOOKUP_FAILED, REMOVAL_LIMITED ->
+          AFTER_REFUSAL;
+      case FILE_ERROR -> SELDOM;
     };
   }
 
   private static String words(Drift drift) {
     return drift.cause() == Drift.Cause.CHANGED_BY_HAND
-        ? "was changed by hand, and stays so until its file entry or health changes"
-        : "is not as its files and health checks say";
-  }
-
-  private void logWarnings(DomainName owner, List<String> present) {
-    List<String> before = present.isEmpty() ? warnings.remove(owner) : warnings.put(owner, present);
-    present.stream().filter(line -> before == null || !before.contains(line)).forEach(this::warn);
+        ? "was changed by hand, and stays so until its file entry changes or it is given back"
+        : "is not as its files say";
   }
 
   private void warn(String line) {
@@ -121,7 +117,7 @@ final class Findings {
       log.warn("{}", line);
     } else if (lines == LINES_PER_MINUTE + 1) {
       log.warn(
-          "Further warnings about names are left out for a minute. 'holdfast drift' and 'holdfast health' list them.");
+          "Further warnings about names are left out for a minute. 'holdfast drift' lists them.");
     }
   }
 
@@ -139,7 +135,7 @@ final class Findings {
   synchronized List<DomainName> waiting() {
     List<DomainName> names = new ArrayList<>();
     unsettled.forEach((owner, found) -> {
-      if (found.drift().map(drift -> drift.cause() == Drift.Cause.NOT_PROPOSED).orElse(true)) {
+      if (found.isWaiting()) {
         names.add(owner);
       }
     });

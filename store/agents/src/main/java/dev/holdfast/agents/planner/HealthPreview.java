@@ -1,90 +1,102 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.PooledRecordSet;
-import dev.holdfast.agents.health.PooledRecordSet.Change;
-import dev.holdfast.agents.health.ReportedHealth;
+import dev.holdfast.agents.planfile.DynamicRecord;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.v1.Backend;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Selection;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What planners would publish from plan files if the health of one backend changed.
+/// What the store would select from plan files if the health of one backend changed. Drains and
+/// guards are left aside.
 public final class HealthPreview {
-
-  private final Map<String, HealthCheck> checks = new HashMap<>();
-  private final Set<HealthCheck> down = new HashSet<>();
-  private final List<PooledRecordSet> pooled;
+  private final Map<String, Backend> reported = new HashMap<>();
+  private final Map<String, List<DynamicRecord>> byCheck = new HashMap<>();
 
   /// @param backends all that are reported to the store
   public HealthPreview(PlannedContents plans, Collection<Backend> backends) {
-    plans.checks().forEach(check -> checks.put(ReportedHealth.name(check), check));
-    Map<HealthCheck, Integer> weights = new HashMap<>();
-    for (Backend backend : backends) {
-      HealthCheck check = checks.get(backend.getCheck());
-      if (check != null && backend.getDown()) {
-        down.add(check);
-      }
-      if (check != null && backend.getWeight() > 0) {
-        weights.put(check, backend.getWeight());
-      }
+    backends.forEach(backend -> reported.put(backend.getCheck(), backend));
+    for (DynamicRecord record : plans.pooled()) {
+      record
+          .definition()
+          .checks()
+          .forEach(
+              check -> byCheck.computeIfAbsent(check.key(), _ -> new ArrayList<>()).add(record));
     }
-    this.pooled = plans.withWeights(weights).pooled();
   }
 
   /// The record sets that the backend's health decides over, a line each. Empty if it is not in the
   /// plan files.
   public List<String> afterChangeOf(Backend backend) {
-    HealthCheck changed = checks.get(backend.getCheck());
-    Set<HealthCheck> then = new HashSet<>(down);
-    if (!then.remove(changed)) {
-      then.add(changed);
+    List<String> lines = new ArrayList<>();
+    for (DynamicRecord record : byCheck.getOrDefault(backend.getCheck(), List.of())) {
+      for (Alias alias : record.definition().aliases()) {
+        if (alias.lookup().key().equals(backend.getCheck())) {
+          lines.add(
+              record.owner()
+                  + " "
+                  + alias.type()
+                  + (backend.getDown()
+                      ? " gets the addresses of " + alias.target()
+                      : " keeps its live addresses"));
+        }
+      }
+      for (PooledSet set : record.definition().pooled()) {
+        Optional<RecordSet> now = select(set, backend, Optional.empty());
+        Optional<RecordSet> then =
+            select(set, backend.toBuilder().setDown(!backend.getDown()).build(), now);
+        lines.add(
+            record.owner()
+                + " "
+                + set.type()
+                + then.map(it -> (then.equals(now) ? " stays " : " becomes ") + text(it))
+                    .orElse(" is deleted"));
+      }
     }
-    return pooled.stream()
-        .filter(set -> set.checks().contains(changed))
-        .map(set -> set.owner() + " " + text(set, changed, then))
-        .toList();
+    return lines;
   }
 
-  private String text(PooledRecordSet set, HealthCheck changed, Set<HealthCheck> then) {
-    if (changed.target() instanceof HealthCheck.Target.Lookup lookup) {
-      return lookup.type()
-          + (then.contains(changed)
-              ? " keeps its live addresses"
-              : " gets the addresses of " + lookup.name());
-    }
-    return TypeText.print(set.lastResort().type())
-        + " "
-        + text(set.select(down).change(), set.select(then).change());
+  /// The answer with `assumed` in the place of what is reported for its check.
+  private Optional<RecordSet> select(PooledSet set, Backend assumed, Optional<RecordSet> previous) {
+    Map<Rdata, Fact> facts = new HashMap<>();
+    set.checks()
+        .forEach((value, check) -> {
+          Backend backend =
+              check.key().equals(assumed.getCheck()) ? assumed : reported.get(check.key());
+          if (backend != null) {
+            facts.put(
+                value,
+                new Fact(
+                    backend.getDown() ? Fact.Health.DOWN : Fact.Health.UP,
+                    backend.getWeight(),
+                    Fact.Drained.NO));
+          }
+        });
+    return Selection.of(set, facts, previous, _ -> true);
+  }
+
+  private static String text(RecordSet set) {
+    return IntStream.rangeClosed(0, set.variants().size())
+        .mapToObj(number ->
+            (number == 0 ? "" : "for rule %d ".formatted(number)) + values(set.variant(number)))
+        .collect(Collectors.joining("; "));
   }
 
   private static String values(RecordSet set) {
     return set.rdata().stream()
         .map(value -> RdataText.print(set.type(), value))
         .collect(Collectors.joining(", "));
-  }
-
-  private static String text(Change now, Change then) {
-    return switch (then) {
-      case Change.Publish(RecordSet set) ->
-          (then.equals(now) ? "stays " : "becomes ")
-              + IntStream.rangeClosed(0, set.variants().size())
-                  .mapToObj(number ->
-                      (number == 0 ? "" : "for rule %d ".formatted(number))
-                          + values(set.variant(number)))
-                  .collect(Collectors.joining("; "));
-      case Change.KeepSome _ -> "keeps the live addresses of the rules whose pools fail";
-      case Change.Keep _ -> "keeps its live addresses";
-      case Change.Delete _ -> "is deleted";
-    };
   }
 }

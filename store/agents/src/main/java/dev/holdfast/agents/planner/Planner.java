@@ -7,7 +7,8 @@ import dev.holdfast.agents.planfile.Delegations;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.Verdict.Action;
-import dev.holdfast.agents.planner.Verdict.Kind;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.Drift;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
@@ -18,14 +19,13 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,11 +45,8 @@ public final class Planner {
     FolderContents look() throws InterruptedException;
   }
 
-  /// A larger fail-over becomes several plans, so that the next one does not wait for all of it.
-  static final int HEALTH_PLAN_NAMES = 10_000;
-
-  /// Fail-overs in a frozen zone make one waiting plan each. They must not use up the store's limit
-  /// of sealed plans, which all zones share.
+  /// Edits in a frozen zone make one waiting plan each. They must not use up the store's limit of
+  /// sealed plans, which all zones share.
   static final int MOST_WAITING_PLANS = 100;
 
   /// The versions of the files whose waiting plans are withdrawn, whichever planner made them.
@@ -63,6 +60,9 @@ public final class Planner {
 
   private static final Duration POLLING_PAUSE = Duration.ofSeconds(10);
 
+  private static final String OLD_FORMAT =
+      "This planner only checks backends, and proposes nothing until the cluster uses format 7. Upgrade all nodes, and keep a planner of the earlier release running until then.";
+
   private static final Logger log = LoggerFactory.getLogger(Planner.class);
 
   private final Folder folder;
@@ -73,49 +73,35 @@ public final class Planner {
   private final Proposer proposer;
   private final DriftReport report;
   private final Findings findings;
-  private final DrainBacklog drainBacklog;
+  private final CheckList checks;
 
-  /// The names that probably need a plan, by its kind.
-  private final Map<Kind, Suspects> needy = new EnumMap<>(Kind.class);
+  /// The names that probably need a plan.
+  private final Suspects needy = new Suspects();
 
   /// The names that have changed in the store, mostly because a plan of this planner went live.
   private final Suspects changed = new Suspects();
 
   /// Zones of the store that were found to answer for names in the files of outer zones.
-  private final Set<DomainName> innerZones = ConcurrentHashMap.newKeySet();
+  private final Set<DomainName> innerZones = new HashSet<>();
 
-  private final Set<Long> withdrawals = new ConcurrentSkipListSet<>();
+  private final Set<Long> withdrawals = new TreeSet<>();
 
   private volatile FilesInForce files = FilesInForce.NONE;
-  private volatile boolean hasNewZone;
-  private volatile boolean isPlanningFailOver;
+  private boolean hasNewZone;
 
-  /// Held while the drains are read, so that an older list cannot replace a newer one.
-  private final Object readingDrains = new Object();
-
-  private volatile DrainsInForce drains = DrainsInForce.NONE;
-  private volatile boolean areDrainsOutdated = true;
-  private volatile boolean hasAskedForDrains;
-  private volatile Optional<String> drainTrouble = Optional.empty();
+  private volatile boolean waitsForFormat;
 
   private volatile boolean isWatching = true;
 
   /// Whether new files have neither led to a plan nor been logged as needing none.
-  private volatile boolean isUnanswered;
-
-  /// The last plan that had record sets which the files leave as they are.
-  private volatile Optional<PlanWithKept> withKept = Optional.empty();
-
-  private record PlanWithKept(long generation, PlannedContents part) {}
+  private boolean isUnanswered;
 
   // Only the thread that follows the files uses the fields from here on.
   private final Delegations delegations = new Delegations();
   private final Deque<Long> earlierDigests = new ArrayDeque<>();
   private FilesDigest digest = FilesDigest.NONE;
   private boolean hasFoundOwnPlans;
-
-  /// Whether it has had pools while the format of the store had none.
-  private boolean lacksPools;
+  private Map<DomainName, String> failedLookups = Map.of();
 
   /// Whether the last plan was given up for newer files. The next one is not, so that files that
   /// change all the time are planned too.
@@ -141,116 +127,93 @@ public final class Planner {
     this.store = store;
     this.health = health;
     this.clock = clock;
-    this.known =
-        new Reconciler.Known(
-            name,
-            ConcurrentHashMap.newKeySet(),
-            new ConcurrentHashMap<>(),
-            ConcurrentHashMap.newKeySet(),
-            new ConcurrentHashMap<>(),
-            new HeldPlans(),
-            new FormerPools());
-    this.proposer = new Proposer(store, health, known, folderName, new Results());
+    this.known = new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>());
+    this.proposer = new Proposer(store, known, folderName, new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new Findings(clock, report);
-    this.drainBacklog = new DrainBacklog(name, HEALTH_PLAN_NAMES);
+    this.checks = new CheckList(name, store, health);
     this.lastFullComparison = clock.instant();
-    Stream.of(Kind.values()).forEach(kind -> needy.put(kind, new Suspects()));
   }
 
-  /// Proposes a plan for the names whose backends have gone down or come up, or have been drained.
+  /// Reports the results of checks, and reads which backends the store wants.
   ///
   /// @return whether more work is waiting
-  public boolean followHealth() throws InterruptedException {
-    health.exchange(false);
-    needy.get(Kind.HEALTH).add(health.takeChanged());
-    if (store.haveDrainsChanged() || areDrainsOutdated) {
-      readDrains();
-    }
-    if (needy.get(Kind.HEALTH).size() < HEALTH_PLAN_NAMES) {
-      needy.get(Kind.HEALTH).add(drainBacklog.nextPart());
-    }
-    isPlanningFailOver = needy.get(Kind.HEALTH).size() > 0;
-    try {
-      propose(Kind.HEALTH, HEALTH_PLAN_NAMES);
-    } finally {
-      isPlanningFailOver = false;
-    }
-    return hasHealthWork();
-  }
-
-  private boolean hasHealthWork() {
-    return needy.get(Kind.HEALTH).size() > 0 || !drainBacklog.isEmpty();
-  }
-
-  /// If the store refuses to list the drains, the last ones stay in force, and fail-over goes on.
-  private void readDrains() {
-    synchronized (readingDrains) {
-      areDrainsOutdated = true;
-      try {
-        DrainsInForce before = drains;
-        drains = new DrainsInForce(store.drains());
-        List<DomainName> concerned = drains.concernedSince(before, known.former().checked());
-        needy.get(Kind.HEALTH).add(drainBacklog.firstPartOf(concerned));
-        drainTrouble = Optional.empty();
-        areDrainsOutdated = false;
-      } catch (NotAcceptedException refusal) {
-        String text = "This planner cannot read the drains. " + refusal.getMessage();
-        if (drainTrouble.isEmpty()) {
-          log.warn("{}", text);
-        }
-        drainTrouble = Optional.of(text);
-      }
-      hasAskedForDrains = true;
-    }
+  public boolean followHealth() {
+    health.exchange();
+    return checks.followStore();
   }
 
   /// Looks at the files and the store, and proposes a plan for the names that differ.
   ///
   /// @return whether more work is waiting
   public boolean followFiles() throws InterruptedException {
-    if (!hasAskedForDrains) {
-      readDrains();
-    }
     takeInFiles();
-    takeInChanges();
-    withdraw();
-    replaceHeldPlans();
-    if (leavesToPeer(needy.get(Kind.FILES).size(), Long.MAX_VALUE)) {
+    if (mustWaitForFormat()) {
       return false;
     }
-    propose(Kind.FILES, Integer.MAX_VALUE);
-    propose(Kind.BESIDE_HAND_EDIT, Integer.MAX_VALUE);
+    takeInChanges();
+    withdraw();
+
+    if (leavesToPeer(needy.size(), Long.MAX_VALUE)) {
+      return false;
+    }
+    propose();
     if (isUnanswered && !hasPlanningWork()) {
       isUnanswered = false;
       log.info("The plan files need no new plan; nothing is proposed.");
     }
-    statePools();
     compareChanged();
-    checkBackends();
     if (!clock.instant().isBefore(nextBackground)) {
       nextBackground = clock.instant().plus(BACKGROUND_PAUSE);
+      takeInFailedLookups();
       compareUnsettled();
       combineWaitingPlans();
-      findUndone();
+
       continueFullComparison();
     }
     return hasPlanningWork() || changed.size() > 0;
   }
 
   private boolean hasPlanningWork() {
-    return hasNewZone
-        || !withdrawals.isEmpty()
-        || !heldPlansDue().isEmpty()
-        || needy.get(Kind.FILES).size() + needy.get(Kind.BESIDE_HAND_EDIT).size() > 0;
+    return hasNewZone || !withdrawals.isEmpty() || needy.size() > 0;
+  }
+
+  /// A store without definitions would publish the dead backends of a plan too, so none is made.
+  private boolean mustWaitForFormat() {
+    if (!store.storesDefinitions()) {
+      var _ = store.revision();
+    }
+    boolean waits = !store.storesDefinitions();
+    if (waits && !waitsForFormat) {
+      log.warn(OLD_FORMAT);
+    }
+    waitsForFormat = waits;
+    return waits;
   }
 
   /// Sends the store what has changed about this planner's zones and drift.
   ///
   /// @return whether more may be waiting
   public boolean report() {
+    if (!checks.hasAsked()) {
+      return false;
+    }
+    FolderContents read = files.folder();
+    SortedTable<DomainName, FolderContents.Zone> zones = read.zones();
+    if (zones.isEmpty() && read.problem().isPresent()) {
+      // The zones stay in the report, so that they are also checked after the next restart.
+      for (DomainName zone : checks.zones()) {
+        zones = zones.plus(zone, new FolderContents.Zone(false, Optional.empty()));
+      }
+    }
+    report.zones(zones);
     return report.send(
-        Stream.of(files.folder().problem(), health.trouble(), watchTrouble(), drainTrouble)
+        Stream.of(
+                Optional.of(OLD_FORMAT).filter(_ -> waitsForFormat),
+                read.problem(),
+                health.trouble(),
+                watchTrouble(),
+                checks.trouble())
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")));
   }
@@ -272,14 +235,9 @@ public final class Planner {
     long revision = store.revision();
     FolderContents read = folder.look();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
-    Set<DomainName> inner = Set.copyOf(innerZones);
-    cuts.addAll(inner);
+    cuts.addAll(innerZones);
     Set<DomainName> apexes = apexes(cuts);
-    // The other thread may have found another zone meanwhile.
     hasNewZone = false;
-    if (innerZones.size() > inner.size()) {
-      hasNewZone = true;
-    }
     PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
     digest = digest.next(contents);
     boolean isSame = digest.whole() == before.version().digest();
@@ -289,16 +247,11 @@ public final class Planner {
       remember(before.version().digest());
     }
     List<DomainName> suspects = differences(before, after);
-    known.former().takeIn(contents.pools());
-    files = after;
-    checkBackends();
-    report.zones(read.zones());
-    needy.get(Kind.FILES).add(suspects);
-    isUnanswered |= !suspects.isEmpty();
-  }
 
-  private void checkBackends() {
-    health.check(known.former().checked());
+    files = after;
+    checks.takeFiles(after);
+    needy.add(suspects);
+    isUnanswered |= !suspects.isEmpty();
   }
 
   /// Those of these names at which the store has a zone.
@@ -374,32 +327,7 @@ public final class Planner {
         known.irrevocable().add(generation);
       }
     }
-    needy.get(Kind.FILES).add(findings.waiting());
-  }
-
-  private List<Long> heldPlansDue() {
-    boolean isBusy = hasHealthWork() || isPlanningFailOver;
-    return known.held().due(isBusy, clock.instant());
-  }
-
-  private void replaceHeldPlans() {
-    List<Long> due = heldPlansDue();
-    if (!due.isEmpty()) {
-      withdraw(
-          due,
-          "a guard holds it back and some of its names have changed, so a new plan takes its place");
-      needy.get(Kind.FILES).add(known.held().withdrawn(due));
-    }
-  }
-
-  /// Once an upgrade has raised the format, the store needs the pools of all names.
-  private void statePools() {
-    if (!store.storesPools()) {
-      lacksPools |= !files.contents().pools().isEmpty();
-    } else if (lacksPools) {
-      lacksPools = false;
-      needy.get(Kind.FILES).add(files.contents().pools().keySet());
-    }
+    needy.add(findings.waiting());
   }
 
   private void combineWaitingPlans() {
@@ -415,12 +343,12 @@ public final class Planner {
     return names > Proposer.BATCH && store.isWriting(files.version().digest(), generation);
   }
 
-  private void propose(Kind kind, int most) throws InterruptedException {
-    List<DomainName> names = needy.get(kind).take(most);
+  private void propose() throws InterruptedException {
+    List<DomainName> names = needy.take(Integer.MAX_VALUE);
     try {
-      proposer.propose(kind, names, files);
+      proposer.propose(names, files);
     } catch (RuntimeException failure) {
-      needy.get(kind).add(names);
+      needy.add(names);
       throw failure;
     }
   }
@@ -435,22 +363,21 @@ public final class Planner {
     }
   }
 
-  private void compareUnsettled() {
-    Map<DomainName, Verdict> verdicts = compare(findings.due(Proposer.BATCH));
-    if (verdicts.values().stream().anyMatch(verdict -> verdict.proposes(Kind.FILES))) {
-      // A plan was abandoned or refused. All of it is proposed again, and not only these names.
-      needy.get(Kind.FILES).add(findings.waiting());
+  private void takeInFailedLookups() {
+    Map<DomainName, String> before = failedLookups;
+    failedLookups = health.failedLookups();
+    if (!failedLookups.equals(before)) {
+      changed.add(before.keySet());
+      changed.add(failedLookups.keySet());
     }
   }
 
-  private void findUndone() {
-    withKept
-        .flatMap(plan -> store.undone(plan.generation(), plan.part()))
-        .ifPresent(undone -> {
-          withKept = Optional.empty();
-          known.undone().putAll(undone);
-          needy.get(Kind.FILES).add(undone.keySet());
-        });
+  private void compareUnsettled() {
+    Map<DomainName, Verdict> verdicts = compare(findings.due(Proposer.BATCH));
+    if (verdicts.values().stream().anyMatch(Verdict::proposes)) {
+      // A plan was abandoned or refused. All of it is proposed again, and not only these names.
+      needy.add(findings.waiting());
+    }
   }
 
   private void continueFullComparison() {
@@ -469,8 +396,6 @@ public final class Planner {
     List<DomainName> missed =
         settled.stream()
             .filter(owner -> verdicts.get(owner).needsWork() && !changed.has(owner))
-            // The other thread may be about to plan a fail-over.
-            .filter(owner -> !verdicts.get(owner).proposes(Kind.HEALTH))
             .toList();
     if (isWatching && !missed.isEmpty()) {
       report.countMissed(missed.size());
@@ -484,9 +409,7 @@ public final class Planner {
   }
 
   private boolean isSuspect(DomainName owner) {
-    return findings.has(owner)
-        || changed.has(owner)
-        || needy.values().stream().anyMatch(queue -> queue.has(owner));
+    return findings.has(owner) || changed.has(owner) || needy.has(owner);
   }
 
   private Map<DomainName, Verdict> compare(List<DomainName> names) {
@@ -498,7 +421,7 @@ public final class Planner {
 
   private void carryOut(DomainName owner, Verdict verdict) {
     switch (verdict.action()) {
-      case Action.Propose proposal -> needy.get(proposal.kind()).add(owner);
+      case Action.Propose _ -> needy.add(owner);
       case Action.SeparateZones(DomainName apex) -> {
         if (innerZones.add(apex)) {
           log.warn(
@@ -507,22 +430,19 @@ public final class Planner {
         }
         hasNewZone = true;
       }
-      case Action.Replace(long generation) -> {
-        findings.put(owner, verdict);
-        known.held().requestReplacement(generation);
-      }
+
       case Action.Withdraw(long generation) -> {
         findings.put(owner, verdict);
         withdrawals.add(generation);
       }
       case Action.None _, Action.Await _ -> {
-        findings.put(owner, verdict);
+        findings.put(
+            owner,
+            verdict.isSettled() && failedLookups.containsKey(owner)
+                ? verdict.because(Drift.Cause.LOOKUP_FAILED, failedLookups.get(owner))
+                : verdict);
         if (verdict.drift().isEmpty()) {
           known.entered().remove(owner);
-        }
-        if (verdict.isSettled()) {
-          known.undone().remove(owner);
-          known.held().forget(owner);
         }
       }
     }
@@ -536,28 +456,21 @@ public final class Planner {
     }
 
     @Override
-    public void postponed(Kind kind, List<DomainName> owners) {
-      needy.get(kind).add(owners);
+    public void postponed(List<DomainName> owners) {
+      needy.add(owners);
     }
 
     @Override
-    public boolean confirms(Kind kind, long generation, int names) throws InterruptedException {
-      if (kind != Kind.FILES) {
-        return true;
-      }
+    public boolean confirms(long generation, int names) throws InterruptedException {
+
       // A planner that was paused before it drew the generation has old files and a new number.
       hasYielded = !hasYielded && folder.look().contents() != files.folder().contents();
       return !hasYielded && !leavesToPeer(names, generation);
     }
 
     @Override
-    public DrainsInForce drains() {
-      return drains;
-    }
-
-    @Override
-    public void readDrains() {
-      Planner.this.readDrains();
+    public List<DomainName> waiting() {
+      return findings.waiting();
     }
 
     @Override
@@ -568,15 +481,6 @@ public final class Planner {
           contents.size(),
           contents.stream().mapToLong(it -> it.contents().size()).sum(),
           from.contents().files().size());
-      List<DomainName> kept =
-          contents.stream()
-              .map(Command.Desired::owner)
-              .filter(from.contents().kept()::containsKey)
-              .filter(owner -> !known.undone().containsKey(owner))
-              .toList();
-      if (!kept.isEmpty()) {
-        withKept = Optional.of(new PlanWithKept(generation, from.contents().only(kept)));
-      }
       isUnanswered = false;
     }
   }

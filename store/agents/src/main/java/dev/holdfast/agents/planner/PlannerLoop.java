@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /// Runs a [Planner] on a folder and a cluster, with a thread for each of its three steps.
 public final class PlannerLoop implements AutoCloseable {
 
-  /// How soon the thread for health takes over the names that the other thread has found.
-  private static final Duration HEALTH_PAUSE = Duration.ofMillis(200);
+  /// How often the planner reads which backends the store wants.
+  private static final Duration HEALTH_PAUSE = Duration.ofMillis(500);
 
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
 

@@ -1,15 +1,13 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.Definition;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// The operations of the store that a planner uses. Its threads call them at the same time. A
@@ -30,16 +28,27 @@ public interface PlannerStore extends AutoCloseable {
   /// @throws NotAcceptedException if the store refuses plans of this kind at present
   Opened open(PlanOrigin origin, String reason);
 
-  /// Whether the format of the store had pools at the last call of [#inspect].
-  boolean storesPools();
+  /// Whether the format of the store had definitions at the last call of [#inspect] or [#revision].
+  boolean storesDefinitions();
 
-  /// The drains in force, confirmed by the leader.
+  /// @param zone of the store that the name is in; the root if there is none
+  /// @param definitions that the name has, waits for or may get back; none if it needs no checks
+  record Defined(DomainName owner, DomainName zone, List<Definition> definitions) {}
+
+  /// @param reportedZones with `isFromStart`, the zones in the planner's last report
+  /// @param isFromStart whether this part and the following ones replace all earlier names
+  record Definitions(
+      List<Defined> names,
+      List<DomainName> reportedZones,
+      String position,
+      boolean isFromStart,
+      boolean hasMore) {}
+
+  /// The next names whose definitions have changed, among those at which the planner may plan.
   ///
+  /// @param position from the previous result; empty at first
   /// @throws NotAcceptedException if the store refuses to list them
-  List<Drain> drains();
-
-  /// Whether a drain may have begun or ended since the last call. It returns at once.
-  boolean haveDrainsChanged();
+  Definitions definitions(String planner, String position);
 
   /// Stages these endpoints, which are in canonical order, and seals the plan.
   ///
@@ -59,7 +68,7 @@ public interface PlannerStore extends AutoCloseable {
 
   /// What has changed in the store.
   ///
-  /// @param names of the files, whose live contents have changed
+  /// @param names of the files, that were edited
   /// @param isComplete whether no change has been missed
   /// @param isWatching false if the planner may not watch its names, and has to poll them
   record Changes(Set<DomainName> names, boolean isComplete, boolean isWatching) {}
@@ -69,9 +78,6 @@ public interface PlannerStore extends AutoCloseable {
   ///
   /// @param zones that have plan files
   Changes changes(PlannedContents files, Set<DomainName> zones);
-
-  /// See [KeptRecordSets#undone].
-  Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents);
 
   /// Sends a report, or a part of one.
   ///

@@ -1,9 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.Verdict.Action;
-import dev.holdfast.agents.planner.Verdict.Kind;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.plan.PlanContents;
@@ -12,10 +10,14 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.Intent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,7 @@ final class Proposer {
   /// The names that one call reads.
   static final int BATCH = Limits.NAMES_PER_CALL;
 
-  /// The rest of the caller's limit is left to fail-overs and to the caller's other planners.
+  /// The rest of the caller's limit is left to the caller's other planners.
   private static final long PLAN_BYTES = Limit.STAGED_OCTETS_OF_CALLER.usual() / 2;
 
   /// Enough to find a few names that the store refuses among a million.
@@ -39,36 +41,29 @@ final class Proposer {
     /// A verdict that has taken effect, or that needs something other than the plan under way.
     void decided(DomainName owner, Verdict verdict);
 
-    /// Names that have to be compared once more, for a plan of this kind.
-    void postponed(Kind kind, List<DomainName> owners);
+    /// Names that have to be compared once more.
+    void postponed(List<DomainName> owners);
 
     /// Whether a plan that has just got its generation is still to be made.
-    boolean confirms(Kind kind, long generation, int names) throws InterruptedException;
+    boolean confirms(long generation, int names) throws InterruptedException;
 
     void sealed(long generation, List<Command.Desired> endpoints, FilesInForce files);
 
-    /// The drains as they were last read.
-    DrainsInForce drains();
-
-    /// Reads the drains anew.
-    void readDrains();
+    /// The names that wait for a plan, or for the store to accept one.
+    List<DomainName> waiting();
   }
 
   private final PlannerStore store;
-  private final PoolHealth health;
+
   private final Reconciler.Known known;
   private final String folder;
   private final Listener listener;
 
   /// @param folder the name of the folder, for the reasons of plans
-  Proposer(
-      PlannerStore store,
-      PoolHealth health,
-      Reconciler.Known known,
-      String folder,
-      Listener listener) {
+  Proposer(PlannerStore store, Reconciler.Known known, String folder, Listener listener) {
+
     this.store = store;
-    this.health = health;
+
     this.known = known;
     this.folder = folder;
     this.listener = listener;
@@ -78,19 +73,18 @@ final class Proposer {
   ///
   /// @param revision see [PlannerStore#inspect]
   Map<DomainName, Verdict> compare(List<DomainName> owners, FilesInForce files, long revision) {
+    return compare(owners, new Reconciler(files, known, Set.of()), revision);
+  }
+
+  private Map<DomainName, Verdict> compare(
+      List<DomainName> owners, Reconciler reconciler, long revision) {
     Map<DomainName, EndpointStatus> stored = store.inspect(owners, revision);
-    Reconciler reconciler =
-        new Reconciler(files, health.results(), listener.drains(), store.storesPools(), known);
+
     Map<DomainName, Verdict> verdicts = new LinkedHashMap<>();
     for (DomainName owner : owners) {
       EndpointStatus status = stored.get(owner);
-      if (status != null) {
-        known.held().see(status);
-        if (!known.former().at(owner).isEmpty() && reconciler.isPastFormerPools(status)) {
-          known.former().forget(owner, files.contents().pools(), status.restorablePools());
-        }
-      }
-      verdicts.put(owner, status == null ? forbidden(owner, files) : reconciler.decide(status));
+      verdicts.put(
+          owner, status == null ? forbidden(owner, reconciler.files()) : reconciler.decide(status));
     }
     return verdicts;
   }
@@ -101,14 +95,14 @@ final class Proposer {
         : Verdict.AS_WANTED;
   }
 
-  /// Compares the names, and proposes a plan for those that need one of this kind. No plan is
-  /// opened before some name is known to need it.
-  void propose(Kind kind, List<DomainName> owners, FilesInForce files) throws InterruptedException {
+  /// Compares the names, and proposes a plan for those that need one . No plan is opened before
+  /// some name is known to need it.
+  void propose(List<DomainName> owners, FilesInForce files) throws InterruptedException {
     for (int from = 0; from < owners.size(); from += BATCH) {
       List<DomainName> needy = new ArrayList<>();
       compare(batch(owners, from), files, 0)
           .forEach((owner, verdict) -> {
-            if (verdict.proposes(kind)) {
+            if (verdict.proposes()) {
               needy.add(owner);
             } else {
               listener.decided(owner, verdict);
@@ -116,7 +110,7 @@ final class Proposer {
           });
       if (!needy.isEmpty()) {
         needy.addAll(owners.subList(Math.min(owners.size(), from + BATCH), owners.size()));
-        planOrHalve(kind, needy, files, MOST_HALVINGS);
+        planOrHalve(needy, files, MOST_HALVINGS);
         return;
       }
     }
@@ -125,21 +119,21 @@ final class Proposer {
   /// Plans these names. If the store refuses the contents of some, it plans each half by itself.
   ///
   /// @return how many of the halvings are left
-  private int planOrHalve(Kind kind, List<DomainName> owners, FilesInForce files, int halvings)
+  private int planOrHalve(List<DomainName> owners, FilesInForce files, int halvings)
       throws InterruptedException {
     Map<DomainName, Verdict> proposed = new LinkedHashMap<>();
     try {
-      plan(kind, owners, files, proposed);
+      plan(owners, files, proposed);
     } catch (NotAcceptedException refusal) {
-      List<DomainName> names = List.copyOf(proposed.keySet());
-      if (refusal.isOfContents() && names.size() > 1 && halvings > 0) {
-        int half = names.size() / 2;
-        int left = planOrHalve(kind, names.subList(0, half), files, halvings - 1);
-        return planOrHalve(kind, names.subList(half, names.size()), files, left);
+      List<List<DomainName>> parts = inseparableParts(proposed);
+      if (refusal.isOfContents() && parts.size() > 1 && halvings > 0) {
+        int half = parts.size() / 2;
+        int left = planOrHalve(joined(parts.subList(0, half)), files, halvings - 1);
+        return planOrHalve(joined(parts.subList(half, parts.size())), files, left);
       }
-      if (names.isEmpty()) {
+      if (parts.isEmpty()) {
         // No plan was opened, so it is not known yet which of the names need one.
-        collect(kind, owners, files, 0, proposed);
+        collect(owners, files, 0, proposed);
       }
       Verdict refused = Verdict.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
       proposed.keySet().forEach(owner -> listener.decided(owner, refused));
@@ -147,31 +141,35 @@ final class Proposer {
     return halvings;
   }
 
+  /// The names of a zone that counts plans stay together, because halves could pass its guard.
+  private static List<List<DomainName>> inseparableParts(Map<DomainName, Verdict> proposed) {
+    Map<DomainName, List<DomainName>> parts = new LinkedHashMap<>();
+    proposed.forEach((owner, verdict) ->
+        parts
+            .computeIfAbsent(
+                proposal(verdict).countingZone().orElse(owner), _ -> new ArrayList<>(1))
+            .add(owner));
+    return List.copyOf(parts.values());
+  }
+
+  private static List<DomainName> joined(List<List<DomainName>> parts) {
+    return parts.stream().flatMap(List::stream).toList();
+  }
+
   /// @param proposed receives the verdicts on the names of the plan
-  private void plan(
-      Kind kind, List<DomainName> owners, FilesInForce files, Map<DomainName, Verdict> proposed)
+  private void plan(List<DomainName> owners, FilesInForce files, Map<DomainName, Verdict> proposed)
       throws InterruptedException {
     PlanOrigin origin =
-        new PlanOrigin(
-            kind == Kind.HEALTH ? PlanOrigin.Source.HEALTH : PlanOrigin.Source.FILES,
-            known.planner(),
-            files.version(),
-            kind == Kind.BESIDE_HAND_EDIT);
+        new PlanOrigin(PlanOrigin.Source.FILES, known.planner(), files.version(), false, true);
     String reason = PlanOrigin.reason(origin.source(), folder, files.releasedDigest());
     PlannerStore.Opened plan = store.open(origin, reason);
-    if (!listener.confirms(kind, plan.generation(), owners.size())) {
-      listener.postponed(kind, owners);
+    if (!listener.confirms(plan.generation(), owners.size())) {
+      listener.postponed(owners);
       giveUp(plan.generation(), "newer files or another planner's plan make it needless");
       return;
     }
-    // Health, drains and store are read after the generation was drawn: what happens later has a
-    // greater
-    // one.
-    if (owners.stream().anyMatch(known.former().checked()::containsKey)) {
-      health.exchange(true);
-      listener.readDrains();
-    }
-    collect(kind, owners, files, plan.revision(), proposed);
+    // The store is read after the generation was drawn, so any later edit has a greater one.
+    collect(owners, files, plan.revision(), proposed);
     if (proposed.isEmpty()) {
       giveUp(plan.generation(), "the store has what it would have said");
       return;
@@ -179,11 +177,7 @@ final class Proposer {
     List<Command.Desired> contents =
         proposed.entrySet().stream()
             .sorted(Map.Entry.comparingByKey())
-            .map(it ->
-                new Command.Desired(
-                    it.getKey(),
-                    proposal(it.getValue()).contents(),
-                    proposal(it.getValue()).pools()))
+            .map(it -> proposal(it.getValue()).desired())
             .toList();
     try {
       store.seal(plan.generation(), contents, reason);
@@ -193,45 +187,65 @@ final class Proposer {
     }
     proposed.forEach((owner, verdict) ->
         listener.decided(
-            owner,
-            new Verdict(
-                new Action.Await(plan.generation(), true), verdict.drift(), verdict.warnings())));
-    if (kind == Kind.HEALTH) {
-      proposed.keySet().forEach(known.held()::sealedFailOver);
-    }
-    listener.postponed(
-        Kind.HEALTH,
-        proposed.keySet().stream()
-            .filter(owner -> proposal(proposed.get(owner)).hasFailOver())
-            .toList());
+            owner, new Verdict(new Action.Await(plan.generation(), true), verdict.drift())));
     listener.sealed(plan.generation(), contents, files);
   }
 
-  /// Adds the names that need a plan of this kind to `proposed`, until they fill a plan.
+  /// Adds the names that need a plan to `proposed`.
+  ///
+  /// In a zone that counts plans, it also adds all names that wait for earlier plans. Otherwise an
+  /// edit or a put at one name of a refused plan would give that name a small plan, which passes
+  /// the guard.
   private void collect(
-      Kind kind,
       List<DomainName> owners,
       FilesInForce files,
       long revision,
       Map<DomainName, Verdict> proposed) {
-    long bytes = 0;
+    long left =
+        fill(owners, new Reconciler(files, known, Set.of()), revision, proposed, PLAN_BYTES);
+    Set<DomainName> zones = new HashSet<>();
+    proposed.values().forEach(verdict -> proposal(verdict).countingZone().ifPresent(zones::add));
+    if (!zones.isEmpty()) {
+      List<DomainName> waiting =
+          listener.waiting().stream()
+              .filter(owner -> !proposed.containsKey(owner) && isWithinAny(owner.plain(), zones))
+              .sorted()
+              .toList();
+      var _ = fill(waiting, new Reconciler(files, known, zones), revision, proposed, left);
+    }
+  }
+
+  private static boolean isWithinAny(DomainName owner, Set<DomainName> zones) {
+    return IntStream.rangeClosed(0, owner.labelCount())
+        .mapToObj(owner::ancestor)
+        .anyMatch(zones::contains);
+  }
+
+  /// Adds proposals until they take `bytes`, and returns how many bytes are left.
+  private long fill(
+      List<DomainName> owners,
+      Reconciler reconciler,
+      long revision,
+      Map<DomainName, Verdict> proposed,
+      long bytes) {
+    long left = bytes;
     for (int from = 0; from < owners.size(); from += BATCH) {
-      if (bytes > PLAN_BYTES) {
-        listener.postponed(kind, owners.subList(from, owners.size()));
-        return;
+      if (left < 0) {
+        listener.postponed(owners.subList(from, owners.size()));
+        break;
       }
-      for (var decided : compare(batch(owners, from), files, revision).entrySet()) {
-        if (decided.getValue().proposes(kind)) {
+      for (var decided : compare(batch(owners, from), reconciler, revision).entrySet()) {
+        if (decided.getValue().action() instanceof Action.Propose(Command.Desired desired, _)) {
           proposed.put(decided.getKey(), decided.getValue());
-          Action.Propose proposal = proposal(decided.getValue());
-          bytes +=
-              PlanContents.octets(decided.getKey(), proposal.contents())
-                  + proposal.pools().octets();
+          left -=
+              PlanContents.octets(desired.owner(), desired.contents())
+                  + desired.intent().orElse(Intent.NONE).octets();
         } else {
           listener.decided(decided.getKey(), decided.getValue());
         }
       }
     }
+    return left;
   }
 
   private static Action.Propose proposal(Verdict verdict) {

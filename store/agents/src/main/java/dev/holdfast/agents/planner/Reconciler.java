@@ -1,58 +1,45 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.health.HealthResults;
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.planfile.AliasTargets;
 import dev.holdfast.agents.planner.Verdict.Action;
-import dev.holdfast.agents.planner.Verdict.Kind;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
+import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.reports.EndpointStatus.Waiting;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The planner's decision, as a pure function of the files, the health results, the drains and the
-/// store. Its model is `ToPropose`, `ToWithdraw` and `Drift` in `Reconcile.tla`.
+/// The planner's decision, as a pure function of the files and the store. It compares only what is
+/// wanted, so health and drains never cause or delay a plan.
 ///
-/// @param storesPools whether the format of the store has pools
-record Reconciler(
-    FilesInForce files,
-    HealthResults health,
-    DrainsInForce drains,
-    boolean storesPools,
-    Known known) {
-
-  /// What the planner knows beside files, health and store. Losing it in a restart loses no change
-  /// of the files and no fail-over.
+/// @param repeatedZones those in which a name is proposed even if the right plan waits for it
+record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones) {
+  /// What the planner remembers. Losing it in a restart loses no change of the files.
   ///
   /// @param planner its name
   /// @param earlierDigests of files that it has had, whose plans it may withdraw
   /// @param entered names that were added to the files while it ran and are not planned yet, each
   ///   with the revision at which it took in its last files without the name
   /// @param irrevocable plans that the store does not let it abandon
-  /// @param undone by name, what was live before one of its plans undid a change of record sets
-  ///   that the files leave alone
-  /// @param held the plans that guards hold back
-  /// @param former the pools of earlier files that the store still has
   record Known(
       String planner,
       Set<Long> earlierDigests,
       Map<DomainName, Long> entered,
-      Set<Long> irrevocable,
-      Map<DomainName, RecordSets> undone,
-      HeldPlans held,
-      FormerPools former) {}
+      Set<Long> irrevocable) {}
 
   Verdict decide(EndpointStatus name) {
     if (!files.has(name.owner())) {
@@ -65,32 +52,21 @@ record Reconciler(
     if (new AliasTargets(files.contents()).isLoop(name.owner())) {
       return Verdict.leave(Cause.FILE_ERROR, "Its ALIAS leads back to the name itself");
     }
-    Wish wish =
-        new Wish(
-            name.owner(),
-            files.contents(),
-            health,
-            drains.at(name.owner(), name.zone()),
-            present(name));
-    try {
-      Verdict verdict =
-          besideHeldPlan(name, wish, besideRollOut(name, wish, inFiles(name, wish)))
-              .with(wish.warnings());
-      return wish.lookupProblem()
-          .filter(_ -> verdict.drift().isEmpty())
-          .map(problem -> verdict.because(Cause.LOOKUP_FAILED, problem))
-          .orElse(verdict);
-    } catch (InvalidRecordException clash) {
-      return Verdict.leave(
-          Cause.FILE_ERROR,
-          "The entry cannot stand beside the live record sets that it keeps: "
-              + clash.getMessage());
-    }
+    Command.Desired desired = desired(name);
+    return HandEdits.merged(desired.contents(), intent(desired), name.provenance(), name.wanted())
+        .map(wanted -> inFiles(name, desired, wanted))
+        .orElseGet(() ->
+            Verdict.leave(
+                Cause.FILE_ERROR,
+                "The entry cannot stand beside the live record sets that it keeps, because a CNAME must be alone"));
   }
 
   /// What is live at a name that has left the files stays, but no plan may still change it.
   private Verdict notInFiles(EndpointStatus name, Waiting plan) {
-    if (!isOwn(plan.origin()) || isSame(name, plan.contents(), name.live())) {
+    if (!isOwn(plan.origin())
+        || HandEdits.completed(plan.contents(), plan.intent(), name.wanted())
+            .filter(it -> isSame(name, it, name.wanted()))
+            .isPresent()) {
       // If this plan is abandoned, an older one of this planner may come to light.
       return await(plan);
     }
@@ -102,7 +78,8 @@ record Reconciler(
     }
     return Verdict.of(
         known.irrevocable().contains(plan.generation())
-            ? new Action.Propose(Kind.FILES, name.live(), name.pools(), false)
+            ? proposal(
+                name, new Command.Desired(name.owner(), name.live(), Intent.of(name.definition())))
             : new Action.Withdraw(plan.generation()));
   }
 
@@ -111,177 +88,101 @@ record Reconciler(
         || known.earlierDigests().contains(origin.files().digest());
   }
 
-  /// While a guard holds back the change of its files, a name still fails over, and gets no plan
-  /// apart from the other names of that change.
-  private Verdict besideHeldPlan(EndpointStatus name, Wish wish, Verdict verdict) {
-    Optional<Long> held = known.held().at(name.owner());
-    if (verdict.proposes(Kind.HEALTH)
-        || held.isEmpty() && name.waiting().filter(Waiting::isHeld).isEmpty()) {
-      return verdict;
+  /// What a plan would state at a name of the files.
+  private Command.Desired desired(EndpointStatus name) {
+    Command.Desired stated = files.contents().desired(name.owner());
+    if (!(name.provenance() instanceof Provenance.ByHand edit)) {
+      return stated;
     }
-    Optional<RecordSets> failOver = withinStoredPools(name, wish);
-    Optional<RecordSets> sealed =
-        name.waiting().filter(Reconciler::isFailOver).map(Waiting::contents);
-    if (failOver.isPresent() && !failOver.equals(sealed)) {
-      return propose(name, wish, Kind.HEALTH, failOver.get());
-    }
-    return held.isPresent() && verdict.proposes(Kind.FILES)
-        ? Verdict.of(new Action.Replace(held.get()))
-        : verdict;
-  }
-
-  /// In a staged zone, any change of the files may have to wait. So a name first fails over within
-  /// the pools that the store has, and gets the change of its files when that is live. The order
-  /// matters, because enactors leave a name to its newest plan.
-  private Verdict besideRollOut(EndpointStatus name, Wish wish, Verdict verdict) {
-    boolean mayWait =
-        verdict.proposes(Kind.FILES)
-            || name.waiting().filter(plan -> !isFailOver(plan)).isPresent();
-    if (!name.isStaged() || !mayWait || verdict.proposes(Kind.HEALTH)) {
-      return verdict;
-    }
-    Optional<Waiting> sealed = name.waiting().filter(Reconciler::isFailOver);
-    Optional<RecordSets> failOver = withinStoredPools(name, wish);
-    if (failOver.isEmpty()) {
-      return verdict;
-    }
-    if (!failOver.equals(sealed.map(Waiting::contents))) {
-      return propose(name, wish, Kind.HEALTH, failOver.get());
-    }
-    return sealed.get().isHeld() ? verdict : await(sealed.get());
-  }
-
-  private Optional<RecordSets> withinStoredPools(EndpointStatus name, Wish wish) {
-    return wish.withinStoredPools(name, known.former().at(name.owner()));
-  }
-
-  /// Whether the backends of a name's earlier files no longer need checks.
-  boolean isPastFormerPools(EndpointStatus name) {
-    List<PooledRecordSet> present = files.contents().pools().getOrDefault(name.owner(), List.of());
-    return !files.has(name.owner())
-        || name.pools().isEmpty()
-        || name.pools().equals(PooledRecordSet.stored(present));
-  }
-
-  static boolean isFailOver(Waiting plan) {
-    return plan.origin().source() == PlanOrigin.Source.HEALTH;
-  }
-
-  private Verdict inFiles(EndpointStatus name, Wish wish) {
-    RecordSets wanted = wish.wanted(known.undone().getOrDefault(name.owner(), name.live()));
-    Optional<Provenance.ByHand> edit = handEdit(name);
-    if (edit.isPresent() && !isSame(name, wanted, name.live())) {
-      if (wish.uncheckedCount() > 0) {
-        return unchecked(wish);
-      }
-      if (isUnchangedSince(name, edit.get(), wish)) {
-        return besideHandEdit(name, wish, edit.get(), wanted);
-      }
-    }
-    // The files have taken over a change by hand. A plan of equal contents lets the store note
-    // that;
-    // otherwise a return of the files to their earlier entry would look like no change at all.
-    boolean endsEdit = edit.isPresent() && !isUnchangedSince(name, edit.get(), wish);
-    boolean isFailOver = isFailOver(name, wish, wanted);
-    RecordSets allowed = wish.withinGuards(wanted, name, isFailOver && isVerifiable(name, wish));
-    boolean hasPools = pools(wish).equals(name.waiting().map(Waiting::pools).orElse(name.pools()));
-    Verdict verdict =
-        isSame(name, allowed, present(name)) && hasPools && !(endsEdit && name.waiting().isEmpty())
-            ? nothingToPropose(name)
-            : change(name, wish, allowed, isFailOver);
-    return allowed.equals(wanted) || verdict.drift().isPresent()
-        ? verdict
-        : verdict.because(
-            Cause.REMOVAL_LIMITED,
-            "It keeps %s, because its guards allow no more removals for the time being"
-                .formatted(wish.surplus(wanted, allowed)));
-  }
-
-  /// The change by hand at this name, unless a planner has seen a later change of files or health.
-  private Optional<Provenance.ByHand> handEdit(EndpointStatus name) {
-    boolean isReplanned =
-        name.waiting().filter(plan -> !plan.origin().keepsHandEdits()).isPresent();
-    return name.provenance() instanceof Provenance.ByHand edit && !isReplanned
-        ? Optional.of(edit)
-        : Optional.empty();
-  }
-
-  /// Whether files and health ask for what they asked for before the change by hand.
-  private boolean isUnchangedSince(EndpointStatus name, Provenance.ByHand edit, Wish wish) {
     boolean hasEnteredSince =
         edit.files().since() < known.entered().getOrDefault(name.owner(), Long.MIN_VALUE)
             && name.revision() <= files.version().since();
-    return !hasEnteredSince && isSame(name, wish.beside(edit.planned()), edit.planned());
+    // Record sets that the nodes own must not look like an edit of the files, which would end the
+    // change by hand.
+    RecordSets contents = stated.contents();
+    List<RecordType> kept = new ArrayList<>(intent(stated).keptTypes());
+    for (RecordType type : name.ownedByNodes()) {
+      contents = contents.without(type);
+      if (!contents.isEmpty() && edit.planned().has(type)) {
+        kept.add(type);
+      }
+    }
+    return new Command.Desired(
+        name.owner(), contents, new Intent(intent(stated).definition(), kept, hasEnteredSince));
   }
 
-  /// The record sets that were changed by hand stay, and the others become as the files say.
-  private Verdict besideHandEdit(
-      EndpointStatus name, Wish wish, Provenance.ByHand edit, RecordSets wanted) {
-    Optional<RecordSets> merged = edit.merged(name.live());
-    if (merged.isEmpty()) {
-      return propose(name, wish, Kind.FILES, wanted);
+  /// @param wanted what the name would want once `desired` is live
+  private Verdict inFiles(EndpointStatus name, Command.Desired desired, Wanted wanted) {
+    Intent intent = intent(desired);
+    // If the files take over a change by hand, a plan of equal contents lets the store note that.
+    // Otherwise a return of the files to their earlier entry would look like no change at all.
+    boolean endsEdit =
+        name.provenance() instanceof Provenance.ByHand
+            && HandEdits.outlasting(desired.contents(), intent, name.provenance()).isEmpty();
+    boolean isLive = !endsEdit && isSame(name, wanted, name.wanted());
+    boolean needsPlan =
+        name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive);
+    boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
+    Verdict verdict = name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
+    if ((needsPlan || isRepeated) && !hasNewerFiles(name, wanted)) {
+      verdict = Verdict.of(proposal(name, desired));
+    } else if (needsPlan) {
+      return Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files");
     }
-    Verdict verdict =
-        isSame(name, merged.get(), present(name))
-            ? nothingToPropose(name)
-            : propose(name, wish, Kind.BESIDE_HAND_EDIT, merged.get());
+    if (!(name.provenance() instanceof Provenance.ByHand)) {
+      return verdict;
+    }
     String types =
-        edit.types().stream()
-            .filter(type -> !wanted.find(type).equals(merged.get().find(type)))
+        HandEdits.completed(desired.contents(), intent, name.wanted())
+            .orElseThrow()
+            .differing(wanted)
+            .stream()
+            .sorted()
             .map(TypeText::print)
             .collect(Collectors.joining(", "));
-    return types.isEmpty() || verdict.drift().isPresent()
+    return types.isEmpty()
         ? verdict
         : verdict.because(Cause.CHANGED_BY_HAND, "These types differ from the files: " + types);
   }
 
-  private Pools pools(Wish wish) {
-    return storesPools ? wish.pools() : Pools.NONE;
-  }
-
-  /// Whether the change only moves the name among the values of its pools.
-  private static boolean isFailOver(EndpointStatus name, Wish wish, RecordSets contents) {
-    return name.generation() > 0
-        && wish.isFailOver(plannable(name, name.live()), plannable(name, contents));
-  }
-
-  /// Whether the store has the pools of the files, so that it can verify a fail-over among them.
-  private boolean isVerifiable(EndpointStatus name, Wish wish) {
-    return storesPools && wish.pools().equals(name.pools());
-  }
-
-  private Verdict change(EndpointStatus name, Wish wish, RecordSets contents, boolean isFailOver) {
-    if (wish.uncheckedCount() > 0
-        && !(isFailOver && wish.isSafeWhileUnchecked(present(name), contents))) {
-      return unchecked(wish);
+  /// Whether the name is as wanted once the waiting plan is live.
+  private static boolean brings(
+      Waiting plan, EndpointStatus name, Command.Desired desired, Wanted wanted) {
+    Intent intent = intent(desired);
+    if (plan.origin().statesDefinitions()) {
+      return isSame(
+              name,
+              new Wanted(plan.contents(), plan.intent().definition()),
+              new Wanted(desired.contents(), intent.definition()))
+          && plan.intent().keptTypes().equals(intent.keptTypes())
+          && (plan.intent().endsHandEdit() || !intent.endsHandEdit());
     }
-    // A new name is no fail-over, but one whose pool has failed closed and comes back is.
-    boolean isNew = name.live().isEmpty() && !(name.provenance() instanceof Provenance.Planned);
-    // A plan that only undoes a held change of the files must not count as a fail-over, or the rest
-    // of that change would stay held.
-    boolean undoesHeld =
-        isSame(name, contents, name.live()) && known.held().at(name.owner()).isPresent();
-    boolean isOfHealth =
-        isFailOver && !isNew && !undoesHeld && (!storesPools || isVerifiable(name, wish));
-    return propose(name, wish, isOfHealth ? Kind.HEALTH : Kind.FILES, contents);
+    // The store ignores the fail-over of an earlier release at a name with a definition.
+    boolean isIgnored = isFailOver(plan) && !name.definition().isEmpty();
+    return isSame(
+        name, wanted, isIgnored ? name.wanted() : name.wanted().overwrittenBy(plan.contents()));
   }
 
-  private Verdict propose(EndpointStatus name, Wish wish, Kind kind, RecordSets contents) {
-    boolean hasNewer =
-        files.isOlderThan(name.provenance().files())
-            || name.waiting().filter(plan -> files.isOlderThan(plan.origin().files())).isPresent();
-    if (hasNewer) {
-      return Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files");
-    }
-    return Verdict.of(
-        kind == Kind.HEALTH
-            ? new Action.Propose(kind, contents, Pools.NONE, false)
-            : new Action.Propose(
-                kind, contents, pools(wish), withinStoredPools(name, wish).isPresent()));
+  private static boolean isFailOver(Waiting plan) {
+    return plan.origin().source() == PlanOrigin.Source.HEALTH;
   }
 
-  private Verdict nothingToPropose(EndpointStatus name) {
-    return name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
+  private boolean hasNewerFiles(EndpointStatus name, Wanted wanted) {
+    // Release 0.2.0 computes another version of the same files. The pools that it has stored show
+    // that they are the same here.
+    boolean lacksOnlyDefinition =
+        name.definition().isEmpty()
+            && !name.pools().isEmpty()
+            && name.pools().equals(Pools.of(wanted.definition()))
+            && wanted.couldAnswer(name.live())
+            && name.waiting().map(Reconciler::isFailOver).orElse(true);
+    return !lacksOnlyDefinition
+        && (files.isOlderThan(name.provenance().files())
+            || name.waiting().filter(plan -> files.isOlderThan(plan.origin().files())).isPresent());
+  }
+
+  private static Action proposal(EndpointStatus name, Command.Desired desired) {
+    return new Action.Propose(desired, name.zone().filter(_ -> name.countsPlans()));
   }
 
   private Verdict await(Waiting plan) {
@@ -289,26 +190,13 @@ record Reconciler(
     return Verdict.of(new Action.Await(plan.generation(), isOwn));
   }
 
-  private static Verdict unchecked(Wish wish) {
-    return Verdict.leave(
-        Cause.HEALTH_UNKNOWN, "Backends that have no result yet: " + wish.uncheckedCount());
+  private static Intent intent(Command.Desired desired) {
+    return desired.intent().orElse(Intent.NONE);
   }
 
-  /// What the name has once the waiting plan, if any, is live.
-  private static RecordSets present(EndpointStatus name) {
-    return name.waiting().map(Waiting::contents).orElse(name.live());
-  }
-
-  /// Whether the contents are equal apart from record sets that no plan can change here.
-  private static boolean isSame(EndpointStatus name, RecordSets one, RecordSets other) {
-    return plannable(name, one).equals(plannable(name, other));
-  }
-
-  private static RecordSets plannable(EndpointStatus name, RecordSets contents) {
-    RecordSets rest = contents;
-    for (RecordType type : name.ownedByNodes()) {
-      rest = rest.without(type);
-    }
-    return rest;
+  /// Whether the same is wanted, apart from record sets that no plan can change here.
+  private static boolean isSame(EndpointStatus name, Wanted one, Wanted other) {
+    return one.isSameAs(other)
+        || !name.ownedByNodes().isEmpty() && name.ownedByNodes().containsAll(one.differing(other));
   }
 }

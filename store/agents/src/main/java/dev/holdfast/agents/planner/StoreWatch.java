@@ -150,7 +150,11 @@ final class StoreWatch implements AutoCloseable {
     private volatile long revision;
 
     Follower(Selection selection, Optional<Long> position) {
-      var request = WatchRecordSetsRequest.newBuilder().setSelection(selection).setNamesOnlyFrom(1);
+      var request =
+          WatchRecordSetsRequest.newBuilder()
+              .setSelection(selection)
+              .setNamesOnlyFrom(1)
+              .setEditsOnly(true);
       position.ifPresent(request::setAfterRevision);
       this.watch = client.recordSets().watch(request.build());
       this.revision = position.orElseGet(watch::revision);

@@ -1,17 +1,14 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.drift.Drift;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
-import java.util.List;
 import java.util.Optional;
 
 /// What the [Reconciler] has decided about one name.
 ///
 /// @param drift why the name is not as wanted even after the action has taken effect
-/// @param warnings about pools that have too few healthy addresses
-record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
+record Verdict(Action action, Optional<Drift> drift) {
 
   static final Verdict AS_WANTED = of(new Action.None());
 
@@ -25,14 +22,8 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
     /// @param isOwn whether this planner has made it
     record Await(long generation, boolean isOwn) implements Action {}
 
-    /// @param pools for the store to keep; none in a fail-over
-    /// @param hasFailOver whether a plan of the files has a fail-over in it, which needs a plan of
-    ///   its own if a guard holds this one back
-    record Propose(Kind kind, RecordSets contents, Pools pools, boolean hasFailOver)
-        implements Action {}
-
-    /// The name needs a new plan, together with all other names of this plan, which a guard holds.
-    record Replace(long generation) implements Action {}
+    /// @param countingZone the apex of the name's zone, if that zone judges plans as a whole
+    record Propose(Command.Desired desired, Optional<DomainName> countingZone) implements Action {}
 
     /// The name has left the files, and this plan would still change it.
     record Withdraw(long generation) implements Action {}
@@ -42,17 +33,8 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
     record SeparateZones(DomainName apex) implements Action {}
   }
 
-  /// Names of different kinds go into different plans.
-  enum Kind {
-    FILES,
-    /// Only addresses of pools change.
-    HEALTH,
-    /// A change by hand has overtaken a plan, and the rest of that plan is repeated.
-    BESIDE_HAND_EDIT
-  }
-
   static Verdict of(Action action) {
-    return new Verdict(action, Optional.empty(), List.of());
+    return new Verdict(action, Optional.empty());
   }
 
   static Verdict leave(Drift.Cause cause, String detail) {
@@ -60,15 +42,11 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
   }
 
   Verdict because(Drift.Cause cause, String detail) {
-    return new Verdict(action, Optional.of(new Drift(cause, detail)), warnings);
+    return new Verdict(action, Optional.of(new Drift(cause, detail)));
   }
 
-  Verdict with(List<String> poolWarnings) {
-    return poolWarnings.isEmpty() ? this : new Verdict(action, drift, poolWarnings);
-  }
-
-  boolean proposes(Kind kind) {
-    return action instanceof Action.Propose proposal && proposal.kind() == kind;
+  boolean proposes() {
+    return action instanceof Action.Propose;
   }
 
   /// Whether the planner itself has something to do.
@@ -79,5 +57,11 @@ record Verdict(Action action, Optional<Drift> drift, List<String> warnings) {
   /// Whether the name is as wanted, so that only a change gives a reason to compare it again.
   boolean isSettled() {
     return action instanceof Action.None && drift.isEmpty();
+  }
+
+  /// Whether the name waits for a plan, or for the store to accept one.
+  boolean isWaiting() {
+    return !(action instanceof Action.None)
+        || drift.filter(it -> it.cause() == Drift.Cause.NOT_PROPOSED).isPresent();
   }
 }

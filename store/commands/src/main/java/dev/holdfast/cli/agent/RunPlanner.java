@@ -11,11 +11,15 @@ import dev.holdfast.cli.plan.PlanFileOptions;
 import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,9 +31,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs a planner, which keeps the store in line with a folder of plan files, until"
           + " it is stopped.",
-      "The planner also runs the health checks in the files. Wherever the store differs"
-          + " from the files and the results of the checks, it submits a plan. 'holdfast"
-          + " drift' lists the names that stay different, and why.",
+      "Wherever the store differs from the files, the planner submits a plan. 'holdfast drift' lists the names that stay different, and why.",
+      "The planner also checks the backends of its zones. The store selects the answers from its reports.",
       "An invalid file changes nothing in its zone, and an empty or missing folder"
           + " changes nothing at all.",
       "To replace a plan file safely, write the new one outside the folder, or under a"
@@ -99,6 +102,14 @@ public final class RunPlanner extends ClusterCommand {
   private Path checkAuthority;
 
   @Option(
+      names = "--check-networks",
+      split = ",",
+      paramLabel = "NETWORK",
+      description =
+          "Connect only to backends in these networks, such as 10.0.0.0/8. Other backends get no vote from this planner. Default: all networks.")
+  private List<String> checkNetworks = new ArrayList<>();
+
+  @Option(
       names = "--name",
       paramLabel = "NAME",
       description =
@@ -115,10 +126,12 @@ public final class RunPlanner extends ClusterCommand {
     if (checkInterval.compareTo(SHORTEST_CHECK_INTERVAL) < 0) {
       throw CommandException.usage("--check-every must be at least 100ms");
     }
+    List<Network> networks = networks();
     HealthChecks checks =
         checkAuthority == null
             ? new HealthChecks(checkInterval, checkTimeout)
             : new HealthChecks(checkInterval, checkTimeout, checkAuthority);
+    checks.limitTo(networks);
     try (PlannerLoop planner =
         new PlannerLoop(
             client,
@@ -131,6 +144,14 @@ public final class RunPlanner extends ClusterCommand {
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;
+  }
+
+  private List<Network> networks() {
+    try {
+      return checkNetworks.stream().map(Network::of).toList();
+    } catch (InvalidRecordException invalid) {
+      throw CommandException.usage("--check-networks: " + invalid.getMessage());
+    }
   }
 
   private String plannerName() {

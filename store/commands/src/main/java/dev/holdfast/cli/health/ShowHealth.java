@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     description = {
       "Shows whether the backends of each pool are up or down, and what each planner" + " reports.",
       "A backend is down while more than half of the planners that check it report it"
-          + " down. The planners check the backends that their plan files name; see 'holdfast"
+          + " down. The planners check the backends of the zones in their folders; see 'holdfast"
           + " planner --help'. The drains that are in force are listed too."
     },
     footer = {
@@ -46,6 +46,13 @@ import picocli.CommandLine.Option;
 public final class ShowHealth extends ClusterCommand {
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description =
+          "Show only the backends of this zone. You need this option if you may not read the whole store.")
+  private String zone = "";
 
   @Option(
       names = "--plans",
@@ -60,7 +67,7 @@ public final class ShowHealth extends ClusterCommand {
     List<Backend> backends =
         client
             .backends()
-            .list(ListBackendsRequest.newBuilder().setRead(reading.message()).build())
+            .list(ListBackendsRequest.newBuilder().setZone(zone).setRead(reading.message()).build())
             .toList();
     Function<Backend, List<String>> preview =
         plans.isPresent()

@@ -1,7 +1,7 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.agents.planfile.Delegation;
+import dev.holdfast.agents.planfile.DynamicRecord;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.cli.console.CommandException;
@@ -164,7 +164,7 @@ final class ComparePlanAnswers implements Callable<Integer> {
     if (files.kept().containsKey(owner)) {
       types.addAll(files.kept().get(owner));
     }
-    types.remove(AliasRecord.TYPE);
+    types.remove(DynamicRecord.ALIAS);
     if (owner.equals(zone)) {
       types.remove(RecordType.NS);
     }

@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.connect.ReadingOptions;
@@ -11,6 +12,7 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.protocol.state.Command.Desired;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
@@ -98,7 +100,7 @@ final class DiffPlan extends ClusterCommand {
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
     PlanSource source = fileOptions.source(place);
-    PlanFileReader reader = new PlanFileReader(client, source, resolvers.addresses(), console);
+    PlanFileReader reader = new PlanFileReader(client, source);
     PlannedContents files = reader.besideZones(PlanFolder.read(source));
     files.remarks().forEach(remark -> console.note(remark.toString()));
     MissingZones.among(files.zones(), client)
@@ -107,20 +109,28 @@ final class DiffPlan extends ClusterCommand {
                 "The store has no zone %s; 'plan submit --create-zones' creates it."
                     .formatted(zone)));
     DiffPlanResponse diff =
-        FileDiff.of(named(reader.completed(files)), all, reading.message(), client);
+        FileDiff.of(
+            named(
+                new SubmittedFiles(client, resolvers.addresses(), console::note)
+                    .withDefinitions(files)),
+            all,
+            reading.message(),
+            client);
     CatchAllWarnings.of(diff.getEndpointsList()).ifPresent(console::note);
     console.show(diff, () -> DiffText.ofFiles(diff));
     return ExitCode.DONE;
   }
 
-  private PlannedContents named(PlannedContents files) {
+  private List<Desired> named(List<Desired> files) {
     List<DomainName> owners = names.stream().map(DomainName::ofEndpoint).toList();
     for (DomainName owner : owners) {
-      if (!files.endpoints().containsKey(owner)) {
+      if (files.stream().noneMatch(it -> it.owner().equals(owner))) {
         throw CommandException.refused("The files have no entry for %s".formatted(owner));
       }
     }
-    return owners.isEmpty() ? files : files.only(owners);
+    return owners.isEmpty()
+        ? files
+        : files.stream().filter(it -> owners.contains(it.owner())).toList();
   }
 
   private ExitCode diffPlan(HoldfastClient client, Console console) {

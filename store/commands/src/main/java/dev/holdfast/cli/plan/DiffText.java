@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.v1.Definition;
 import dev.holdfast.v1.DiffPlanResponseOrBuilder;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.RecordSet;
@@ -67,8 +68,10 @@ public final class DiffText {
 
   private static void add(EndpointDiff endpoint, List<String> lines) {
     lines.add("%s  %s".formatted(endpoint.getName(), outcome(endpoint)));
-    TreeSet<String> live = records(endpoint.getLive().getRecordSetsList());
-    TreeSet<String> planned = records(endpoint.getPlanned().getRecordSetsList());
+    TreeSet<String> live =
+        records(endpoint.getLive().getRecordSetsList(), endpoint.getLive().getDefinition());
+    TreeSet<String> planned =
+        records(endpoint.getPlanned().getRecordSetsList(), endpoint.getPlanned().getDefinition());
     live.stream()
         .filter(record -> !planned.contains(record))
         .map("  - "::concat)
@@ -104,13 +107,16 @@ public final class DiffText {
     };
   }
 
-  private static TreeSet<String> records(List<RecordSet> sets) {
+  private static TreeSet<String> records(List<RecordSet> sets, Definition definition) {
     TreeSet<String> records = new TreeSet<>();
     for (RecordSet set : sets) {
       for (String value : WeightedValues.print(set)) {
         records.add("%d %s %s".formatted(set.getTtlSeconds(), set.getType(), value));
       }
     }
+    DefinitionText.lines(definition)
+        .forEach(
+            line -> records.add("%d %s %s".formatted(line.ttlSeconds(), line.type(), line.text())));
     return records;
   }
 }

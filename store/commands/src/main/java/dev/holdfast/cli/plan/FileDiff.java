@@ -1,11 +1,13 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.agents.planfile.EndpointMessages;
-import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.endpoint.HandEdits;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.GetRecordSetsRequest;
@@ -13,6 +15,8 @@ import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.Verdict;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Wanted;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,18 +31,16 @@ final class FileDiff {
   /// @param listsAll whether the result also lists the endpoints that would not change
   /// @return a comparison in which endpoints without a change count as live already
   static DiffPlanResponse of(
-      PlannedContents files, boolean listsAll, ReadOptions read, HoldfastClient client) {
+      List<Command.Desired> files, boolean listsAll, ReadOptions read, HoldfastClient client) {
     DiffPlanResponse.Builder diff = DiffPlanResponse.newBuilder();
-    for (List<DomainName> owners :
-        files.endpoints().keySet().stream()
-            .gather(Gatherers.windowFixed(Limits.NAMES_PER_CALL))
-            .toList()) {
+    for (List<Command.Desired> some :
+        files.stream().gather(Gatherers.windowFixed(Limits.NAMES_PER_CALL)).toList()) {
       GetRecordSetsResponse response =
           client
               .recordSets()
               .read(
                   GetRecordSetsRequest.newBuilder()
-                      .addAllNames(owners.stream().map(DomainName::toString).toList())
+                      .addAllNames(some.stream().map(it -> it.owner().toString()).toList())
                       .setRead(read)
                       .build());
       diff.setHeader(response.getHeader());
@@ -46,14 +48,15 @@ final class FileDiff {
       response
           .getEndpointsList()
           .forEach(one -> live.put(DomainName.ofEndpoint(one.getName()), one));
-      for (DomainName owner : owners) {
-        EndpointDiff endpoint = endpoint(owner, files.endpoints().get(owner), live.get(owner));
-        if (endpoint.getChangesContent()) {
+      for (Command.Desired desired : some) {
+        EndpointDiff endpoint = endpoint(desired, live.get(desired.owner()));
+        boolean changes = endpoint.getChangesContent() || endpoint.getChangesPools();
+        if (changes) {
           diff.setWouldEnactCount(diff.getWouldEnactCount() + 1);
         } else {
           diff.setAlreadyLiveCount(diff.getAlreadyLiveCount() + 1);
         }
-        if (listsAll || endpoint.getChangesContent()) {
+        if (listsAll || changes) {
           diff.addEndpoints(endpoint);
         }
       }
@@ -62,17 +65,31 @@ final class FileDiff {
   }
 
   /// @param live null if the store has no such endpoint
-  private static EndpointDiff endpoint(DomainName owner, RecordSets planned, LiveEndpoint live) {
-    EndpointDiff.Builder diff =
-        EndpointDiff.newBuilder()
-            .setName(owner.toString())
-            .setPlanned(EndpointMessages.planned(owner, planned));
+  private static EndpointDiff endpoint(Command.Desired desired, LiveEndpoint live) {
+    DomainName owner = desired.owner();
+    EndpointDiff.Builder diff = EndpointDiff.newBuilder().setName(owner.toString());
     if (live != null) {
       diff.setLive(live);
     }
-    boolean changes =
-        !EndpointMessages.contents(diff.getLive().getRecordSetsList()).equals(planned);
-    return diff.setChangesContent(changes)
+    Wanted before =
+        new Wanted(
+            EndpointMessages.contents(diff.getLive().getRecordSetsList()),
+            DefinitionMessages.definition(diff.getLive().getDefinition()));
+    Wanted stated =
+        HandEdits.completed(desired.contents(), desired.intent().orElse(Intent.NONE), before)
+            .orElseThrow(() ->
+                CommandException.refused(
+                    "%s keeps live record sets that the files do not replace, and a CNAME must be alone."
+                        .formatted(owner)));
+    // A record set whose definition stays also keeps the answer that health and drains have given
+    // it.
+    Wanted after = before.taking(before.differing(stated), stated).orElseThrow();
+    boolean changes = !after.isSameAs(before);
+    return diff.setPlanned(
+            DefinitionMessages.planned(
+                new Command.Desired(owner, after.contents(), Intent.of(after.definition()))))
+        .setChangesContent(!after.contents().equals(before.contents()))
+        .setChangesPools(!after.definition().equals(before.definition()))
         .setOutcome(
             changes ? Verdict.Outcome.OUTCOME_ENACTED : Verdict.Outcome.OUTCOME_ALREADY_LIVE)
         .build();

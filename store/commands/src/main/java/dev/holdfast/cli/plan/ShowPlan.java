@@ -93,7 +93,9 @@ final class ShowPlan extends ClusterCommand {
   private static String table(GetPlanResponseOrBuilder response) {
     Table table = Table.of("NAME", "TTL", "TYPE", "VALUE");
     for (PlannedEndpoint endpoint : response.getEndpointsList()) {
-      if (endpoint.getRecordSetsCount() == 0) {
+      if (endpoint.getRecordSetsCount() == 0
+          && !endpoint.hasDefinition()
+          && endpoint.getKeptTypesCount() == 0) {
         table.row(endpoint.getName(), "-", "-", "(retired)");
       }
       for (RecordSet set : endpoint.getRecordSetsList()) {
@@ -101,6 +103,12 @@ final class ShowPlan extends ClusterCommand {
             .forEach(
                 value -> table.row(endpoint.getName(), set.getTtlSeconds(), set.getType(), value));
       }
+      DefinitionText.lines(endpoint.getDefinition())
+          .forEach(
+              line -> table.row(endpoint.getName(), line.ttlSeconds(), line.type(), line.text()));
+      endpoint
+          .getKeptTypesList()
+          .forEach(type -> table.row(endpoint.getName(), "-", type, "(kept)"));
     }
     return table.toString();
   }

@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.CommandException;
@@ -97,7 +98,7 @@ final class SubmitPlan extends ClusterCommand {
     progress.show("reading " + place);
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
     PlanSource source = fileOptions.source(place);
-    PlanFileReader files = new PlanFileReader(client, source, resolvers.addresses(), console);
+    PlanFileReader files = new PlanFileReader(client, source);
     PlannedContents contents = files.besideZones(PlanFolder.read(source));
     progress.clear();
     contents.remarks().forEach(remark -> console.note(remark.toString()));
@@ -108,14 +109,14 @@ final class SubmitPlan extends ClusterCommand {
     }
     MissingZones.refuseAtCuts(contents, client);
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
-    Plan plan = client.plans().submit(why, files);
+    Plan plan = new SubmittedFiles(client, resolvers.addresses(), console::note).submit(why, files);
     progress.clear();
     if (!enact) {
       console.show(SealPlanResponse.newBuilder().setPlan(plan), () -> sealed(plan) + next(plan));
       return ExitCode.DONE;
     }
     console.note(sealed(plan));
-    return enactAll(client, console, files, plan, why);
+    return Enactments.show(console, plan.getGeneration(), enact(client, plan, why));
   }
 
   private void createZones(
@@ -124,21 +125,6 @@ final class SubmitPlan extends ClusterCommand {
       MissingZones.create(zone, nameServers, why, client);
       console.note("Zone %s was created.".formatted(zone));
     }
-  }
-
-  private ExitCode enactAll(
-      HoldfastClient client, Console console, PlanFileReader files, Plan first, String why) {
-    Plan plan = first;
-    EnactPlanResponse response = enact(client, plan, why);
-    while (files.hasUndone(plan)) {
-      plan = client.plans().submit(why, files);
-      console.note(
-          "An older plan went live meanwhile. Its changes to record sets that the files do not"
-              + " define are undone. "
-              + sealed(plan));
-      response = enact(client, plan, why);
-    }
-    return Enactments.show(console, plan.getGeneration(), response);
   }
 
   private EnactPlanResponse enact(HoldfastClient client, Plan plan, String why) {

@@ -11,6 +11,8 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.BackendMessages;
+import dev.holdfast.server.translation.Field;
+import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.BackendChange;
 import dev.holdfast.v1.BackendServiceGrpc;
@@ -121,16 +123,24 @@ final class BackendService extends BackendServiceGrpc.BackendServiceImplBase {
     ReadState moment = reads.at(request.getRead());
     BackendReports reports = moment.state().backends().withoutExpired(moment.now());
     BackendHealth health = new BackendHealth(moment.state(), moment.now());
+    Optional<ZoneBackends> ofZone =
+        Optional.of(request.getZone())
+            .filter(name -> !name.isEmpty())
+            .map(name -> new ZoneBackends(moment, Names.read(Field.of("zone"), name)));
     var filled =
         page.fill(
             reports.checksAfter(page.after().orElse("")).iterator(),
             check -> check,
             check ->
-                Optional.of(
-                    BackendMessages.backend(check, health, reports)
-                        .addAllChanges(
-                            history.of(check).stream().map(BackendService::message).toList())
-                        .build()));
+                ofZone
+                    .map(zone -> zone.backend(check, reports))
+                    .orElseGet(() ->
+                        Optional.of(BackendMessages.backend(check, health.votes(check), reports)))
+                    .map(backend ->
+                        backend
+                            .addAllChanges(
+                                history.of(check).stream().map(BackendService::message).toList())
+                            .build()));
     observer.onNext(
         ListBackendsResponse.newBuilder()
             .setHeader(headers.of(moment))

@@ -29,6 +29,7 @@ import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.GuardServiceGrpc;
+import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListGuardsRequest;
@@ -197,7 +198,16 @@ final class MethodAccess {
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);
-    put(BackendServiceGrpc.getListBackendsMethod(), EVERYTHING);
+    reads(
+        BackendServiceGrpc.getListBackendsMethod(),
+        (ListBackendsRequest request) ->
+            request.getZone().isEmpty()
+                ? Stream.of(Area.store())
+                : zone("zone", request.getZone()));
+    // The response has only names at which the caller may plan.
+    put(
+        PlannerServiceGrpc.getFollowDefinitionsMethod(),
+        new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
     // The response has only checks that the caller has reported.
     put(
         BackendServiceGrpc.getGetAgreedHealthMethod(),

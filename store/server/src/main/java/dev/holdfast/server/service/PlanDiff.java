@@ -11,10 +11,12 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlannedChange;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.EndpointDiff;
 import dev.holdfast.v1.Verdict;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,20 +53,23 @@ record PlanDiff(
     };
   }
 
-  EndpointDiff at(DomainName owner, RecordSets planned) {
+  EndpointDiff at(DomainName owner) {
     PlanPreview.Verdict verdict = preview.at(owner);
     PlannedChange change = preview.changeAt(owner);
     NameState name = state.zones().at(owner);
     EndpointDiff.Builder diff =
         EndpointDiff.newBuilder()
             .setName(owner.toString())
-            .setPlanned(EndpointMessages.planned(owner, planned))
+            .setPlanned(
+                DefinitionMessages.planned(
+                    owner, change.after().contents(), Intent.of(change.after().definition())))
             .setOutcome(outcome(verdict))
             .setChangesContent(change.changesRecords())
             .setChangesPools(
                 change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
     name.endpoint()
         .map(it -> EndpointMessages.live(name.zone().orElseThrow().name(), owner, it.live()))
+        .map(live -> DefinitionMessages.with(live, name.definition()))
         .ifPresent(diff::setLive);
     for (Refusal refusal : verdict.refusals()) {
       diff.addRefusals(Refusals.message(refusal, command, state));

@@ -50,7 +50,7 @@ final class PlanDiffs {
             rest.entrySet().iterator(),
             entry -> entry.getKey().toString(),
             entry ->
-                Optional.of(judged.at(entry.getKey(), entry.getValue()))
+                Optional.of(judged.at(entry.getKey()))
                     .filter(diff -> !request.getChangesOnly() || changesOrIsRefused(diff)));
     List<String> warnings =
         after.isPresent() ? List.of() : limits.warnings(command, moment.state());

@@ -8,6 +8,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.Fence;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
@@ -66,16 +67,18 @@ final class PlanReads {
               entry ->
                   request.getWaitingOnly() && !isWaiting(names.at(entry.getKey()), plan)
                       ? Optional.empty()
-                      : Optional.of(message(entry, request.getNamesOnly())));
+                      : Optional.of(message(plan, entry, request.getNamesOnly())));
       response.addAllEndpoints(filled.messages()).setNextPageToken(filled.nextToken());
     }
     return response.build();
   }
 
   private static PlannedEndpoint message(
-      Map.Entry<DomainName, RecordSets> endpoint, boolean onlyName) {
-    return EndpointMessages.planned(
-        endpoint.getKey(), onlyName ? RecordSets.NONE : endpoint.getValue());
+      Plan plan, Map.Entry<DomainName, RecordSets> endpoint, boolean onlyName) {
+    DomainName owner = endpoint.getKey();
+    return onlyName
+        ? EndpointMessages.planned(owner, RecordSets.NONE)
+        : DefinitionMessages.planned(owner, endpoint.getValue(), contents(plan).intent(owner));
   }
 
   private static PlanContents contents(Plan plan) {

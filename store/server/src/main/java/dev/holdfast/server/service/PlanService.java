@@ -74,6 +74,13 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
         OpenPlanResponse.newBuilder()
             .setHeader(opened.header())
             .setGeneration(opened.outcome().generation())
+            .setStatesDefinitions(
+                opened
+                    .after()
+                    .plans()
+                    .find(opened.outcome().generation())
+                    .filter(plan -> plan.origin().statesDefinitions())
+                    .isPresent())
             .build());
     observer.onCompleted();
   }

@@ -2,6 +2,7 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.access.Area;
 import dev.holdfast.access.Role;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
@@ -12,10 +13,13 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.translation.BackendMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.PlannerMessages;
 import dev.holdfast.v1.DriftSummary;
+import dev.holdfast.v1.FollowDefinitionsRequest;
+import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ForgetPlannerResponse;
 import dev.holdfast.v1.InspectEndpointsRequest;
@@ -23,6 +27,7 @@ import dev.holdfast.v1.InspectEndpointsResponse;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PlannerServiceGrpc;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.ReportPlannerResponse;
 import io.grpc.MethodDescriptor;
@@ -42,6 +47,7 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
   /// A response ends before the endpoint that would make it larger than this.
   private static final int RESPONSE_BYTES = 1 << 20;
 
+  private final DefinitionFeed feed = new DefinitionFeed();
   private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
@@ -65,12 +71,13 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     var response =
         InspectEndpointsResponse.newBuilder()
             .setHeader(headers.of(moment))
-            .setStoresPools(moment.state().has(Feature.POOLS));
+            .setStoresPools(moment.state().has(Feature.POOLS))
+            .setStoresDefinitions(moment.state().has(Feature.DEFINITIONS));
     long bytes = 0;
     for (DomainName owner : owners) {
       var status =
           plansEverywhere || plans(moment.state(), new Area.Name(owner))
-              ? PlannerMessages.status(statuses.apply(owner))
+              ? PlannerMessages.status(statuses.apply(owner), request.getWithDefinitions())
               : PlannerMessages.NOT_PERMITTED;
       bytes += status.getSerializedSize();
       if (bytes > RESPONSE_BYTES && response.getEndpointsCount() > 0) {
@@ -79,6 +86,19 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
       response.addEndpoints(status);
     }
     observer.onNext(response.build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void followDefinitions(
+      FollowDefinitionsRequest request, StreamObserver<FollowDefinitionsResponse> observer) {
+    Reporter reporter =
+        Reporter.of(BackendMessages.reporter(request.getPlanner(), CallerInterceptor.name()));
+    ReadState moment = reads.at(ReadOptions.getDefaultInstance());
+    DefinitionFeed.Page page =
+        feed.read(
+            moment.state(), CallerInterceptor.name(), reporter.planner(), request.getPosition());
+    observer.onNext(page.message().setHeader(headers.of(moment)).build());
     observer.onCompleted();
   }
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 ///
 /// @param namesOnlyFrom a change of at least this many endpoints is sent without contents; 0 to
 ///   always send contents
-record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom)
+/// @param editsOnly whether refreshes are left out
+record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom, boolean editsOnly)
     implements WatchStarter.EventMessages<WatchRecordSetsResponse> {
 
   @Override
@@ -67,9 +68,13 @@ record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom)
         : Collections.emptyIterator();
   }
 
+  private Stream<Change.Enacted> endpoints(Change change) {
+    return change.endpoints().stream().filter(it -> !editsOnly || !it.live().change().isRefresh());
+  }
+
   private Stream<LiveEndpoint> names(Change change) {
     Stream<LiveEndpoint> changed =
-        change.endpoints().stream()
+        endpoints(change)
             .filter(it -> selected.matches(it.zone(), it.owner()))
             .map(it -> EndpointMessages.name(it.zone(), it.owner()));
     return Stream.concat(
@@ -80,7 +85,7 @@ record RecordSetEventMessages(EndpointSelection selected, long namesOnlyFrom)
   }
 
   private Stream<LiveEndpoint> changed(Change change) {
-    return change.endpoints().stream()
+    return endpoints(change)
         .filter(changed -> selected.matches(changed.zone(), changed.owner()))
         .map(changed -> EndpointMessages.live(changed.zone(), changed.owner(), changed.live()));
   }

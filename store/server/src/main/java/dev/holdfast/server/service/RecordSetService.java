@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.server.translation.ClientViews;
+import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.FreezeMessages;
@@ -93,7 +94,9 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
       Optional<Endpoint> endpoint = zone.flatMap(found -> found.endpoint(name));
       if (endpoint.isPresent()) {
         response.addEndpoints(
-            EndpointMessages.live(zone.get().name(), name, endpoint.get().live(), types));
+            DefinitionMessages.with(
+                EndpointMessages.live(zone.get().name(), name, endpoint.get().live(), types),
+                endpoint.get().live().definition().only(types)));
         view.ifPresent(answers ->
             endpoint.get().live().contents().asList().stream()
                 .filter(set -> types.test(set.type()))
@@ -218,7 +221,8 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
         WatchStarter.Beginning.of(
             request.hasAfterRevision(), request.getAfterRevision(), request.getCurrentFirst()),
         request.getRead(),
-        new RecordSetEventMessages(selected, Integer.toUnsignedLong(request.getNamesOnlyFrom())),
+        new RecordSetEventMessages(
+            selected, Integer.toUnsignedLong(request.getNamesOnlyFrom()), request.getEditsOnly()),
         observer);
   }
 

@@ -4,16 +4,21 @@ import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.FoundAddresses;
 import dev.holdfast.v1.PlannerResult;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.ReportBackendsResponse;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import java.util.List;
+import java.util.Optional;
 
 /// Requests and responses of the backend service.
 public final class BackendMessages {
@@ -46,8 +51,21 @@ public final class BackendMessages {
     return reports.stream()
         .map(it ->
             new dev.holdfast.protocol.state.Backend(
-                it.getCheck(), it.getProblem(), it.getWeight(), List.copyOf(it.getPoolsList())))
+                it.getCheck(),
+                it.getProblem(),
+                it.getWeight(),
+                List.copyOf(it.getPoolsList()),
+                it.hasFound() ? Optional.of(addresses(it.getFound())) : Optional.empty()))
         .toList();
+  }
+
+  private static List<Rdata> addresses(FoundAddresses found) {
+    return Field.of("backends.found.addresses")
+        .read(() ->
+            found.getAddressesList().stream()
+                .map(text ->
+                    RdataText.parse(text.contains(":") ? RecordType.AAAA : RecordType.A, text))
+                .toList());
   }
 
   /// The key of a caller's planner.
@@ -79,9 +97,7 @@ public final class BackendMessages {
     return response;
   }
 
-  public static Backend.Builder backend(
-      String check, BackendHealth health, BackendReports reports) {
-    Votes votes = health.votes(check);
+  public static Backend.Builder backend(String check, Votes votes, BackendReports reports) {
     Backend.Builder message =
         Backend.newBuilder()
             .setCheck(check)

@@ -32,6 +32,7 @@ public final class EndpointMessages {
     return LiveEndpoint.newBuilder()
         .setName(name)
         .setGeneration(live.generation())
+        .setFence(live.fence() < live.generation() ? live.fence() : 0)
         .addAllRecordSets(recordSets(name, live.contents(), types))
         .setZone(zone.toString())
         .setRevision(change.revision())

@@ -27,13 +27,23 @@ public final class PlanRequests {
 
   public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
     List<Command.Desired> endpoints = endpoints(request.getEndpointsList());
+    DefinitionReader definitions = new DefinitionReader();
     for (int i = 0; i < endpoints.size(); i++) {
-      List<PlannedPool> pools = request.getEndpoints(i).getPoolsList();
-      if (!pools.isEmpty()) {
-        Command.Desired plain = endpoints.get(i);
-        Field field = Field.of("endpoints").at(i).child("pools");
-        endpoints.set(i, new Command.Desired(plain.owner(), plain.contents(), pools(field, pools)));
-      }
+      PlannedEndpoint message = request.getEndpoints(i);
+      Command.Desired plain = endpoints.get(i);
+      Field field = Field.of("endpoints").at(i);
+      Optional<Pools> pools =
+          message.getPoolsCount() == 0
+              ? Optional.empty()
+              : Optional.of(pools(field.child("pools"), message.getPoolsList()));
+      endpoints.set(
+          i,
+          field.read(() ->
+              new Command.Desired(
+                  plain.owner(),
+                  plain.contents(),
+                  pools,
+                  Optional.of(definitions.intent(field, message)))));
     }
     return new Command.StageRecordSets(
         Field.of("generation").generation(request.getGeneration()),

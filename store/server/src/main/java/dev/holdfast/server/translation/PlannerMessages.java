@@ -9,6 +9,7 @@ import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.reports.EndpointStatus.Waiting;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.record.DomainName;
@@ -24,6 +25,7 @@ import dev.holdfast.v1.PlannedPool;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.WaitingPlan;
+import dev.holdfast.wanted.Intent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +43,8 @@ public final class PlannerMessages {
   public static Command.OpenPlan open(OpenPlanRequest request) {
     Optional<PlanOrigin.Source> source =
         switch (request.getSource()) {
-          case PLAN_SOURCE_UNSPECIFIED -> Optional.empty();
+          case PLAN_SOURCE_UNSPECIFIED ->
+              Optional.of(PlanOrigin.Source.OTHER).filter(_ -> request.getStatesDefinitions());
           case PLAN_SOURCE_FILES -> Optional.of(PlanOrigin.Source.FILES);
           case PLAN_SOURCE_HEALTH -> Optional.of(PlanOrigin.Source.HEALTH);
           case PLAN_SOURCE_OTHER -> Optional.of(PlanOrigin.Source.OTHER);
@@ -54,7 +57,13 @@ public final class PlannerMessages {
             Field.of("files_version.since_revision")
                 .number(request.getFilesVersion().getSinceRevision(), 0, Long.MAX_VALUE));
     return new Command.OpenPlan(
-        source.map(stated -> new PlanOrigin(stated, planner, files, request.getKeepsHandEdits())));
+        source.map(stated ->
+            new PlanOrigin(
+                stated,
+                planner,
+                files,
+                request.getKeepsHandEdits(),
+                request.getStatesDefinitions())));
   }
 
   private static String plannerName(String name, int least) {
@@ -81,7 +90,8 @@ public final class PlannerMessages {
     };
   }
 
-  public static EndpointStatus status(dev.holdfast.protocol.reports.EndpointStatus status) {
+  public static EndpointStatus status(
+      dev.holdfast.protocol.reports.EndpointStatus status, boolean withDefinitions) {
     EndpointStatus.Builder message =
         EndpointStatus.newBuilder()
             .setGeneration(status.generation())
@@ -89,7 +99,7 @@ public final class PlannerMessages {
             .addAllRecordSets(recordSets(status.live()))
             .setRemovableAddresses(status.removable())
             .addAllTypesOwnedByNodes(types(status.ownedByNodes()))
-            .addAllPools(pools(status.pools()))
+            .setCountsPlans(status.countsPlans())
             .setLeastAddresses(status.leastAddresses())
             .setStaged(status.isStaged())
             .addAllRestorablePools(pools(status.restorablePools()))
@@ -98,25 +108,42 @@ public final class PlannerMessages {
     if (!(status.provenance() instanceof Provenance.Unknown)) {
       message.setFilesVersion(files(status.provenance().files()));
     }
-    if (status.provenance() instanceof Provenance.ByHand(_, var planned, var types, _)) {
-      message.setByHand(
-          HandEdit.newBuilder().addAllPlanned(recordSets(planned)).addAllTypes(types(types)));
+    if (withDefinitions && !status.definition().isEmpty()) {
+      message.setDefinition(DefinitionMessages.message(status.definition()));
+    } else {
+      message.addAllPools(pools(status.pools()));
     }
-    status
-        .waiting()
-        .ifPresent(plan ->
-            message.setWaiting(
-                WaitingPlan.newBuilder()
-                    .setGeneration(plan.generation())
-                    .setSource(source(plan.origin()))
-                    .setPlanner(plan.origin().planner())
-                    .setFilesVersion(files(plan.origin().files()))
-                    .setKeepsHandEdits(plan.origin().keepsHandEdits())
-                    .setOpenedRevision(plan.openedAt())
-                    .addAllPools(pools(plan.pools()))
-                    .setHeld(plan.isHeld())
-                    .addAllRecordSets(recordSets(plan.contents()))));
+    if (status.provenance() instanceof Provenance.ByHand edit) {
+      message.setByHand(
+          HandEdit.newBuilder()
+              .addAllPlanned(recordSets(edit.planned()))
+              .addAllTypes(types(edit.types())));
+      if (withDefinitions && !edit.definition().isEmpty()) {
+        message.getByHandBuilder().setDefinition(DefinitionMessages.message(edit.definition()));
+      }
+    }
+    status.waiting().ifPresent(plan -> message.setWaiting(waiting(plan, withDefinitions)));
     return message.build();
+  }
+
+  private static WaitingPlan.Builder waiting(Waiting plan, boolean withDefinitions) {
+    Intent intent = plan.intent();
+    WaitingPlan.Builder message =
+        WaitingPlan.newBuilder()
+            .setGeneration(plan.generation())
+            .setSource(source(plan.origin()))
+            .setPlanner(plan.origin().planner())
+            .setFilesVersion(files(plan.origin().files()))
+            .setKeepsHandEdits(plan.origin().keepsHandEdits())
+            .setStatesDefinitions(plan.origin().statesDefinitions())
+            .setOpenedRevision(plan.openedAt())
+            .setHeld(plan.isHeld())
+            .addAllRecordSets(recordSets(plan.contents()))
+            .addAllKeptTypes(types(intent.keptTypes()))
+            .setEndsHandEdit(intent.endsHandEdit());
+    return withDefinitions && !intent.definition().isEmpty()
+        ? message.setDefinition(DefinitionMessages.message(intent.definition()))
+        : message.addAllPools(pools(plan.pools()));
   }
 
   private static List<PlannedPool> pools(Pools pools) {

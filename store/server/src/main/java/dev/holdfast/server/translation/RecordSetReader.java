@@ -66,8 +66,7 @@ public final class RecordSetReader {
         weights(field.child("weights"), type, message.getWeightsList(), values.size()));
   }
 
-  private static <T> List<T> conditions(
-      Field field, List<String> texts, Function<String, T> parse) {
+  static <T> List<T> conditions(Field field, List<String> texts, Function<String, T> parse) {
     field.count(texts.size(), 0, RecordSet.MAX_CONDITIONS, "entries");
     return IntStream.range(0, texts.size())
         .mapToObj(i -> field.at(i).read(() -> parse.apply(texts.get(i))))

@@ -6,16 +6,14 @@ import com.google.gson.JsonParser;
 import dev.holdfast.record.RecordSet;
 import java.util.Optional;
 
-/// Where a backend reports its capacity, which becomes its weight: a URL that returns JSON.
-///
-/// @param isSecure whether it is an HTTPS URL
-/// @param pointer to the number, as in RFC 6901: `/free/requests`
-public record Capacity(boolean isSecure, String host, int port, String path, String pointer) {
+/// Reads the JSON in which a backend reports its capacity.
+final class CapacityAnswer {
+  private CapacityAnswer() {}
 
   /// The weight in an answer.
   ///
   /// @throws IllegalArgumentException with the reason if it has none that can be used
-  int weight(String json) {
+  static int weight(String json, String pointer) {
     Optional<JsonElement> value = Optional.of(parse(json));
     for (String key : pointer.substring(1).split("/", -1)) {
       value = value.flatMap(parent -> child(parent, key.replace("~1", "/").replace("~0", "~")));
@@ -48,10 +46,5 @@ public record Capacity(boolean isSecure, String host, int port, String path, Str
     return parent.isJsonArray() && key.matches("[0-9]{1,9}")
         ? parent.getAsJsonArray().asList().stream().skip(Integer.parseInt(key)).findFirst()
         : Optional.empty();
-  }
-
-  @Override
-  public String toString() {
-    return "capacity at port %d, %s%s, %s".formatted(port, host, path, pointer);
   }
 }
