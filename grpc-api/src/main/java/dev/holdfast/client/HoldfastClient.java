@@ -89,6 +89,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new BackendClient(calls);
   }
 
+  public ConditionClient conditions() {
+    return new ConditionClient(calls);
+  }
+
   public DrainClient drains() {
     return new DrainClient(calls);
   }

@@ -7,6 +7,8 @@ import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetHistoryResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
+import dev.holdfast.v1.GiveBackRequest;
+import dev.holdfast.v1.GiveBackResponse;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.ListRecordSetsResponse;
 import dev.holdfast.v1.LiveEndpoint;
@@ -75,6 +77,11 @@ public final class RecordSetClient {
 
   public TransactResponse transact(TransactRequest request) {
     return calls.change(RecordSetServiceGrpc.getTransactMethod(), request);
+  }
+
+  /// Gives names that were changed by hand back to their planner.
+  public GiveBackResponse giveBack(GiveBackRequest request) {
+    return calls.change(RecordSetServiceGrpc.getGiveBackMethod(), request);
   }
 
   /// Watches changes. The watch has begun when this method returns.

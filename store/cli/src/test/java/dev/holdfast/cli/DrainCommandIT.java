@@ -11,6 +11,7 @@ import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.PlannedEndpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,7 @@ class DrainCommandIT {
     await()
         .atMost(Duration.ofMinutes(2))
         .until(() -> run("drain", SITE, "--dry-run").out().contains("would change 4 names"));
+    aDrainedLastAddressFailsTheCheckAlthoughNothingDrifts();
     done("guards", "set", ZONE, "--endpoint", "guarded." + ZONE, "--min-addresses", "2");
     done("freeze", "frozen." + ZONE, "--reason", "looking");
     done("records", "put", "edited." + ZONE, "30", "A", "192.0.2.5");
@@ -84,8 +86,7 @@ class DrainCommandIT {
     assertThat(done("drains").out()).contains("Nothing is drained.");
 
     stop(enactor);
-    String id = startWithoutEnactor();
-    startEnactor();
+    String id = startDrain(SITE);
     Cli drained = run("drains", id, "--wait");
     assertThat(drained.exitCode()).as(drained.toString()).isOne();
     assertThat(drained.out())
@@ -100,6 +101,10 @@ class DrainCommandIT {
     assertThat(done("health").out()).contains("are drained", SITE, "power work");
     assertThat(done("health", "--output", "json").out()).contains("\"backends\"", SITE);
     assertThat(done("audit").out()).containsPattern("ada +Drain .*192.0.2.0/24.*power work");
+
+    showsConditionsAndCauses();
+    startEnactor();
+    givesTheEditedNameBack();
 
     assertThat(run("undrain", "192.0.2.1").err()).contains("more than you named");
     assertThat(done("undrain", SITE).out()).contains("Drain " + id + " of " + SITE);
@@ -119,20 +124,68 @@ class DrainCommandIT {
             "json");
     assertThat(whole.out()).contains("\"remainingCount\": \"0\"", "\"until\"");
     assertThat(live("web")).doesNotContain("192.0.2.1");
+
+    stopsWaitingForAReleasedPlannerThatDoesNothing();
   }
 
   /// @return the id of the drain
-  private String startWithoutEnactor() {
-    Cli started = done("drain", SITE, "--reason", "power work", "--for", "2h", "--no-wait");
-    String id = started.out().strip().replaceFirst(".* ", "");
+  private String startDrain(String network) {
+    return done("drain", network, "--reason", "power work", "--for", "2h", "--no-wait")
+        .out()
+        .strip()
+        .replaceFirst(".* ", "");
+  }
+
+  private void aDrainedLastAddressFailsTheCheckAlthoughNothingDrifts() {
+    await().atMost(Duration.ofMinutes(2)).until(() -> run("drift", "--check").exitCode() == 0);
+    done("drain", SITE, "--suffix", "last." + ZONE, "--force", "--reason", "a trial", "--no-wait");
+    assertThat(done("drains").out()).contains("(forced)");
+    Cli drift = run("drift", "--check");
+    assertThat(drift.exitCode()).isOne();
+    assertThat(drift.out()).contains("No drift is known", "answers with drained backends: 1 name");
+    done("undrain", SITE);
+  }
+
+  private void showsConditionsAndCauses() {
+    Cli conditions = run("conditions", "--check");
+    assertThat(conditions.exitCode()).isOne();
+    assertThat(conditions.out())
+        .containsPattern("guarded.site.test. +answers with drained backends +guard min-addresses")
+        .containsPattern("spare.site.test. +on fallback +- +198.51.100.9 +192.0.2.1 \\(drained\\)");
+    assertThat(done("conditions", "web." + ZONE, "--check").out()).contains("degraded");
+    assertThat(run("conditions", "fixed." + ZONE).err()).contains("neither pools nor an ALIAS");
+    assertThat(done("status").out())
+        .contains("ATTENTION", "answers with drained backends: 3 names");
+    assertThat(done("records", "history", "web." + ZONE).out())
+        .contains("192.0.2.1 is drained (drain)");
+  }
+
+  private void givesTheEditedNameBack() {
+    done("records", "give-back", "edited." + ZONE);
+    await().atMost(Duration.ofMinutes(2)).until(() -> live("edited").contains("198.51.100.2"));
+    assertThat(run("records", "give-back", "edited." + ZONE).exitCode()).isOne();
+  }
+
+  /// Such a planner stores pools without a definition, so only its own plans can drain the name.
+  private void stopsWaitingForAReleasedPlannerThatDoesNothing() {
+    var old = PlannedEndpoint.newBuilder().setName("old." + ZONE);
+    old.addRecordSetsBuilder().setType("A").setTtlSeconds(30).addValues("203.0.113.1");
+    old.addPoolsBuilder()
+        .setType("A")
+        .setTtlSeconds(30)
+        .addValues("203.0.113.1")
+        .addValues("203.0.113.2");
+    try (HoldfastClient client = cluster.client("agent")) {
+      client.plans().submit("pools", () -> List.of(old.build()));
+    }
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(() -> done("drains", id).out().contains("waiting for an enactor, 1 name"));
-    assertThat(live("web")).as("the store needs no plan for this name").doesNotContain("192.0.2.1");
+        .until(
+            () -> run("drain", "203.0.113.1", "--dry-run").out().contains("would change 1 name"));
+    String id = startDrain("203.0.113.1");
     Cli stalled = run("drains", id, "--wait", "--stall-timeout", "300ms");
     assertThat(stalled.exitCode()).isNotZero();
     assertThat(stalled.err()).contains("has stopped waiting. The drain stays in force.");
-    return id;
   }
 
   private static String pooled(String name, String main, String spare) {

@@ -38,7 +38,7 @@ class DriftCommandIT {
     assertThat(LiveNodes.done("drift", ZONE).out())
         .containsPattern("zone drift.test. +\\S+Z +error in a file +- +drift-1 +drift.test.yaml:3")
         .containsPattern("n0.drift.test. +\\S+Z +changed by hand")
-        .contains("no type AAA", "holdfast plan submit FILE --enact")
+        .contains("no type AAA", "holdfast records give-back NAME")
         .containsPattern("drift-1 \\(bob\\) +reporting +\\S+Z +drift.test.");
     assertThat(LiveNodes.done("drift", ZONE, "--output", "json").out())
         .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");

@@ -100,7 +100,7 @@ class GuardedZoneIT {
       failOverAndBack(names);
       assertThat(having(WRONG)).isZero();
 
-      // Once the wrong plan waits again, the end of the drift shows that the planner has withdrawn
+      // The wrong plan still waits, so the end of the drift shows that the planner has withdrawn
       // it.
       awaitThat(this::isRefusedEverywhere);
       replace(plans, right);

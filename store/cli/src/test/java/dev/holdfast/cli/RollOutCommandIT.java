@@ -109,6 +109,23 @@ class RollOutCommandIT {
     assertThat(done("rollout", "show")).containsPattern("staged.test. +done");
     done("rollout", "set", ZONE, "--off");
     assertThat(done("rollout", "show")).contains("No zone has a roll-out policy.");
+
+    done("rollout", "set", ZONE, "--wait", "1s", "--approval");
+    String override =
+        done(
+                "override",
+                "grant",
+                "--rule",
+                "zone-not-empty",
+                "--at",
+                ZONE,
+                "--for",
+                "10m",
+                "--reason",
+                "closed")
+            .split(" ")[1];
+    assertThat(run("zone", "delete", ZONE, "--override", override).err())
+        .contains("The roll-out policy of zone staged.test. was deleted with it");
   }
 
   private static void hangUp(ServerSocket gate) {

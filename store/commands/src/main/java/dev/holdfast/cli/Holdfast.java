@@ -11,6 +11,7 @@ import dev.holdfast.cli.bench.RunBench;
 import dev.holdfast.cli.certs.CertCommands;
 import dev.holdfast.cli.cluster.CleanUp;
 import dev.holdfast.cli.cluster.Status;
+import dev.holdfast.cli.condition.ShowConditions;
 import dev.holdfast.cli.config.ConfigCommands;
 import dev.holdfast.cli.drain.EndDrain;
 import dev.holdfast.cli.drain.ListDrains;
@@ -72,6 +73,7 @@ final class Holdfast {
           RollOutCommands.class,
           TargetCommands.class,
           ShowHealth.class,
+          ShowConditions.class,
           ShowDrift.class,
           AccessCommands.class,
           ShowAudit.class,

@@ -34,6 +34,7 @@ import dev.holdfast.server.http.Pages;
 import dev.holdfast.server.metrics.BackendMeter;
 import dev.holdfast.server.metrics.CallMeter;
 import dev.holdfast.server.metrics.CertificateMeter;
+import dev.holdfast.server.metrics.ConditionMeter;
 import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
@@ -170,7 +171,8 @@ public final class Node implements AutoCloseable {
     Refresher refresher = closing.add(new Refresher(config.node(), replica));
     closing.add(replica.listen(refresher::notice));
     WaitingNames waiting = new WaitingNames();
-    DriftMeter.bind(replica, waiting, metrics);
+    DriftMeter.bind(replica, waiting, refresher, metrics);
+    ConditionMeter.bind(replica, refresher, metrics);
     BackendMeter.bind(replica, metrics.registry());
     followPlaces(metrics);
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
@@ -195,6 +197,7 @@ public final class Node implements AutoCloseable {
             audit,
             backends,
             waiting,
+            refresher,
             secondaries::secondaries,
             config.keys().resolver(),
             config.cluster(),

@@ -1,6 +1,7 @@
 package dev.holdfast.server;
 
 import static dev.holdfast.server.Planner.address;
+import static dev.holdfast.server.PooledNames.pooled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -10,16 +11,24 @@ import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.AccessServiceGrpc;
+import dev.holdfast.v1.ConditionServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.EnableAccessRequest;
+import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GrantRoleRequest;
+import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.ListConditionsRequest;
+import dev.holdfast.v1.ListConditionsResponse;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.NameCondition;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc.PlanServiceBlockingStub;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.Refusal;
@@ -187,6 +196,67 @@ class DisclosureTest {
                   .setScope(OTHER)
                   .build());
       Failures.of(Failure.NotPermitted.class, () -> own.putRecordSets(put("www.other.")));
+    }
+  }
+
+  @Test
+  void refusalsAndDriftHideTheAliasOfAnotherTeam() {
+    one.planner()
+        .enactAll(
+            one.planner()
+                .seal(
+                    address("www.other.", "192.0.2.1", "192.0.2.2"),
+                    Planner.endpoint("merger.example.", Planner.set("", "CNAME", "www.other."))));
+    TestRequests.setGuards(one.node(), GuardSettings.newBuilder().setMinAddresses(2));
+    PooledNames names = new PooledNames(one);
+    names.up("192.0.2.1");
+    long plan = names.seal(pooled("www.other.", "192.0.2.1"));
+    var diff = DiffPlanRequest.newBuilder().setGeneration(plan).build();
+
+    try (RunningNode.Connection other = one.node().connectAs("stranger")) {
+      var recordSets = RecordSetServiceGrpc.newBlockingStub(other.channel());
+      var plans = PlanServiceGrpc.newBlockingStub(other.channel());
+      List<Object> responses =
+          List.of(
+              Failures.refusal(() -> recordSets.putRecordSets(put("www.other."))),
+              OutcomeServiceGrpc.newBlockingStub(other.channel())
+                  .getOutcome(GetOutcomeRequest.newBuilder().setRequestId("same-id").build()),
+              plans.diffPlan(diff),
+              plans.enactPlan(
+                  enact().toBuilder()
+                      .setGeneration(plan)
+                      .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
+                      .build()),
+              PlannerServiceGrpc.newBlockingStub(other.channel())
+                  .listDrift(ListDriftRequest.newBuilder().setZone("other.").build()));
+
+      assertThat(responses)
+          .allSatisfy(
+              it -> assertThat(it.toString()).contains("min-addresses").doesNotContain("merger"));
+    }
+    assertThat(one.node().plans().diffPlan(diff).toString()).contains("merger.example.");
+  }
+
+  @Test
+  void aTeamSeesOnlyTheConditionsOfItsOwnNames() {
+    PooledNames names = new PooledNames(one);
+    names.down("192.0.2.1");
+    names.enact(pooled("merger.example.", "192.0.2.1"), pooled("www.other.", "192.0.2.1"));
+
+    try (RunningNode.Connection other = one.node().connectAs("stranger")) {
+      var conditions = ConditionServiceGrpc.newBlockingStub(other.channel());
+      var request = ListConditionsRequest.newBuilder();
+      ListConditionsResponse all = conditions.listConditions(request.build());
+
+      assertThat(all.getNamesList())
+          .extracting(NameCondition::getName)
+          .containsExactly("www.other.");
+      assertThat(all.getCounts(0).getCount()).isOne();
+      assertThat(all.getPartial()).isTrue();
+      request.addNames("merger.example.");
+      Failures.of(Failure.NotPermitted.class, () -> conditions.listConditions(request.build()));
+      assertThat(conditions.listConditions(request.setZone("other.").build()).getNamesList())
+          .isEmpty();
     }
   }
 }

@@ -101,6 +101,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Role.READER,
             Where.ZONE,
             "selection { zone: 'example.' } current_first: true"),
+        of("RecordSetService/GiveBack", Role.OPERATOR, Where.ZONE, NAMES),
+        of("ConditionService/ListConditions", Role.READER, Where.ZONE, NAMES),
         of("PlanService/OpenPlan", Role.PLANNER, Where.ANYWHERE, ""),
         of(
             "PlanService/StageRecordSets",
@@ -251,6 +253,9 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           Map.entry("DrainService/Undrain", "the scopes of the drain"),
           Map.entry("RollOutService/SetRollOutPolicy", "the zone; the store if the gate has a URL"),
           Map.entry("RollOutService/ListRollOuts", OWN_SCOPES),
+          Map.entry(
+              "ConditionService/ListConditions",
+              "the zone or names asked for; otherwise any scope, whose names are returned"),
           Map.entry("DrainService/ListDrains", OWN_SCOPES),
           Map.entry("DrainService/WatchDrains", OWN_SCOPES),
           Map.entry("DrainService/SurveyDrain", OWN_SCOPES));

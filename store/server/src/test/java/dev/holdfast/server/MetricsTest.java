@@ -185,6 +185,10 @@ class MetricsTest {
   @Test
   void theReferenceListsEveryMetric() throws IOException {
     useEverything();
+    PooledNames names = new PooledNames(one);
+    names.down("192.0.2.1");
+    names.enact(PooledNames.pooled("web.example.", "192.0.2.1"));
+    names.awaitMetric("holdfast_condition_names.*");
     List<String> lines = scrape().lines().toList();
     Map<String, String> types = comments("TYPE", lines);
     String rows =

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows whether each node answers, which node is the leader, and how far each has" + " come.",
-      "It also shows alarms, freezes and drift. The exit code is 3 if no node answers,"
+      "It also shows alarms, freezes, drift and the conditions of names."
+          + " The exit code is 3 if no node answers,"
           + " and otherwise 0. With --output json, it prints one line for each node that"
           + " answers."
     },

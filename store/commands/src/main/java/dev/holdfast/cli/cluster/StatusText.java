@@ -1,5 +1,6 @@
 package dev.holdfast.cli.cluster;
 
+import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.connect.Quorum;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
@@ -53,6 +54,7 @@ final class StatusText {
             + drains(furthest)
             + "\n"
             + versions(answers)
+            + ConditionText.inShort(furthest.getDrift())
             + drift(furthest);
     return hash ? text + "\n" + hashes(answers) : text;
   }

@@ -24,7 +24,7 @@ public final class DrainText {
     Table table = Table.of("DRAIN", "NETWORKS", "IN", "SINCE", "UNTIL", "BY", "REASON");
     for (DrainInForce drain : drains) {
       table.row(
-          drain.getId(),
+          drain.getId() + (drain.getForced() ? " (forced)" : ""),
           networks(drain),
           scopes(drain),
           Times.print(drain.getDrainedAt()),
@@ -70,14 +70,8 @@ public final class DrainText {
   }
 
   static String progress(DrainSummary summary) {
-    boolean isPlanned =
-        summary.getCausesList().stream()
-            .anyMatch(count -> count.getCause() == DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR);
-    return "%d of %s to go; waiting for %s"
-        .formatted(
-            summary.getRemainingCount(),
-            Texts.counted(summary.getConcernedCount(), "name"),
-            isPlanned ? "an enactor" : "a planner");
+    return "%d of %s to go"
+        .formatted(summary.getRemainingCount(), Texts.counted(summary.getConcernedCount(), "name"));
   }
 
   static String preview(SurveyDrainResponse survey) {
@@ -139,14 +133,13 @@ public final class DrainText {
   private static List<String> names(SurveyDrainResponse survey, boolean isPreview) {
     Table table = Table.of("NAME", "DRAINED ADDRESSES", isPreview ? "EFFECT" : "CAUSE");
     for (UndrainedName name : survey.getNamesList()) {
+      String detail = name.getDetail().isEmpty() ? "" : " (" + name.getDetail() + ")";
       String cause =
-          words(name.getCause())
-              + (name.getRule().isEmpty() ? "" : " " + name.getRule())
-              + (name.getDetail().isEmpty() ? "" : " (" + name.getDetail() + ")");
+          words(name.getCause()) + (name.getRule().isEmpty() ? "" : " " + name.getRule()) + detail;
+      String becomes = "becomes " + String.join(", ", name.getExpectedList());
+      String kept = (name.getExpectedCount() == 0 ? "stays" : becomes) + ": " + cause;
       String effect =
-          name.getCause() == DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER
-              ? "becomes " + String.join(", ", name.getExpectedList())
-              : "stays: " + cause;
+          name.getCause() == DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER ? becomes + detail : kept;
       table.row(
           name.getName(), String.join(", ", name.getAddressesList()), isPreview ? effect : cause);
     }
@@ -171,6 +164,8 @@ public final class DrainText {
       case DRAIN_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
       case DRAIN_CAUSE_NOT_IN_POOL -> "not in a pool";
       case DRAIN_CAUSE_LAST_ADDRESS -> "last address";
+      case DRAIN_CAUSE_LAST_HEALTHY_ADDRESS -> "last healthy address";
+      case DRAIN_CAUSE_WAITING_FOR_REFRESH -> "waiting for the store";
       case DRAIN_CAUSE_GUARD -> "guard";
       case DRAIN_CAUSE_FROZEN -> "frozen";
       case DRAIN_CAUSE_CHANGED_BY_HAND -> "changed by hand";
@@ -189,10 +184,14 @@ public final class DrainText {
       case DRAIN_CAUSE_NOT_IN_POOL ->
           "Change the record in its plan file, or with 'holdfast records put'.";
       case DRAIN_CAUSE_LAST_ADDRESS -> "Add another address or a fallback pool in the plan file.";
+      case DRAIN_CAUSE_LAST_HEALTHY_ADDRESS ->
+          "Repair the backends that 'holdfast conditions NAME' shows as down, or drain with --force.";
+      case DRAIN_CAUSE_WAITING_FOR_REFRESH -> "If this lasts, read the log of the leader.";
       case DRAIN_CAUSE_GUARD ->
           "'holdfast guards show NAME' shows the limit. The drain continues when the guard allows it.";
       case DRAIN_CAUSE_FROZEN -> "The drain continues after 'holdfast unfreeze'.";
-      case DRAIN_CAUSE_CHANGED_BY_HAND -> "Remove the address with 'holdfast records put'.";
+      case DRAIN_CAUSE_CHANGED_BY_HAND ->
+          "Remove the address with 'holdfast records put', or run 'holdfast records give-back NAME'.";
       case DRAIN_CAUSE_NO_PLANNER ->
           "Start a planner with the zone's plan files. 'holdfast drift' lists the planners.";
       case DRAIN_CAUSE_NOT_PLANNED -> "'holdfast drift' shows what keeps the planner from it.";

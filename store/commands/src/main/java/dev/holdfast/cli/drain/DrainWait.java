@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Waits until planners, enactors and nodes have carried out a drain as far as they can.
+/// Waits until the nodes have carried out a drain as far as they can.
 public final class DrainWait {
 
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
   /// A pause lasts this many times as long as the call before it, so that surveys of a large store
-  /// leave most of a node's time to the plans.
+  /// leave most of a node's time to the drain.
   private static final int PAUSE_FACTOR = 3;
 
   private DrainWait() {}

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undrain",
     description = {
-      "Ends a drain, so that planners publish its addresses again.",
+      "Ends a drain, so that names answer with its addresses again.",
       "An address stays out of the answers while its health check fails, or while another drain"
-          + " covers it. The command does not wait for the planners."
+          + " covers it. The command does not wait until the answers have changed."
     },
     footer = {
       "  holdfast undrain 1742",

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Takes the addresses of a site, a load balancer or one server out of all pools.",
       "Names then answer with the other addresses of each pool, or those of the next pool. A drain"
-          + " never takes the last addresses of a record set, and freezes and guards still apply."
+          + " keeps the last healthy address of a record set, and freezes and guards still apply."
           + " The command waits until all nodes answer without the addresses, and lists the"
           + " names that keep one, with the cause.",
       "The exit code is 0 if no name answers with the addresses any more, and 1 if some do. It is"
@@ -91,6 +91,12 @@ public final class StartDrain extends ClusterCommand {
   private boolean dryRun;
 
   @Option(
+      names = "--force",
+      description =
+          "Also take the last healthy address of a name, which then answers with backends that are down.")
+  private boolean force;
+
+  @Option(
       names = "--no-wait",
       description =
           "Return as soon as the drain is stored. 'holdfast drains ID' shows its progress.")
@@ -114,7 +120,11 @@ public final class StartDrain extends ClusterCommand {
       return survey.preview(
           client,
           console,
-          SurveyDrainRequest.newBuilder().addAllNetworks(checked).addAllScopes(scopes()).build());
+          SurveyDrainRequest.newBuilder()
+              .addAllNetworks(checked)
+              .addAllScopes(scopes())
+              .setForce(force)
+              .build());
     }
     if (reason.isBlank()) {
       throw CommandException.usage("Give the reason for the drain with --reason.");
@@ -123,7 +133,8 @@ public final class StartDrain extends ClusterCommand {
         DrainRequest.newBuilder()
             .setHeader(ChangeOptions.header(reason, requestId))
             .addAllNetworks(checked)
-            .addAllScopes(scopes());
+            .addAllScopes(scopes())
+            .setForce(force);
     validFor.map(Times::message).ifPresent(request::setValidFor);
     DrainResponse response = client.drains().drain(request.build());
     DrainInForce drain = response.getDrain();
@@ -140,6 +151,10 @@ public final class StartDrain extends ClusterCommand {
     if (request.getScopesCount() == 0 && !drain.getScopes(0).getStore()) {
       console.note(
           "You are no operator of the whole store, so the drain covers only your scopes. Other names may still answer with the addresses.");
+    }
+    if (force) {
+      console.note(
+          "The drain is forced, so names may be left with dead backends. 'holdfast conditions' lists them.");
     }
     return noWait ? ExitCode.DONE : survey.await(client, console, drain.getId());
   }

@@ -37,7 +37,7 @@ final class SurveyOptions {
       paramLabel = "TIME",
       converter = Durations.Positive.class,
       description =
-          "Stop waiting when planners and enactors have made no progress for this long. The"
+          "Stop waiting when the drain has made no progress for this long. The"
               + " drain stays in force. Default: 90s.")
   private Duration stallTimeout = Duration.ofSeconds(90);
 

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.drift;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
@@ -72,11 +73,13 @@ public final class DriftText {
             ? "No planner reports%s, so only names that wait for a planner's plan can be listed."
                 .formatted(zone.isEmpty() ? "" : " on zone " + zone)
             : planners(drift.getPlannersList());
-    return names + "\n\n" + planners;
+    return names + ConditionText.inShort(drift.getSummary()) + "\n\n" + planners;
   }
 
   private static String nothing(DriftSummary summary) {
-    return summary.getPlannerCount() > 0 && inShort(summary).isEmpty()
+    return summary.getPlannerCount() > 0
+            && inShort(summary).isEmpty()
+            && !ConditionText.needsAttention(summary)
         ? "All names are as their planners want."
         : "No drift is known.";
   }

@@ -1,6 +1,7 @@
 package dev.holdfast.cli.drift;
 
 import dev.holdfast.backend.Reporter;
+import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.connect.ChangeOptions;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
@@ -58,7 +59,7 @@ public final class ShowDrift extends ClusterCommand {
       names = "--check",
       description =
           "Exit with 1 if a name differs, if a planner is stuck, gone or reports trouble,"
-              + " or if there is no planner.")
+              + " or if there is no planner. Also exit with 1 if 'holdfast conditions --check' would.")
   private boolean check;
 
   @Option(
@@ -102,7 +103,9 @@ public final class ShowDrift extends ClusterCommand {
   }
 
   private static boolean isInOrder(DriftSummary summary) {
-    return summary.getPlannerCount() > 0 && DriftText.inShort(summary).isEmpty();
+    return summary.getPlannerCount() > 0
+        && DriftText.inShort(summary).isEmpty()
+        && !ConditionText.needsAttention(summary);
   }
 
   private ListDriftResponse page(HoldfastClient client, String token, int size) {

@@ -54,9 +54,24 @@ final class HistoryTable {
         content.getGeneration() + (live ? " (live)" : ""),
         Times.print(content.getEnactedAt()),
         content.getAuthor(),
-        content.getReason().isEmpty() ? "-" : content.getReason(),
+        reason(content),
         ttl,
         type,
         value);
+  }
+
+  private static String reason(LiveEndpoint content) {
+    String cause =
+        switch (content.getCause()) {
+          case CHANGE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "";
+          case CHANGE_CAUSE_UNDO -> "(undo)";
+          case CHANGE_CAUSE_HEALTH -> "(health)";
+          case CHANGE_CAUSE_DRAIN -> "(drain)";
+          case CHANGE_CAUSE_UNDRAIN -> "(undrain)";
+          case CHANGE_CAUSE_DRAIN_EXPIRY -> "(expiry)";
+          case CHANGE_CAUSE_ALIAS -> "(alias)";
+        };
+    String text = (content.getReason() + " " + cause).strip();
+    return text.isEmpty() ? "-" : text;
   }
 }

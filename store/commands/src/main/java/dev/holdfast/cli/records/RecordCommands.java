@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       PutRecords.class,
       DeleteRecords.class,
       TransactRecords.class,
+      GiveBack.class,
       WatchRecords.class
     },
     footer = {

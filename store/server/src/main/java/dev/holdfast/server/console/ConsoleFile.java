@@ -24,6 +24,7 @@ record ConsoleFile(String contentType, byte[] octets) {
           "plan.js",
           "pools.js",
           "audit.js",
+          "conditions.js",
           "drains.js",
           "drift.js",
           "rollouts.js",

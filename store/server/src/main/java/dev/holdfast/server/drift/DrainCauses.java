@@ -1,297 +1,172 @@
 package dev.holdfast.server.drift;
 
-import dev.holdfast.access.Scope;
+import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.drain.Drain;
-import dev.holdfast.drift.Drift;
-import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.endpoint.ReachableAddresses;
 import dev.holdfast.freeze.Freeze;
-import dev.holdfast.guard.GuardSettings;
-import dev.holdfast.guard.MaxRemoval;
-import dev.holdfast.guard.MinAddresses;
-import dev.holdfast.guard.Velocity;
-import dev.holdfast.plan.PlanOrigin;
-import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.refresh.Conditions;
+import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.drift.WaitingNames.Waiting;
 import dev.holdfast.v1.DrainCause;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/// Finds out why a name answers with a drained address. It predicts a planner's decision from the
-/// stored pools and guards, because planners report only a limited number of names. For one thread.
+/// Finds out what a drain does to some names. It runs the store's own refresh on a copy of the
+/// state, and so has no rule of its own. For one thread.
 final class DrainCauses {
 
   /// @param detail is only put into words for names that are listed
-  record Finding(DrainCause cause, String rule, Supplier<String> detail, List<Rdata> expected) {
+  /// @param expected the values that the name is going to have; none if it stays as it is
+  record Finding(DrainCause cause, String rule, Supplier<String> detail, List<String> expected) {
 
     static Finding of(DrainCause cause, Supplier<String> detail) {
       return new Finding(cause, "", detail, List.of());
     }
 
+    static Finding frozen(Freeze freeze) {
+      return of(DrainCause.DRAIN_CAUSE_FROZEN, () -> by(freeze.by()));
+    }
+
+    static Finding changedByHand(NameState name) {
+      return of(
+          DrainCause.DRAIN_CAUSE_CHANGED_BY_HAND,
+          () -> by(name.endpoint().orElseThrow().lastEdit().change()));
+    }
+
+    private static String by(Change change) {
+      return "by " + change.author() + (change.reason().isEmpty() ? "" : ": " + change.reason());
+    }
+
     boolean isPending() {
-      return cause == DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER
+      return cause == DrainCause.DRAIN_CAUSE_WAITING_FOR_REFRESH
+          || cause == DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER
           || cause == DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR;
     }
   }
 
-  private record Planned(Waiting waiting, PlanTrials.Slice slice) {}
-
-  /// How many addresses one change may remove, and the guard that allows no more.
-  private record Allowance(int addresses, String rule) {
-
-    Allowance atMost(int limit, String guard) {
-      return Math.max(0, limit) < addresses ? new Allowance(Math.max(0, limit), guard) : this;
-    }
-  }
-
-  private final State state;
-  private final Instant now;
-  private final DrainedAddresses drained;
+  private final Set<DomainName> owners = new TreeSet<>();
   private final boolean isPreview;
-  private final List<Drain> inForce;
-  private final List<PlannerStatus> planners;
-  private final Map<DomainName, Planned> planned = new HashMap<>();
+  private final State settled;
+  private final DrainedValues drained;
+  private final Function<DomainName, Optional<NameCondition>> conditions;
 
-  /// For each address that was looked up, the scopes of the drains in force that cover it.
-  private final Map<Rdata, List<Scope>> drainedIn = new HashMap<>();
-
-  /// @param isPreview whether the drain has not started, so that no plan can be meant for it
-  DrainCauses(
-      WaitingNames waiting, State state, Instant now, DrainedAddresses drained, boolean isPreview) {
-    this.state = state;
-    this.now = now;
-    this.drained = drained;
+  /// @param state has the drain, also in a preview
+  DrainCauses(State state, Drain drain, List<NameState> names, boolean isPreview) {
+    Deque<NameState> open = new ArrayDeque<>(names);
+    while (!open.isEmpty()) {
+      NameState name = open.pop();
+      // An ALIAS follows its target, which the store refreshes too.
+      if (owners.add(name.owner())) {
+        open.addAll(DrainedValues.targets(state, name));
+      }
+    }
     this.isPreview = isPreview;
-    this.inForce = state.drains().inForce(now);
-    this.planners =
-        state.planners().byKey().values().stream().filter(it -> !it.isSilent(now)).toList();
-    if (!isPreview) {
-      PlanTrials trials = new PlanTrials(state, now);
-      for (Waiting plan : waiting.in(state)) {
-        if (mayDrain(plan)) {
-          planned.computeIfAbsent(plan.owner(), _ -> new Planned(plan, trials.add(plan)));
-        }
-      }
-    }
+    this.settled = Refreshes.preview(state, List.copyOf(owners), state.clock());
+    this.drained = new DrainedValues(settled, drain);
+    this.conditions = Conditions.reader(settled, state.clock());
   }
 
-  /// A change of the files may wait for good, and the planner then drains the name by another plan.
-  /// Only a name that was changed by hand may need a plan that is no fail-over.
-  private boolean mayDrain(Waiting waiting) {
-    PlanOrigin origin = waiting.plan().origin();
-    if (!waiting.differs()
-        || !(origin.source() == PlanOrigin.Source.HEALTH
-            || origin.isPlanner() && handEdit(waiting.name()).isPresent())) {
-      return false;
-    }
-    return !addresses(waiting.name().contents())
-        .equals(addresses(waiting.plan().contents().endpoints().get(waiting.listedAs())));
+  boolean covers(NameState name) {
+    return owners.contains(name.owner());
   }
 
-  /// @param tryPlan whether to make a dry run of a waiting plan, which costs as much as enacting it
-  Finding of(NameState name, boolean tryPlan) {
-    List<Rdata> live = addresses(name.contents());
-    Predicate<Rdata> isFree = address -> isFree(name.owner(), address);
-    List<Rdata> expected = new ArrayList<>();
-    Optional<Finding> kept = Optional.empty();
-    boolean canChange = false;
-    for (RecordSet set : name.contents()) {
-      if (set.type().isAddress()) {
-        List<Rdata> answered = set.answered();
-        List<Rdata> after = answered;
-        if (drained.hasAny(answered)) {
-          Optional<Finding> cause = keptBy(name, set.type(), drained.among(answered), isFree);
-          kept = kept.isPresent() ? kept : cause;
-          canChange |= cause.isEmpty();
-          after = cause.isEmpty() ? replacement(name, set.type(), answered, isFree) : answered;
-        }
-        expected.addAll(after);
-      }
-    }
-    // One record set may keep its address while the other one is still being drained.
-    return kept.isPresent() && (isPreview || !canChange)
-        ? kept.get()
-        : progress(name, live, expected, tryPlan);
-  }
-
-  /// The cause for which no planner takes these addresses out of one record set.
-  private Optional<Finding> keptBy(
-      NameState name, RecordType type, List<Rdata> addresses, Predicate<Rdata> isFree) {
-    List<Rdata> pooled = pools(name, type).flatMap(List::stream).toList();
-    Optional<Provenance.ByHand> edit = handEdit(name).filter(it -> it.types().contains(type));
-    if (!pooled.isEmpty() && edit.isPresent()) {
-      // A planner replaces a change by hand only if its own choice of addresses changes.
-      if (edit.get().planned().find(type).filter(it -> drained.hasAny(it.answered())).isEmpty()) {
-        Change by = name.endpoint().orElseThrow().live().change();
-        return Optional.of(Finding.of(DrainCause.DRAIN_CAUSE_CHANGED_BY_HAND, () -> by(by)));
-      }
-    } else if (addresses.stream().noneMatch(pooled::contains)) {
-      return Optional.of(Finding.of(DrainCause.DRAIN_CAUSE_NOT_IN_POOL, () -> ""));
-    }
-    return pooled.stream().noneMatch(isFree)
-        ? Optional.of(
-            Finding.of(
-                DrainCause.DRAIN_CAUSE_LAST_ADDRESS,
-                () -> pooled.stream().allMatch(drained::has) ? "" : "other drains cover the rest"))
-        : Optional.empty();
-  }
-
-  /// The answered addresses that are not drained or, if there are none, those of the best pool.
-  private static List<Rdata> replacement(
-      NameState name, RecordType type, List<Rdata> answered, Predicate<Rdata> isFree) {
-    return Stream.concat(Stream.of(answered), pools(name, type))
-        .map(addresses -> addresses.stream().filter(isFree).toList())
-        .filter(left -> !left.isEmpty())
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private Finding progress(NameState name, List<Rdata> live, List<Rdata> after, boolean tryPlan) {
-    DomainName apex = name.zone().orElseThrow().name();
-    Optional<Freeze> freeze = state.freezes().holding(apex, name.owner());
-    if (freeze.isPresent()) {
-      return Finding.of(DrainCause.DRAIN_CAUSE_FROZEN, () -> by(freeze.get().by()));
-    }
-    Planned plan = planned.get(name.owner());
-    if (plan != null) {
-      return ofPlan(plan, tryPlan);
-    }
-    if (planners.stream().noneMatch(planner -> planner.zones().containsKey(apex))) {
-      return Finding.of(DrainCause.DRAIN_CAUSE_NO_PLANNER, () -> "");
-    }
-    Optional<Drift> report = report(name.owner());
-    if (report
-        .filter(
-            it -> it.cause() == Drift.Cause.FILE_ERROR || it.cause() == Drift.Cause.NOT_PROPOSED)
-        .isPresent()) {
-      return Finding.of(DrainCause.DRAIN_CAUSE_NOT_PLANNED, report.get()::detail);
-    }
-    return limitedBy(name, live, after)
-        .orElseGet(() ->
-            new Finding(
-                DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER,
-                "",
-                () -> isPreview ? "" : report.map(Drift::detail).orElse(""),
-                after));
-  }
-
-  private static Finding ofPlan(Planned planned, boolean tryPlan) {
-    Optional<Refusal> refusal =
-        tryPlan ? planned.slice().refusal(planned.waiting()) : Optional.empty();
-    long generation = planned.waiting().plan().generation();
-    // The text of a refusal may name an alias that the caller is not allowed to read.
-    return refusal.isPresent()
+  Finding of(NameState name) {
+    NameState after = settled.zones().at(name.owner());
+    boolean changes = !after.contents().equals(name.contents());
+    Optional<RecordSet> kept =
+        after.contents().asList().stream()
+            .filter(set -> !drained.in(after, set).isEmpty())
+            .findFirst();
+    // A running drain is pending as long as it removes some addresses, even if others stay.
+    Finding found =
+        kept.isEmpty() || changes && !isPreview
+            ? Finding.of(
+                isPreview
+                    ? DrainCause.DRAIN_CAUSE_WAITING_FOR_PLANNER
+                    : DrainCause.DRAIN_CAUSE_WAITING_FOR_REFRESH,
+                () -> deadValues(after))
+            : keptBy(after, kept.get().type());
+    return changes || kept.isEmpty()
         ? new Finding(
-            DrainCause.DRAIN_CAUSE_GUARD,
-            refusal.get().rule(),
-            () -> "plan %d is refused".formatted(generation),
-            List.of())
-        : Finding.of(DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR, () -> "plan " + generation);
+            found.cause(), found.rule(), found.detail(), texts(after, RecordSet::answered))
+        : found;
   }
 
-  /// Follows a planner's steps: it adds the new addresses, and then removes as many as the guards
-  /// allow each time. A running drain counts as limited only once no further step is possible.
-  private Optional<Finding> limitedBy(NameState name, List<Rdata> live, List<Rdata> after) {
-    if (live.size() == 1) {
-      // The guards always allow the replacement of an only address.
-      return Optional.empty();
+  private Finding keptBy(NameState name, RecordType type) {
+    if (!name.definition().has(type)) {
+      return name.provenance() instanceof Provenance.ByHand edit && edit.definition().has(type)
+          ? Finding.changedByHand(name)
+          : Finding.of(DrainCause.DRAIN_CAUSE_NOT_IN_POOL, () -> "");
     }
-    GuardSettings guards = name.settings();
-    Endpoint endpoint = name.endpoint().orElseThrow();
-    int toRemove = (int) live.stream().filter(address -> !after.contains(address)).count();
-    int toAdd = after.size() - (live.size() - toRemove);
-    int present = live.size();
-    int lately =
-        guards.velocity().map(limit -> endpoint.removals().within(limit.window(), now)).orElse(0);
+    NameCondition condition = conditions.apply(name.owner()).orElseThrow();
+    return switch (condition.obstacle()) {
+      case FROZEN ->
+          Finding.frozen(
+              settled
+                  .freezes()
+                  .holding(name.zone().orElseThrow().name(), name.owner())
+                  .orElseThrow());
+      case GUARD ->
+          new Finding(DrainCause.DRAIN_CAUSE_GUARD, condition.guard(), () -> "", List.of());
+      case REFRESH_DUE -> Finding.of(DrainCause.DRAIN_CAUSE_WAITING_FOR_REFRESH, () -> "");
+      case NONE, POLICY, LAST_VALUE -> last(name, type, condition);
+    };
+  }
 
-    while (toRemove > 0) {
-      Allowance allowed = allowance(guards, present, lately, toRemove);
-      if (allowed.addresses() == 0 && toAdd == 0) {
-        String detail = "%d of %d addresses may not be removed".formatted(toRemove, present);
-        return Optional.of(
-            new Finding(DrainCause.DRAIN_CAUSE_GUARD, allowed.rule(), () -> detail, List.of()));
-      }
-      if (!isPreview) {
-        break;
-      }
-      present += toAdd - allowed.addresses();
-      toAdd = 0;
-      toRemove -= allowed.addresses();
-      lately += allowed.addresses();
+  private Finding last(NameState name, RecordType type, NameCondition condition) {
+    List<NameCondition.Value> values =
+        condition.values().stream().filter(it -> it.type().equals(type)).toList();
+    Optional<Alias> alias = name.definition().alias(type);
+    if (alias.isPresent()) {
+      return Finding.of(
+          DrainCause.DRAIN_CAUSE_LAST_ADDRESS, () -> "it is an ALIAS of " + alias.get().target());
     }
-    return Optional.empty();
+    if (values.stream().anyMatch(it -> !it.fact().isDrained())
+        && values.stream()
+            .anyMatch(it ->
+                it.isAnswered()
+                    && it.fact().drained() == Fact.Drained.YES
+                    && !it.fact().isDown())) {
+      return Finding.of(DrainCause.DRAIN_CAUSE_LAST_HEALTHY_ADDRESS, () -> "");
+    }
+    boolean hasOtherDrains =
+        values.stream()
+            .anyMatch(it -> it.fact().isDrained() && !drained.has(name, type, it.value()));
+    return Finding.of(
+        DrainCause.DRAIN_CAUSE_LAST_ADDRESS,
+        () -> hasOtherDrains ? "other drains cover the rest" : "");
   }
 
-  private static Allowance allowance(GuardSettings guards, int present, int lately, int wanted) {
-    Allowance allowed =
-        new Allowance(wanted, "")
-            .atMost(present - guards.minAddresses().orElse(0), MinAddresses.RULE)
-            .atMost(present * guards.maxRemovalPercent().orElse(100) / 100, MaxRemoval.RULE);
-    return guards
-        .velocity()
-        .map(it -> allowed.atMost((present + lately) * it.percent() / 100 - lately, Velocity.RULE))
-        .orElse(allowed);
+  private String deadValues(NameState name) {
+    List<String> dead =
+        conditions.apply(name.owner()).stream()
+            .flatMap(it -> it.values().stream())
+            .filter(it -> it.isAnswered() && it.fact().isDown())
+            .map(it -> RdataText.print(it.type(), it.value()))
+            .toList();
+    return dead.isEmpty() ? "" : "down: " + String.join(", ", dead);
   }
 
-  private Optional<Drift> report(DomainName owner) {
-    return planners.stream()
-        .flatMap(planner -> Stream.ofNullable(planner.names().get(owner)))
-        .map(PlannerStatus.Drifting::drift)
-        .filter(drift -> drift.cause() != Drift.Cause.NEWER_FILES)
-        .findFirst();
-  }
-
-  /// Whether neither this drain nor another one covers an address at a name.
-  private boolean isFree(DomainName owner, Rdata address) {
-    return !drained.has(address)
-        && drainedIn.computeIfAbsent(address, this::scopesDraining).stream()
-            .noneMatch(scope -> scope.covers(owner, state.zones()));
-  }
-
-  private List<Scope> scopesDraining(Rdata address) {
-    return inForce.stream()
-        .filter(drain -> new DrainedAddresses(drain.networks()).has(address))
-        .flatMap(drain -> drain.scopes().stream())
-        .distinct()
+  /// The chosen addresses of a name, or the chosen targets of its CNAME.
+  static List<String> texts(NameState name, Function<RecordSet, List<Rdata>> chosen) {
+    return name.contents().asList().stream()
+        .filter(set -> RecordSet.canVary(set.type()))
+        .flatMap(set -> chosen.apply(set).stream().map(it -> RdataText.print(set.type(), it)))
         .toList();
-  }
-
-  private static Stream<List<Rdata>> pools(NameState name, RecordType type) {
-    return name.endpoint().orElseThrow().pools().inOrder().stream()
-        .filter(pool -> pool.type().equals(type))
-        .map(Pools.Pool::values);
-  }
-
-  private static Optional<Provenance.ByHand> handEdit(NameState name) {
-    return name.endpoint().map(Endpoint::provenance).orElse(Provenance.UNKNOWN)
-            instanceof Provenance.ByHand edit
-        ? Optional.of(edit)
-        : Optional.empty();
-  }
-
-  static List<Rdata> addresses(RecordSets contents) {
-    return ReachableAddresses.direct(contents).addresses();
-  }
-
-  private static String by(Change change) {
-    return "by " + change.author() + (change.reason().isEmpty() ? "" : ": " + change.reason());
   }
 }

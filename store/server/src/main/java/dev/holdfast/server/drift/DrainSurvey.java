@@ -1,15 +1,11 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.access.Scope;
-import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Endpoint;
-import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.Network;
-import dev.holdfast.record.Rdata;
-import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainSummary;
 import dev.holdfast.v1.UndrainedName;
@@ -18,6 +14,8 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +25,14 @@ import java.util.function.Predicate;
 /// The names that answer with an address of one drain, in one state. For one thread.
 ///
 /// The store has no index of addresses, so a summary reads every endpoint of the zones in scope. It
-/// allocates memory only for those that still have an address.
+/// keeps only those that still have an address.
 public final class DrainSurvey {
 
   /// A position in the list of names.
   public record Place(DomainName zone, DomainName owner) {
+
+    private static final Comparator<Place> ORDER =
+        Comparator.comparing(Place::zone).thenComparing(Place::owner);
 
     public static Place of(NameState name) {
       return new Place(name.zone().orElseThrow().name(), name.owner());
@@ -56,27 +57,32 @@ public final class DrainSurvey {
   private final Zones zones;
   private final List<Scope> scopes;
   private final List<Scope> readable;
-  private final DrainedAddresses drained;
-  private final DrainCauses causes;
+  private final WaitingNames waiting;
+  private final State state;
+  private final Drain drain;
+  private final boolean isPreview;
+  private final DrainedValues drained;
 
+  /// The causes of one slice of `listed`, so that no copy of a whole large store is made.
+  private Optional<DrainCauses> causes = Optional.empty();
+
+  private Optional<OldDrainCauses> oldCauses = Optional.empty();
+  private List<NameState> listed = List.of();
   private long concerned;
   private int longestTtlSeconds;
 
+  /// @param drain the survey is a preview if `state` has no drain with this id
   /// @param readable the scopes that the caller may read; other names are left out
-  /// @param isPreview whether the drain has not started
   public DrainSurvey(
-      WaitingNames waiting,
-      State state,
-      Instant now,
-      List<Network> networks,
-      List<Scope> scopes,
-      List<Scope> readable,
-      boolean isPreview) {
+      WaitingNames waiting, State state, Instant now, Drain drain, List<Scope> readable) {
     this.zones = state.zones();
-    this.scopes = scopes;
+    this.scopes = drain.scopes();
     this.readable = readable;
-    this.drained = new DrainedAddresses(networks);
-    this.causes = new DrainCauses(waiting, state, now, drained, isPreview);
+    this.waiting = waiting;
+    this.state = state.at(now).with(state.drains().with(drain));
+    this.drain = drain;
+    this.isPreview = state.drains().find(drain.id()).isEmpty();
+    this.drained = new DrainedValues(this.state, drain);
   }
 
   /// Whether some name may lie in both scopes.
@@ -106,6 +112,7 @@ public final class DrainSurvey {
             most);
       }
     }
+    listed = found;
     return found;
   }
 
@@ -113,46 +120,21 @@ public final class DrainSurvey {
     Predicate<DomainName> isWanted =
         isAnsweredBy(zone).and(within(scopes, zone)).and(within(readable, zone));
     for (Map.Entry<DomainName, Endpoint> entry : part.entrySet()) {
-      Endpoint endpoint = entry.getValue();
-      int liveTtl = liveTtl(endpoint);
-      int ttl = Math.max(liveTtl, pooledTtl(endpoint));
-      if (ttl >= 0 && isWanted.test(entry.getKey())) {
+      NameState name =
+          new NameState(entry.getKey(), Optional.of(zone), Optional.of(entry.getValue()));
+      int liveTtl = drained.answeredTtl(name, name.contents());
+      int ttl = Math.max(liveTtl, drained.earlierTtl(name));
+      if (ttl != DrainedValues.NO_TTL && isWanted.test(entry.getKey())) {
         concerned++;
         longestTtlSeconds = Math.max(longestTtlSeconds, ttl);
-        if (liveTtl >= 0) {
-          found.add(new NameState(entry.getKey(), Optional.of(zone), Optional.of(endpoint)));
+        if (liveTtl != DrainedValues.NO_TTL) {
+          found.add(name);
           if (found.size() == most) {
             return;
           }
         }
       }
     }
-  }
-
-  /// The longest TTL of the record sets that answer with a drained address, or -1 if none does.
-  private int liveTtl(Endpoint endpoint) {
-    int ttl = -1;
-    List<RecordSet> sets = endpoint.live().contents().asList();
-    for (int i = 0; i < sets.size(); i++) {
-      RecordSet set = sets.get(i);
-      if (set.type().isAddress() && drained.hasAny(set.answered())) {
-        ttl = Math.max(ttl, set.ttlSeconds());
-      }
-    }
-    return ttl;
-  }
-
-  /// The longest TTL of the pools that have a drained address, or -1 if none does.
-  private int pooledTtl(Endpoint endpoint) {
-    int ttl = -1;
-    List<Pools.Pool> pools = endpoint.pools().inOrder();
-    for (int i = 0; i < pools.size(); i++) {
-      Pools.Pool pool = pools.get(i);
-      if (pool.type().isAddress() && drained.hasAny(pool.values())) {
-        ttl = Math.max(ttl, pool.ttlSeconds());
-      }
-    }
-    return ttl;
   }
 
   private boolean touches(List<Scope> some, Zone zone) {
@@ -183,7 +165,7 @@ public final class DrainSurvey {
     for (NameState name : all) {
       // While one plan only waits for an enactor, the others count as waiting without a dry run.
       DrainCauses.Finding finding =
-          causes.of(name, !counts.containsKey(DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR));
+          finding(name, !counts.containsKey(DrainCause.DRAIN_CAUSE_WAITING_FOR_ENACTOR));
       counts.merge(finding.cause(), 1L, Long::sum);
       pending += finding.isPending() ? 1 : 0;
       if (progressOnly && pending > 0) {
@@ -203,21 +185,40 @@ public final class DrainSurvey {
     return summary.build();
   }
 
+  /// @param name one of those that [#remaining] has returned
   public UndrainedName message(NameState name) {
-    DrainCauses.Finding finding = causes.of(name, true);
+    DrainCauses.Finding finding = finding(name, true);
     return UndrainedName.newBuilder()
         .setName(name.owner().toString())
-        .addAllAddresses(texts(drained.among(DrainCauses.addresses(name.contents()))))
+        .addAllAddresses(DrainCauses.texts(name, set -> drained.in(name, set)))
         .setCause(finding.cause())
         .setRule(finding.rule())
         .setDetail(finding.detail().get())
-        .addAllExpected(texts(finding.expected()))
+        .addAllExpected(finding.expected())
         .build();
   }
 
-  private static List<String> texts(List<Rdata> addresses) {
-    return addresses.stream()
-        .map(it -> RdataText.print(it.length() == 4 ? RecordType.A : RecordType.AAAA, it))
-        .toList();
+  private DrainCauses.Finding finding(NameState name, boolean tryPlan) {
+    if (!name.pools().isEmpty()) {
+      if (oldCauses.isEmpty()) {
+        oldCauses =
+            Optional.of(
+                new OldDrainCauses(
+                    waiting,
+                    state,
+                    state.clock(),
+                    new DrainedAddresses(drain.networks()),
+                    isPreview));
+      }
+      return oldCauses.get().of(name, tryPlan);
+    }
+    if (causes.filter(it -> it.covers(name)).isEmpty()) {
+      int first =
+          Collections.binarySearch(listed, name, Comparator.comparing(Place::of, Place.ORDER));
+      List<NameState> slice =
+          listed.subList(first, Math.min(listed.size(), first + AnswerIndex.SLICE));
+      causes = Optional.of(new DrainCauses(state, drain, slice, isPreview));
+    }
+    return causes.get().of(name);
   }
 }

@@ -12,6 +12,9 @@ import dev.holdfast.record.Excerpt;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.drift.WaitingNames.Waiting;
+import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.translation.ConditionMessages;
+import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.server.translation.Times;
@@ -19,6 +22,7 @@ import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.PlannerState;
+import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
@@ -75,6 +79,10 @@ public final class DriftSurvey {
   private record Reported(Key key, Instant since, Drift drift, String planner, boolean isSilent)
       implements Entry {}
 
+  /// A freeze or a guard keeps the answer from following health checks and drains.
+  private record Held(Key key, Instant since, NameCondition condition) implements Entry {}
+
+  private final NameConditions conditions;
   private final State state;
   private final Instant now;
   private final Optional<DomainName> zone;
@@ -84,7 +92,13 @@ public final class DriftSurvey {
   private Instant unfrozenWaitingSince;
 
   /// @param zone the only zone of interest, if there is one
-  public DriftSurvey(WaitingNames names, State state, Instant now, Optional<DomainName> zone) {
+  public DriftSurvey(
+      WaitingNames names,
+      NameConditions conditions,
+      State state,
+      Instant now,
+      Optional<DomainName> zone) {
+    this.conditions = conditions;
     this.state = state;
     this.now = now.isAfter(state.clock()) ? now : state.clock();
     this.zone = zone;
@@ -93,6 +107,17 @@ public final class DriftSurvey {
     this.unfrozenWaitingSince = this.now;
     List<Entry> found = planned(names.in(state));
     state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
+    conditions
+        .heldSince()
+        .forEach((owner, since) -> {
+          if (isWanted(owner)) {
+            found.add(
+                new Held(
+                    new Key(owner, false),
+                    earlier(this.now, since),
+                    conditions.abnormal().get(owner)));
+          }
+        });
     found.sort(
         Comparator.comparing(Entry::key)
             .thenComparingInt(DriftSurvey::rank)
@@ -108,8 +133,9 @@ public final class DriftSurvey {
   private static int rank(Entry entry) {
     return switch (entry) {
       case Planned _ -> 0;
-      case Reported reported when reported.isSilent() -> 3;
-      case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 2 : 1;
+      case Held _ -> 1;
+      case Reported reported when reported.isSilent() -> 4;
+      case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 3 : 2;
     };
   }
 
@@ -197,6 +223,10 @@ public final class DriftSurvey {
         .anyMatch(status -> !status.isSilent(now) && status.zones().containsKey(apex));
   }
 
+  private boolean isWanted(DomainName owner) {
+    return zone.isEmpty() || isWanted(owner, state.zones().enclosing(owner).map(Zone::name));
+  }
+
   private boolean isWanted(NameState name) {
     return zone.isEmpty() || isWanted(name.owner(), name.zone().map(Zone::name));
   }
@@ -248,6 +278,14 @@ public final class DriftSurvey {
               .setPlanner(Reporter.of(reported.planner()).planner())
               .setPlannerSilent(reported.isSilent());
       case Planned planned -> explain(planned, message);
+      case Held held ->
+          message
+              .setRule(held.condition().guard())
+              .setDetail(
+                  cause == DriftCause.DRIFT_CAUSE_FROZEN
+                      ? "a freeze keeps the answer from following health checks and drains"
+                      : "%s keeps the answer from following health checks and drains"
+                          .formatted(held.condition().guard()));
     }
     return message.build();
   }
@@ -269,8 +307,12 @@ public final class DriftSurvey {
         .setDetail((replaced + why + gate(newest)).strip());
   }
 
-  /// The caller may have no role for another zone, so its name and size are left out.
+  /// The caller may have no role for another zone, so its names and size are left out.
   private String sentence(Refusal refusal, NameState name) {
+    if (Disclosure.hides(refusal, this::isWanted)) {
+      return "the plan would break a guard at a name of another zone that leads here (%s)"
+          .formatted(refusal.rule());
+    }
     boolean isOfOtherZone =
         refusal instanceof Refusal.GuardBroken broken
             && broken.rule().equals(MaxEndpointsChanged.RULE)
@@ -284,6 +326,10 @@ public final class DriftSurvey {
   private DriftCause cause(Entry entry) {
     return switch (entry) {
       case Reported reported -> DriftMessages.cause(reported.drift().cause());
+      case Held held ->
+          held.condition().obstacle() == NameCondition.Obstacle.FROZEN
+              ? DriftCause.DRIFT_CAUSE_FROZEN
+              : DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
       case Planned planned ->
           obviousCause(planned.newest().name()).orElseGet(() -> triedCause(planned));
     };
@@ -291,8 +337,15 @@ public final class DriftSurvey {
 
   private static DriftCause triedCause(Planned planned) {
     Optional<Refusal> refusal = planned.slice().refusal(planned.newest());
+    if (refusal.filter(Refusal.Unchecked.class::isInstance).isPresent()) {
+      return DriftCause.DRIFT_CAUSE_HEALTH_UNKNOWN;
+    }
     if (refusal.filter(it -> !it.rule().equals(RollOutPolicy.RULE)).isPresent()) {
       return DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
+    }
+    if (refusal.isEmpty() && planned.newest().name().contents().isEmpty()) {
+      // Most new names do not count for a stage.
+      return DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR;
     }
     // A roll-out that has not begun refuses most of a slice, but it waits for an enactor.
     return rollOutCause(planned.newest()).orElse(DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR);
@@ -305,9 +358,7 @@ public final class DriftSurvey {
     if (rollOut.filter(RollOut::isAborted).isPresent()) {
       return Optional.of(DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED);
     }
-    return rollOut
-        .filter(it -> it.isRunning() && !waiting.name().contents().isEmpty())
-        .map(_ -> DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE);
+    return rollOut.filter(RollOut::isRunning).map(_ -> DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE);
   }
 
   private static String gate(Waiting waiting) {
@@ -348,6 +399,13 @@ public final class DriftSurvey {
             .setSince(Times.message(tally.since())));
     List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
     return summary
+        .addAllConditions(
+            ConditionMessages.counts(
+                conditions.abnormal().entrySet().stream()
+                    .filter(it ->
+                        it.getValue().kind() != NameCondition.Kind.NORMAL && isWanted(it.getKey()))
+                    .map(Map.Entry::getValue)))
+        .setConditionsOutdated(conditions.isOutdated())
         .setPlannerCount(planners.size())
         .setSilentPlannerCount((int) planners.stream().filter(it -> it.isSilent(now)).count())
         .setTroubledPlannerCount(

@@ -4,5 +4,6 @@
 /// the node finds the cause itself, by a dry run of the plan. [DriftSurvey] joins both for the API,
 /// the status and the metrics.
 ///
-/// Invariant: the cost follows the reports and the names at which plans wait, and not the store.
+/// Invariant: the cost follows the reports, the names at which plans wait and those that are not
+/// normal, and not the store. Only the survey of a drain reads whole zones.
 package dev.holdfast.server.drift;

@@ -5,6 +5,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftCount;
 import io.micrometer.core.instrument.Gauge;
@@ -55,18 +56,22 @@ public final class DriftMeter {
 
   private final Replica replica;
   private final WaitingNames waiting;
+  private final Refresher refresher;
   private final MeterRegistry registry;
   private final List<OfPlanners> ofPlanners = new ArrayList<>();
   private volatile Reading reading = Reading.NONE;
 
-  private DriftMeter(Replica replica, WaitingNames waiting, MeterRegistry registry) {
+  private DriftMeter(
+      Replica replica, WaitingNames waiting, Refresher refresher, MeterRegistry registry) {
     this.replica = replica;
     this.waiting = waiting;
+    this.refresher = refresher;
     this.registry = registry;
   }
 
-  public static void bind(Replica replica, WaitingNames waiting, Metrics metrics) {
-    DriftMeter meter = new DriftMeter(replica, waiting, metrics.registry());
+  public static void bind(
+      Replica replica, WaitingNames waiting, Refresher refresher, Metrics metrics) {
+    DriftMeter meter = new DriftMeter(replica, waiting, refresher, metrics.registry());
     meter.bindPlans();
     EnumSet.complementOf(EnumSet.of(DriftCause.DRIFT_CAUSE_UNSPECIFIED, DriftCause.UNRECOGNIZED))
         .forEach(meter::bindCause);
@@ -148,7 +153,9 @@ public final class DriftMeter {
 
   private synchronized void read() {
     State state = replica.applied().state();
-    DriftSurvey survey = new DriftSurvey(waiting, state, replica.clock().now(), Optional.empty());
+    DriftSurvey survey =
+        new DriftSurvey(
+            waiting, refresher.lastConditions(), state, replica.clock().now(), Optional.empty());
     reading =
         new Reading(
             survey.now(),

@@ -12,6 +12,7 @@ import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.OutcomeUnknownException;
 import dev.holdfast.replica.OverloadedException;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.call.SerialExecutor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -158,13 +159,15 @@ public final class Refresher implements AutoCloseable {
     }
   }
 
-  /// The conditions in the newest applied state; empty if the index fails or is busy for too long.
-  public Optional<NameConditions> currentConditions() {
+  /// The conditions in the newest applied state or, if the index fails or is busy for too long, the
+  /// last ones, marked as outdated.
+  public NameConditions currentConditions() {
+    SerialExecutor.pass();
     try {
       if (lock.tryLock(READER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         try {
           catchUp();
-          return Optional.of(conditions);
+          return conditions;
         } catch (RuntimeException failure) {
           count(failure);
         } finally {
@@ -174,7 +177,7 @@ public final class Refresher implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return Optional.empty();
+    return conditions.outdated();
   }
 
   /// The conditions that were found last. This never waits.

@@ -31,6 +31,7 @@ import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.SerialExecutor;
 import dev.holdfast.server.tracing.ChangeSpans;
+import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.server.translation.RequestKeys;
@@ -268,10 +269,11 @@ final class Changes {
       Request request, Committed committed, Class<O> expected) {
     State after = replica.applied().state();
     ResponseHeader header = headers.of(committed);
-    Outcome outcome =
+    Outcome stored =
         committed.reply().repeat()
             ? Permissions.disclosed(committed.reply().outcome(), after, request.caller())
             : committed.reply().outcome();
+    Outcome outcome = Disclosure.of(stored, after, request.caller());
     outcome.refusals().forEach(refusal -> refusedRules.accept(refusal.rule()));
     ChangeLog.committed(request, committed);
     if (outcome instanceof Outcome.Refused refused) {

@@ -17,6 +17,7 @@ import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.Version;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ClusterServiceGrpc;
@@ -38,6 +39,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   private final Replica replica;
   private final Reads reads;
   private final WaitingNames waiting;
+  private final Refresher refresher;
   private final Supplier<Configuration> members;
   private final String version;
   private final Supplier<Map<String, Long>> dnsReplies;
@@ -50,6 +52,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       Replica replica,
       Reads reads,
       WaitingNames waiting,
+      Refresher refresher,
       Supplier<Configuration> members,
       String version,
       Supplier<Map<String, Long>> dnsReplies,
@@ -57,6 +60,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     this.replica = replica;
     this.reads = reads;
     this.waiting = waiting;
+    this.refresher = refresher;
     this.members = members;
     this.version = version;
     this.dnsReplies = dnsReplies;
@@ -115,7 +119,13 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         .forEach((rcode, count) -> status.addDnsRepliesBuilder().setRcode(rcode).setCount(count));
     if (request.getWithDrift()) {
       status.setDrift(
-          new DriftSurvey(waiting, state, replica.clock().now(), Optional.empty()).summary());
+          new DriftSurvey(
+                  waiting,
+                  refresher.currentConditions(),
+                  state,
+                  replica.clock().now(),
+                  Optional.empty())
+              .summary());
     }
     if (request.getWithStateHash()) {
       status

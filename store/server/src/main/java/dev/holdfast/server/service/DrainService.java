@@ -10,6 +10,7 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -90,7 +91,10 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
                 Times.duration(Field.of("valid_for"), time, Duration.ofSeconds(1), Drain.LONGEST));
     List<Scope> scopes = requestedScopes(request.getScopesList(), changes.state());
     var drained =
-        changes.make(request, new Command.Drain(networks, scopes, validFor), Outcome.Drained.class);
+        changes.make(
+            request,
+            new Command.Drain(networks, scopes, validFor, request.getForce()),
+            Outcome.Drained.class);
     long id = drained.outcome().drain();
     observer.onNext(
         DrainResponse.newBuilder()
@@ -194,8 +198,9 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
   public void surveyDrain(
       SurveyDrainRequest request, StreamObserver<SurveyDrainResponse> observer) {
     boolean isPreview = request.getId() == 0;
-    if (!isPreview && request.getNetworksCount() + request.getScopesCount() > 0) {
-      throw Field.of("id").invalid("cannot be set together with networks or scopes");
+    if (!isPreview
+        && (request.getNetworksCount() + request.getScopesCount() > 0 || request.getForce())) {
+      throw Field.of("id").invalid("cannot be set together with networks, scopes or force");
     }
     Pagination page = Pagination.of(request);
     Optional<DrainSurvey.Place> after = page.afterAs(DrainSurvey.Place::parse);
@@ -203,22 +208,14 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     State state = moment.state();
     List<Scope> readable = scopesOf(state, CallerInterceptor.name(), Role.READER);
     var response = SurveyDrainResponse.newBuilder().setHeader(headers.of(moment));
-    List<Network> networks;
-    List<Scope> scopes;
-    if (isPreview) {
-      networks = DrainMessages.networks(request.getNetworksList());
-      scopes = requestedScopes(request.getScopesList(), state);
-      response.setDrain(DrainMessages.drain(networks, scopes));
-    } else {
-      Drain drain = find(request.getId(), moment, readable);
-      networks = drain.networks();
-      scopes = drain.scopes();
-      response.setDrain(DrainMessages.drain(drain, visible(drain, readable, state)));
-    }
+    Drain drain = isPreview ? previewed(request, moment) : find(request.getId(), moment, readable);
+    response.setDrain(
+        isPreview
+            ? DrainMessages.preview(drain)
+            : DrainMessages.drain(drain, visible(drain, readable, state)));
     // Other calls must not wait behind a scan of the whole store.
     SerialExecutor.pass();
-    var survey =
-        new DrainSurvey(waiting, state, moment.now(), networks, scopes, readable, isPreview);
+    var survey = new DrainSurvey(waiting, state, moment.now(), drain, readable);
     List<NameState> names =
         survey.remaining(after, after.isEmpty() ? Integer.MAX_VALUE : page.size() + 1);
     if (after.isEmpty()) {
@@ -232,6 +229,16 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     observer.onNext(
         response.addAllNames(filled.messages()).setNextPageToken(filled.nextToken()).build());
     observer.onCompleted();
+  }
+
+  private static Drain previewed(SurveyDrainRequest request, ReadState moment) {
+    return new Drain(
+        0,
+        DrainMessages.networks(request.getNetworksList()),
+        requestedScopes(request.getScopesList(), moment.state()),
+        Optional.empty(),
+        new Change(CallerInterceptor.name(), "", moment.now(), moment.state().revision()),
+        request.getForce());
   }
 
   private static Drain find(long id, ReadState moment, List<Scope> readable) {

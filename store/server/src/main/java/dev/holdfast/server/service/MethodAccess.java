@@ -16,6 +16,7 @@ import dev.holdfast.v1.AuditServiceGrpc;
 import dev.holdfast.v1.BackendServiceGrpc;
 import dev.holdfast.v1.BackupServiceGrpc;
 import dev.holdfast.v1.ClusterServiceGrpc;
+import dev.holdfast.v1.ConditionServiceGrpc;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DrainServiceGrpc;
 import dev.holdfast.v1.ExportKeysRequest;
@@ -30,6 +31,7 @@ import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.GuardServiceGrpc;
 import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.ListGuardsRequest;
@@ -122,6 +124,12 @@ final class MethodAccess {
   }
 
   private void recordSets() {
+    reads(
+        ConditionServiceGrpc.getListConditionsMethod(),
+        (ListConditionsRequest request) ->
+            request.getZone().isEmpty()
+                ? names(request.getNamesList())
+                : zone("zone", request.getZone()));
     reads(
         RecordSetServiceGrpc.getGetRecordSetsMethod(),
         (GetRecordSetsRequest request) -> names(request.getNamesList()));

@@ -72,7 +72,7 @@ record PlanDiff(
         .map(live -> DefinitionMessages.with(live, name.definition()))
         .ifPresent(diff::setLive);
     for (Refusal refusal : verdict.refusals()) {
-      diff.addRefusals(Refusals.message(refusal, command, state));
+      diff.addRefusals(Refusals.previewed(refusal, command, state));
     }
     return diff.build();
   }

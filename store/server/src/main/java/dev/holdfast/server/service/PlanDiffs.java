@@ -63,7 +63,7 @@ final class PlanDiffs {
         .addAllChangeRefusals(
             preview.refusalsOfWholeChange().stream()
                 .limit(Limits.NAMES_PER_CALL)
-                .map(refusal -> Refusals.message(refusal, command, moment.state()))
+                .map(refusal -> Refusals.previewed(refusal, command, moment.state()))
                 .toList())
         .setReviewDigest(judged.digest())
         .setNextPageToken(filled.nextToken())

@@ -13,6 +13,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.BackendMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
@@ -52,12 +53,19 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
   private final Reads reads;
   private final ResponseHeaders headers;
   private final WaitingNames waiting;
+  private final Refresher refresher;
 
-  PlannerService(Changes changes, Reads reads, ResponseHeaders headers, WaitingNames waiting) {
+  PlannerService(
+      Changes changes,
+      Reads reads,
+      ResponseHeaders headers,
+      WaitingNames waiting,
+      Refresher refresher) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
     this.waiting = waiting;
+    this.refresher = refresher;
   }
 
   @Override
@@ -115,7 +123,8 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     Pagination page = Pagination.of(request);
     Optional<DriftSurvey.Key> after = page.afterAs(DriftSurvey.Key::parse);
     ReadState moment = reads.at(request.getRead());
-    DriftSurvey survey = new DriftSurvey(waiting, moment.state(), moment.now(), zone);
+    DriftSurvey survey =
+        new DriftSurvey(waiting, refresher.currentConditions(), moment.state(), moment.now(), zone);
     var response = ListDriftResponse.newBuilder().setHeader(headers.of(moment));
     if (after.isEmpty()) {
       response.setSummary(survey.summary()).addAllPlanners(survey.planners());

@@ -6,6 +6,7 @@ import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
@@ -25,6 +26,8 @@ import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetHistoryResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
+import dev.holdfast.v1.GiveBackRequest;
+import dev.holdfast.v1.GiveBackResponse;
 import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.ListRecordSetsResponse;
 import dev.holdfast.v1.LiveEndpoint;
@@ -40,6 +43,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,7 +56,8 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
       List.of(
           RecordSetServiceGrpc.getPutRecordSetsMethod(),
           RecordSetServiceGrpc.getDeleteRecordSetsMethod(),
-          RecordSetServiceGrpc.getTransactMethod());
+          RecordSetServiceGrpc.getTransactMethod(),
+          RecordSetServiceGrpc.getGiveBackMethod());
 
   private final Changes changes;
   private final Reads reads;
@@ -210,6 +215,23 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
                 .setGeneration(made.outcome().generation())
                 .setEnactedCount(made.outcome().endpoints())
                 .build());
+  }
+
+  @Override
+  public void giveBack(GiveBackRequest request, StreamObserver<GiveBackResponse> observer) {
+    List<DomainName> names = Names.readDistinct(Field.of("names"), request.getNamesList(), 1);
+    var given = changes.make(request, new Command.GiveBack(names), Outcome.GivenBack.class);
+    Set<DomainName> marked = Set.copyOf(given.outcome().names());
+    var response = GiveBackResponse.newBuilder().setHeader(given.header());
+    for (DomainName owner : names) {
+      if (marked.contains(owner)) {
+        response.addNames(owner.toString());
+      } else {
+        response.addUnchanged(owner.toString());
+      }
+    }
+    observer.onNext(response.build());
+    observer.onCompleted();
   }
 
   @Override

@@ -48,7 +48,7 @@ final class RollBackPreviews {
         .addAllRefusals(
             outcome(command, moment).refusals().stream()
                 .limit(Limits.NAMES_PER_CALL)
-                .map(refusal -> Refusals.message(refusal, command, moment.state()))
+                .map(refusal -> Refusals.previewed(refusal, command, moment.state()))
                 .toList())
         .build();
   }

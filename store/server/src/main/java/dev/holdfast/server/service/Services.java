@@ -11,6 +11,7 @@ import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.signing.OutsideParents;
 import dev.holdfast.server.watch.AuditSignal;
@@ -63,6 +64,7 @@ public final class Services {
       AuditSignal audit,
       BackendHistory backends,
       WaitingNames waiting,
+      Refresher refresher,
       Supplier<List<Secondary>> secondaries,
       Optional<HostPort> resolver,
       String cluster,
@@ -101,11 +103,12 @@ public final class Services {
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
             new DrainService(changes, reads, headers, node),
+            new ConditionService(reads, headers, node.refresher()),
             new RollOutService(changes, reads, headers),
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, node.targetDelays()),
             new BackendService(changes, reads, headers, node.backends()),
-            new PlannerService(changes, reads, headers, node.waiting()),
+            new PlannerService(changes, reads, headers, node.waiting(), node.refresher()),
             new AuditService(replica, reads, headers, node.audit(), node.bookmarkInterval()),
             new BackupService(
                 reads, headers, node.cluster(), node.version(), InstantSource.system()),
@@ -116,6 +119,7 @@ public final class Services {
                 replica,
                 reads,
                 node.waiting(),
+                node.refresher(),
                 node.members(),
                 node.version(),
                 node.dnsReplies(),

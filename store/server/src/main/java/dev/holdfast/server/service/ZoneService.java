@@ -104,8 +104,21 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   @Override
   public void deleteZone(DeleteZoneRequest request, StreamObserver<DeleteZoneResponse> observer) {
-    changes.acknowledge(
-        request, command(request), observer, DeleteZoneResponse.getDefaultInstance());
+    Command.DeleteZone command = command(request);
+    List<String> warnings =
+        changes
+            .state()
+            .zones()
+            .find(command.zone())
+            .filter(Zone::isStaged)
+            .map(zone ->
+                "The roll-out policy of zone %s was deleted with it. If you create the zone again, set the policy again with 'holdfast rollout set'."
+                    .formatted(zone.name()))
+            .stream()
+            .toList();
+    var deleted = changes.make(request, command, Outcome.class).withWarnings(warnings);
+    observer.onNext(DeleteZoneResponse.newBuilder().setHeader(deleted.header()).build());
+    observer.onCompleted();
   }
 
   @Override

@@ -40,16 +40,22 @@ public final class DrainMessages {
         .toList();
   }
 
-  public static DrainInForce.Builder drain(List<Network> networks, List<Scope> scopes) {
+  /// A drain that has not been started.
+  public static DrainInForce preview(Drain drain) {
+    return requested(drain, drain.scopes()).build();
+  }
+
+  private static DrainInForce.Builder requested(Drain drain, List<Scope> scopes) {
     return DrainInForce.newBuilder()
-        .addAllNetworks(networks.stream().map(Network::toString).toList())
+        .setForced(drain.isForced())
+        .addAllNetworks(drain.networks().stream().map(Network::toString).toList())
         .addAllScopes(scopes.stream().map(AccessMessages::scope).toList());
   }
 
   /// @param visible those of the drain's scopes that the caller may see
   public static DrainInForce drain(Drain drain, List<Scope> visible) {
     DrainInForce.Builder message =
-        drain(drain.networks(), visible)
+        requested(drain, visible)
             .setId(drain.id())
             .setHiddenScopeCount(drain.scopes().size() - visible.size())
             .setDrainedBy(drain.by().author())

@@ -30,15 +30,14 @@ public final class DriftMessages {
     return switch (cause) {
       case DRIFT_CAUSE_CHANGED_BY_HAND ->
           "To keep the change, write it into the name's entry in its plan file. To return to the"
-              + " file, run 'holdfast plan submit FILE --enact'. That command ignores health checks, so it"
-              + " publishes all backends of the file's pools, also those that are down.";
+              + " file, run 'holdfast records give-back NAME'.";
       case DRIFT_CAUSE_NEWER_FILES ->
           "Give this planner the same plan files as the others, or stop it.";
       case DRIFT_CAUSE_HEALTH_UNKNOWN ->
           "This ends when the planner has checked each backend once. If it lasts, read the"
               + " planner's log.";
       case DRIFT_CAUSE_REMOVAL_LIMITED ->
-          "Old addresses are still answered. Repair the backends that 'holdfast health'"
+          "Old addresses are still answered. Repair the backends that 'holdfast conditions'"
               + " lists as down, or change the limit that 'holdfast guards show NAME' shows.";
       case DRIFT_CAUSE_FILE_ERROR -> "Correct the plan file. The planner reads it again by itself.";
       case DRIFT_CAUSE_NOT_PROPOSED ->
@@ -50,7 +49,7 @@ public final class DriftMessages {
               + " waits until all names of the plan are allowed. 'holdfast plan enact PLAN' enacts"
               + " the plan by hand.";
       case DRIFT_CAUSE_FROZEN ->
-          "Enactors try again when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
+          "Plans and fail-overs go on when the freeze ends. 'holdfast freezes NAME' shows the freeze, and"
               + " 'holdfast unfreeze' ends it.";
       case DRIFT_CAUSE_REFUSED_BY_GUARD ->
           "If the change is a mistake, correct the plan file. If it is intended, 'holdfast plan"

@@ -10,6 +10,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Variant;
+import dev.holdfast.v1.ChangeCause;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import java.util.List;
@@ -38,8 +39,24 @@ public final class EndpointMessages {
         .setRevision(change.revision())
         .setAuthor(change.author())
         .setReason(change.reason())
+        .setCause(
+            change
+                .cause()
+                .map(EndpointMessages::cause)
+                .orElse(ChangeCause.CHANGE_CAUSE_UNSPECIFIED))
         .setEnactedAt(Times.message(change.at()))
         .build();
+  }
+
+  static ChangeCause cause(Change.Cause cause) {
+    return switch (cause) {
+      case UNDO -> ChangeCause.CHANGE_CAUSE_UNDO;
+      case HEALTH -> ChangeCause.CHANGE_CAUSE_HEALTH;
+      case DRAIN -> ChangeCause.CHANGE_CAUSE_DRAIN;
+      case UNDRAIN -> ChangeCause.CHANGE_CAUSE_UNDRAIN;
+      case DRAIN_EXPIRY -> ChangeCause.CHANGE_CAUSE_DRAIN_EXPIRY;
+      case ALIAS -> ChangeCause.CHANGE_CAUSE_ALIAS;
+    };
   }
 
   /// An endpoint whose zone was deleted at `revision`; it has no answers.

@@ -12,6 +12,7 @@ import dev.holdfast.protocol.state.Refusal.RequestForgotten;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.v1.Refusal;
 import dev.holdfast.v1.ResponseHeader;
 import io.grpc.StatusRuntimeException;
@@ -78,6 +79,12 @@ public final class Refusals {
           .setLiveGeneration(live(after, endpoint(refusal)));
     }
     return detailed.build();
+  }
+
+  /// A refusal in a preview, as the caller of the current call may read it.
+  public static Refusal previewed(
+      dev.holdfast.protocol.state.Refusal refusal, Command command, State state) {
+    return message(Disclosure.of(refusal, state, CallerInterceptor.name()), command, state);
   }
 
   /// A refusal whose command is not known.

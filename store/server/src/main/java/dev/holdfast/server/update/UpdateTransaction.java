@@ -13,6 +13,7 @@ import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.TransactResponse;
@@ -103,7 +104,9 @@ public final class UpdateTransaction {
     Optional<Outcome> earlier =
         state.requests().find(id).map(repeated -> repeated.reply().outcome());
     if (earlier.isPresent()) {
-      return outcome(Permissions.disclosed(earlier.get(), state, order.caller()));
+      return outcome(
+          Disclosure.of(
+              Permissions.disclosed(earlier.get(), state, order.caller()), state, order.caller()));
     }
     return switch (UpdateEvaluation.evaluate(state.zones(), order.message())) {
       case UpdateResult.Rejected rejected ->

@@ -15,8 +15,8 @@ const ends = until => (until
   ? time({ datetime: until, title: until }, 'in ' + duration(Math.max(0, (new Date(until) - Date.now()) / 1000)))
   : 'at undrain');
 
-const row = ({ id, networks, scopes, hiddenScopeCount, drainedBy, reason, drainedAt, until }) => [
-  id, lines(networks), lines([...scopes.map(scope), ...(hiddenScopeCount ? [`and ${hiddenScopeCount} more`] : [])]),
+const row = ({ id, networks, scopes, hiddenScopeCount, drainedBy, reason, drainedAt, until, forced }) => [
+  forced ? `${id} (forced)` : id, lines(networks), lines([...scopes.map(scope), ...(hiddenScopeCount ? [`and ${hiddenScopeCount} more`] : [])]),
   drainedBy, reason, when(drainedAt), ends(until),
 ];
 

@@ -1,5 +1,6 @@
 // The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
 import { LOCAL, call } from './api.js';
+import { conditionCounts } from './conditions.js';
 import { badge, cut, endpointLink, grid, loaded, part, planLink, tags, when } from './parts.js';
 const { a, div, h1, li, p, strong, ul } = tags;
 
@@ -99,6 +100,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
   const steps = new Map(entries.map(entry => [entry.cause, entry.nextStep]));
   return [
     warnings(counts),
+    conditionCounts(counts),
     part('Names',
       cut(nextPageToken, `The first ${entries.length} of ${total} are shown. 'holdfast drift --limit ${total}' lists all.`),
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),

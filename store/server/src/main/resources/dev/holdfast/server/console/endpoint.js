@@ -70,10 +70,11 @@ function startOne(name, set) {
   };
 }
 
-// The live and earlier contents of an endpoint, each with the plan of its generation if there is one.
+// The live and earlier contents of an endpoint, each with the plan that brought it if there is one. A plan that was older than a
+// fail-over went live under a new generation, and only the fence has its number.
 async function historyOf(name) {
   const { entries } = await all('RecordSetService/GetHistory', { name, read: LOCAL }, 'contents');
-  return Promise.all(entries.map(async content => ({ ...content, plan: await findPlan(content.generation) })));
+  return Promise.all(entries.map(async content => ({ ...content, plan: await findPlan(!content.cause && content.fence || content.generation) })));
 }
 
 async function answer(name, client, node, own) {
@@ -164,7 +165,7 @@ function viewOne(data, user) {
     part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading'),
       (hasVariants || answers.some(one => one.client)) && clientForm(showClient)),
     part('History', grid('History', ['generation', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
-      content.plan ? planLink(content.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
+      content.plan ? planLink(content.plan.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
       difference((contents[i + 1] || {}).recordSets, content.recordSets),
       i > 0 && offer('Roll back …', () => rollBack(name, contents[0], content)),
     ]), 'Nothing')),

@@ -1,6 +1,7 @@
 // Nodes, alarms, drift, DNS load, and what happened in the last hour.
 import { LOCAL, all, call } from './api.js';
 import { follow } from './audit.js';
+import { conditionCounts } from './conditions.js';
 import { drained, readDrains } from './drains.js';
 import { readRollOuts, rollOuts } from './rollouts.js';
 import { summary } from './drift.js';
@@ -164,6 +165,7 @@ export function view(data) {
     status && !error && p({}, `Zones: ${status.zoneCount || 0}, endpoints: ${(status.endpointCount || 0) - (status.deletedNameCount || 0)}, revision: ${status.revision || 0}`),
     alarms.length > 0 && div({ class: 'problem', role: 'alert' }, ul({}, alarms.map(alarm => li({}, alarm)))),
     part('Nodes', loaded(nodes, error, nodeTable)),
+    status && !error && conditionCounts(status.drift || {}),
     part('Drift', loaded(status, error, () => summary(status.drift || {}))),
     // Of an accepted command, a part can be refused.
     part('Refused in the last hour', recent(data, 'Refused', entry => entry.refusals, 'rule', entry => entry.refusals.join('; '))),
@@ -179,5 +181,5 @@ export function view(data) {
     ])),
     part('Late enactors', loaded(targets, targetsError, ({ entries }) =>
       grid('Late enactors', ['target', 'plan', 'enactor', 'claimed'], entries.flatMap(late), 'None'))),
-    part('Changed in the last hour', recent(data, 'Changed', isChange, 'reason', entry => entry.reason)));
+    part('Changed in the last hour', recent(data, 'Changed', isChange, 'reason', entry => (entry.causes ? entry.result : entry.reason))));
 }

@@ -1,0 +1,108 @@
+package dev.holdfast.cli.condition;
+
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.connect.ReadingOptions;
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.contract.Limits;
+import dev.holdfast.v1.ConditionCount;
+import dev.holdfast.v1.ListConditionsRequest;
+import dev.holdfast.v1.ListConditionsResponse;
+import dev.holdfast.v1.PageRequest;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Lists the conditions of names.
+@Command(
+    name = "conditions",
+    description = {
+      "Shows which names answer with dead or drained backends, or have failed over.",
+      "Without NAME, it lists all names with pools or an ALIAS whose condition is not normal, the"
+          + " worst first. For each name, it shows the state of each value, and why the name has no"
+          + " better answer."
+    },
+    footer = {
+      "  holdfast conditions",
+      "  holdfast conditions web.eu.example.",
+      "  holdfast conditions --zone eu.example. --check"
+    })
+public final class ShowConditions extends ClusterCommand {
+
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "Show this name, also if it is normal.")
+  private List<String> names = new ArrayList<>();
+
+  @Option(names = "--zone", paramLabel = "ZONE", description = "List only names of this zone.")
+  private String zone = "";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "List at most this many names. The counts cover all names. Default: 100.")
+  private int limit = 100;
+
+  @Option(
+      names = "--check",
+      description =
+          "Exit with 1 if a name answers with a dead or drained backend, has failed closed, or is unchecked.")
+  private boolean check;
+
+  @Mixin private ReadingOptions reading = new ReadingOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) {
+    if (limit < 1) {
+      throw CommandException.usage("--limit is %d; give at least 1.".formatted(limit));
+    }
+    ListConditionsResponse.Builder list = page(client, "", limit).toBuilder();
+    while (!list.getNextPageToken().isEmpty() && list.getNamesCount() < limit) {
+      ListConditionsResponse next =
+          page(client, list.getNextPageToken(), limit - list.getNamesCount());
+      list.addAllNames(next.getNamesList()).setNextPageToken(next.getNextPageToken());
+    }
+    long all = list.getCountsList().stream().mapToLong(ConditionCount::getCount).sum();
+    if (all > 0 || names.isEmpty() || console.isJson()) {
+      console.show(list, () -> ConditionText.of(list.build()));
+    }
+    if (!list.getNextPageToken().isEmpty()) {
+      console.note(
+          "Only the first %d of %d names are listed. To see all, add --limit %d."
+              .formatted(limit, all, all));
+    }
+    if (list.getPartial()) {
+      console.note("The list covers only the names that you may read.");
+    }
+    if (all < names.size()) {
+      console.note(
+          "The store has neither pools nor an ALIAS for %d of the names. 'holdfast records get NAME' shows their records."
+              .formatted(names.size() - all));
+      return ExitCode.REFUSED;
+    }
+    return check && ConditionText.needsAttention(list.getCountsList())
+        ? ExitCode.REFUSED
+        : ExitCode.DONE;
+  }
+
+  private ListConditionsResponse page(HoldfastClient client, String token, int size) {
+    return client
+        .conditions()
+        .list(
+            ListConditionsRequest.newBuilder()
+                .setZone(zone)
+                .addAllNames(names)
+                .setRead(reading.message())
+                .setPage(
+                    PageRequest.newBuilder()
+                        .setPageSize(Math.min(size, Limits.PAGE_SIZE_MAX))
+                        .setPageToken(token))
+                .build());
+  }
+}

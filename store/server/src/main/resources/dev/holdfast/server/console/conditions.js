@@ -1,0 +1,51 @@
+// The names whose backends are down, drained or unchecked, as the store sees them.
+import { LOCAL, all } from './api.js';
+import { badge, cut, endpointLink, grid, loaded, part, problem, tags } from './parts.js';
+const { a, div } = tags;
+
+const SHOWN = 500;
+
+const KINDS = {
+  CONDITION_KIND_NORMAL: 'normal',
+  CONDITION_KIND_DEGRADED: 'degraded',
+  CONDITION_KIND_ON_FALLBACK: 'on fallback',
+  CONDITION_KIND_UNCHECKED: 'unchecked',
+  CONDITION_KIND_ANSWERS_DRAINED: 'answers with drained backends',
+  CONDITION_KIND_ANSWERS_DEAD: 'answers with dead backends',
+  CONDITION_KIND_WITHDRAWN: 'withdrawn',
+};
+
+const OBSTACLES = {
+  CONDITION_OBSTACLE_REFRESH_DUE: 'about to change',
+  CONDITION_OBSTACLE_FROZEN: 'frozen',
+  CONDITION_OBSTACLE_GUARD: 'guard',
+  CONDITION_OBSTACLE_POLICY: 'too few are healthy',
+  CONDITION_OBSTACLE_LAST_VALUE: 'no healthy replacement',
+};
+
+const HEALTH = {
+  VALUE_HEALTH_UNCHECKED: ['', 'unchecked'],
+  VALUE_HEALTH_UP: ['good', 'up'],
+  VALUE_HEALTH_DOWN: ['bad', 'down'],
+};
+
+export const readConditions = () => all('ConditionService/ListConditions', { read: LOCAL }, 'names', SHOWN);
+
+const states = values => div({}, values.map(({ value, health, drained }) =>
+  div({}, value, ' ', HEALTH[health] && badge(...HEALTH[health]), ' ', drained && badge('', 'drained'))));
+
+const row = ({ name, kind, obstacle, rule = '', values = [] }) => [
+  endpointLink(name), KINDS[kind], `${OBSTACLES[obstacle] || '–'} ${rule}`,
+  states(values.filter(({ answered }) => answered)), states(values.filter(({ answered }) => !answered)),
+];
+
+export const conditionList = (conditions, error) => part('Conditions', loaded(conditions, error, ({ entries, more }) => [
+  grid('Conditions', ['name', 'condition', 'obstacle', 'answered', 'not answered'], entries.map(row), 'All names are normal'),
+  cut(more, `The worst ${entries.length} names are shown. 'holdfast conditions --limit N' lists more.`),
+]));
+
+// The counts in a summary of drift, unless all names are normal.
+export const conditionCounts = ({ conditions = [], conditionsOutdated }) => (conditions.length > 0 || conditionsOutdated) && part('Conditions',
+  conditionsOutdated && problem({ message: 'The node has not computed the newest conditions.' }),
+  grid('Names by condition', ['condition', 'names'], conditions.map(({ kind, count, needsAttention }) =>
+    [a({ href: '#/pools' }, KINDS[kind]), badge(needsAttention ? 'bad' : '', count)]), 'Unknown'));
