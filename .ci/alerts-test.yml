@@ -249,6 +249,63 @@ tests:
               summary: 'Plan files have had an error for 10m 0s'
               runbook: runbook.md#HoldfastPlanFileError
 
+  - name: names fail in one zone, have failed over in another, and look worse to a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_role{instance="n1", role="leader"}', values: '1x20'}
+      - {series: 'holdfast_role{instance="n2", role="leader"}', values: '0x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="eu.example.", condition="answers-dead"}', values: '1x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="eu.example.", condition="answers-drained"}', values: '2x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="eu.example.", condition="withdrawn"}', values: '4x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="eu.example.", condition="unchecked"}', values: '8x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="us.example.", condition="degraded"}', values: '5x20'}
+      - {series: 'holdfast_condition_names{instance="n1", zone="us.example.", condition="on-fallback"}', values: '5x20'}
+      - {series: 'holdfast_condition_names{instance="n2", zone="us.example.", condition="answers-dead"}', values: '5x20'}
+      - {series: 'holdfast_condition_names{instance="n2", zone="us.example.", condition="unchecked"}', values: '5x20'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HoldfastNamesFailing, exp_alerts: []}
+      - {eval_time: 10m, alertname: HoldfastNamesUnchecked, exp_alerts: []}
+      - eval_time: 3m
+        alertname: HoldfastNamesFailing
+        exp_alerts:
+          - exp_labels: {severity: page, zone: eu.example.}
+            exp_annotations:
+              summary: '7 names of eu.example. answer with dead or drained backends, or have failed closed'
+              runbook: runbook.md#HoldfastNamesFailing
+      - eval_time: 16m
+        alertname: HoldfastNamesUnchecked
+        exp_alerts:
+          - exp_labels: {severity: page, zone: eu.example.}
+            exp_annotations:
+              summary: '8 names of eu.example. are unchecked, and would not fail over'
+              runbook: runbook.md#HoldfastNamesUnchecked
+
+  - name: the refreshes of the leader fail, and a follower lags a little
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_role{instance="n1", role="leader"}', values: '1x20'}
+      - {series: 'holdfast_role{instance="n2", role="leader"}', values: '0x20'}
+      - {series: 'holdfast_refresh_lag_seconds{instance="n1"}', values: '0+60x20'}
+      - {series: 'holdfast_refresh_lag_seconds{instance="n2"}', values: '200x20'}
+      - {series: 'holdfast_refresh_failures_total{instance="n1"}', values: '0+30x20'}
+      - {series: 'holdfast_refresh_failures_total{instance="n2"}', values: '0x20'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HoldfastRefreshLags, exp_alerts: []}
+      - eval_time: 2m
+        alertname: HoldfastRefreshLags
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: 'Answers have been behind health checks and drains for 2m 0s'
+              runbook: runbook.md#HoldfastRefreshLags
+      - eval_time: 2m
+        alertname: HoldfastRefreshFails
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations:
+              summary: 'n1 fails to let answers follow health checks and drains'
+              runbook: runbook.md#HoldfastRefreshFails
+
   - name: roll-outs need an operator
     interval: 1m
     input_series:

@@ -94,6 +94,41 @@ groups:
           summary: '{{ $labels.instance }} could not write a snapshot'
           runbook: runbook.md#HoldfastSnapshotFailed
 
+      # Only the leader counts, because a node that is cut off sees all reports expire.
+      - alert: HoldfastNamesFailing
+        expr: >-
+          sum by (job, zone) (holdfast_condition_names{condition=~"answers-dead|answers-drained|withdrawn"}
+          and on (job, instance) holdfast_role{role="leader"} == 1) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $value }} names of {{ $labels.zone }} answer with dead or drained backends, or have failed closed'
+          runbook: runbook.md#HoldfastNamesFailing
+
+      - alert: HoldfastNamesUnchecked
+        expr: >-
+          sum by (job, zone) (holdfast_condition_names{condition="unchecked"}
+          and on (job, instance) holdfast_role{role="leader"} == 1) > 0
+        for: 15m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $value }} names of {{ $labels.zone }} are unchecked, and would not fail over'
+          runbook: runbook.md#HoldfastNamesUnchecked
+
+      - alert: HoldfastRefreshLags
+        expr: max by (job) (holdfast_refresh_lag_seconds and on (job, instance) holdfast_role{role="leader"} == 1) > 60
+        labels: {severity: page}
+        annotations:
+          summary: 'Answers have been behind health checks and drains for {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastRefreshLags
+
+      - alert: HoldfastRefreshFails
+        expr: increase(holdfast_refresh_failures_total[1h]) > 0 or holdfast_refresh_lag_seconds > 300
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} fails to let answers follow health checks and drains'
+          runbook: runbook.md#HoldfastRefreshFails
+
       # Nodes of earlier releases export only the second gauge.
       - alert: HoldfastPlanWaits
         expr: (holdfast_plan_unfrozen_waiting_seconds or holdfast_plan_waiting_seconds) > 300
