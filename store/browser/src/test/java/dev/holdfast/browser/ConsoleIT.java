@@ -536,13 +536,20 @@ class ConsoleIT {
   }
 
   @Test
-  void showsNextChangeOfPool() {
+  void showsTheConditionOfANameWithAPool() {
     try (Page page = open("pools");
         HoldfastClient client = cluster.client("planner-1")) {
       new ExampleData(client).reportBackends();
-      Locator pool = region(page, "pool.eu.example. A main");
-      assertThat(pool.locator(".added")).containsText("192.0.2.2");
-      assertThat(pool.locator(".removed")).containsText("192.0.2.3");
+      new ExampleData(client).definePool();
+      Locator conditions = region(page, "Conditions");
+      assertThat(conditions.locator("[data-label=answered]")).containsText("192.0.2.2 up");
+      assertThat(conditions.locator("[data-label='not answered']")).hasText("192.0.2.3 down");
+      assertThat(region(page, "pool.eu.example. A main")).containsText("status 503");
+      assertThat(Chromium.violations(page)).isEmpty();
+
+      page.keyboard().press("1");
+      assertThat(region(page, "Nodes")).isVisible();
+      assertThat(conditions).containsText("degraded");
     }
   }
 

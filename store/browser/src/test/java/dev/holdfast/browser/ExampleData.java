@@ -1,10 +1,10 @@
 package dev.holdfast.browser;
 
 import com.google.protobuf.Duration;
-import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.v1.BackendCheck;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.EnactPlanRequest;
@@ -15,6 +15,7 @@ import dev.holdfast.v1.GateVerdict;
 import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.ImportZoneRequest;
+import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
@@ -29,6 +30,7 @@ import dev.holdfast.v1.SetRollOutPolicyRequest;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.Variant;
+import dev.holdfast.wanted.HealthCheck;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,6 +152,40 @@ record ExampleData(HoldfastClient client) {
                 .setGeneration(generation)
                 .setAllEndpoints(true)
                 .build());
+  }
+
+  /// Gives `pool.eu.example.` the pool whose backends [#reportBackends] reports.
+  void definePool() {
+    PlannedEndpoint.Builder endpoint =
+        endpoint("pool.eu.example.", "192.0.2.1", "192.0.2.2", "192.0.2.3").toBuilder();
+    var pooled =
+        endpoint
+            .getDefinitionBuilder()
+            .addPooledBuilder()
+            .setType("A")
+            .setTtlSeconds(60)
+            .addValues("192.0.2.1")
+            .setMinHealthyPercent(50);
+    pooled
+        .getCheckBuilder()
+        .setProtocol(BackendCheck.Protocol.PROTOCOL_HTTP)
+        .setPort(CHECK.port())
+        .setHost(CHECK.host())
+        .setPath(CHECK.path())
+        .setRise(CHECK.schedule().rise())
+        .setFall(CHECK.schedule().fall());
+    var pool = pooled.addPoolsBuilder().setName("main");
+    endpoint
+        .getRecordSets(0)
+        .getValuesList()
+        .forEach(value -> pool.addMembersBuilder().setValue(value).setWeight(1));
+    long plan =
+        client
+            .plans()
+            .open(OpenPlanRequest.newBuilder().setStatesDefinitions(true).build())
+            .getGeneration();
+    client.plans().seal("a pool", client.plans().stage(plan, List.of(endpoint.build())));
+    enact("a pool", plan);
   }
 
   /// Reports two of three backends as up. The report counts for one minute.
