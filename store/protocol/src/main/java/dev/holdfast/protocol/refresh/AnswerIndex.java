@@ -119,8 +119,8 @@ public final class AnswerIndex {
               if (!old.isEmpty() || !next.isEmpty()) {
                 redefine(
                     before,
-                    before.nameIn(apex, owner),
-                    state.zones().nameIn(apex, owner),
+                    (was.isPresent() ? before : state.zones()).nameIn(apex, owner),
+                    (is.isPresent() ? state.zones() : before).nameIn(apex, owner),
                     !old.equals(next),
                     written);
               }
