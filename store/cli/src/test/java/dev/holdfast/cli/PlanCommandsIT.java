@@ -56,6 +56,30 @@ class PlanCommandsIT {
   }
 
   @Test
+  void aChangedSpareIsShownAndRolledBack() throws IOException {
+    String file =
+        "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
+    plan(file);
+    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    plan(file.replace("127.0.0.2", "127.0.0.3"));
+    String generation = submit();
+
+    for (String compared : List.of(generation, folder.toString())) {
+      assertThat(LiveNodes.done("plan", "diff", compared).lines())
+          .filteredOn(line -> line.startsWith("  "))
+          .containsExactly("  - 60 A pool b: 127.0.0.2", "  + 60 A pool b: 127.0.0.3");
+    }
+    assertThat(LiveNodes.done("plan", "show", generation, "--contents").out())
+        .contains("pool b: 127.0.0.3", "policy: fail-open below 50%");
+
+    LiveNodes.done("plan", "enact", generation);
+    LiveNodes.done("plan", "rollback", "--plan", generation, "--leave-unfrozen");
+    plan(file);
+    assertThat(LiveNodes.done("plan", "diff", folder.toString()).out())
+        .contains("would change 0 endpoints");
+  }
+
+  @Test
   void theDiffWarnsOfRulesAndEachClientGetsItsOwnAnswer() throws IOException {
     plan(
         """

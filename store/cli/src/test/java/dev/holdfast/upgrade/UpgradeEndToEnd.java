@@ -102,6 +102,7 @@ class UpgradeEndToEnd {
       writePlanFile(port, "192.0.2.2");
       awaitAddresses(client, "plain." + PLANNED, "192.0.2.2");
       runOldCommands();
+      handOverToNewPlanner(client, port);
 
       assertThat(endpointsByZone(client)).isEqualTo(stored);
       changeAndDelete(client, stored);
@@ -313,6 +314,28 @@ class UpgradeEndToEnd {
             client.recordSets().find(name).stream()
                 .flatMap(endpoint -> endpoint.getRecordSetsList().stream())
                 .anyMatch(set -> set.getValuesList().equals(List.of(addresses))));
+  }
+
+  /// The first definition goes live in a guarded zone, and a change by hand outlasts it.
+  private void handOverToNewPlanner(HoldfastClient client, int port) throws IOException {
+    String web = "web." + PLANNED;
+    Api api = cluster.first.api();
+    api.call(
+        "PutRecordSets",
+        "record_sets {name: '%s' type: 'TXT' ttl_seconds: 1 values: 'kept'}".formatted(web));
+    api.call(
+        "SetGuards", "zone: '%s' settings {max_endpoints_changed_percent: 1}".formatted(PLANNED));
+    cluster.start("new-planner", cluster.command(NEW, "planner", "plans", "--name", "new"));
+    cluster.until(
+        web + " has a definition",
+        () -> client.recordSets().find(web).orElseThrow().hasDefinition());
+    try (ServerSocket _ = backend("127.0.0.2", port)) {
+      awaitAddresses(client, web, "127.0.0.1", "127.0.0.2");
+    }
+    awaitAddresses(client, web, "127.0.0.1");
+    assertThat(client.recordSets().find(web).orElseThrow().getRecordSetsList())
+        .extracting(RecordSet::getType)
+        .containsExactly("A", "TXT");
   }
 
   private void runOldCommands() throws Exception {

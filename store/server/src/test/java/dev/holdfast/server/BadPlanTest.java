@@ -10,10 +10,12 @@ import com.google.protobuf.ByteString;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PooledRecordSet;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.StageRecordSetsRequest;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,8 +46,36 @@ class BadPlanTest {
                         .build()));
   }
 
+  private static BadInput badPool(
+      String field, String problem, Consumer<PooledRecordSet.Builder> edit) {
+    PlannedEndpoint.Builder endpoint = Planner.pooled("www.example.", "127.0.0.1").toBuilder();
+    edit.accept(endpoint.getDefinitionBuilder().getPooledBuilder(0));
+    return badChunk("endpoints[0].definition.pooled[0]" + field, problem, endpoint.build());
+  }
+
   static Stream<BadInput> plans() {
     return Stream.of(
+        badPool(".check.path", "is not a path", it -> it.getCheckBuilder().setPath("/a\r\nb")),
+        badPool(
+            ".check.host", "is not the name of a host", it -> it.getCheckBuilder().setHost("a b")),
+        badPool(
+            ".check.interval_millis",
+            "1 is not in 100..",
+            it -> it.getCheckBuilder().setIntervalMillis(1)),
+        badPool(".check.port", "0 is not in 1..", it -> it.getCheckBuilder().clearPort()),
+        badPool(".policy", "is missing", it -> it.clearPolicy()),
+        badPool(".pools", "holds 0 entries", it -> it.clearPools()),
+        badPool(
+            ".pools[0].members[0]",
+            "nowhere",
+            it -> it.getPoolsBuilder(0).getMembersBuilder(0).setValue("nowhere")),
+        badPool("", "A, AAAA or CNAME", it -> it.setType("TXT")),
+        badChunk(
+            "endpoints[0]",
+            "must be alone",
+            Planner.pooled("www.example.", "127.0.0.1").toBuilder()
+                .setRecordSets(0, set("", "CNAME", "api.example."))
+                .build()),
         badChunk("endpoints", "holds 0 endpoints"),
         badChunk("endpoints[0].name", "is missing", address("", "192.0.2.1")),
         badChunk(

@@ -13,14 +13,21 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.DefinedName;
+import dev.holdfast.v1.FollowDefinitionsRequest;
+import dev.holdfast.v1.FollowDefinitionsResponse;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.FreezeServiceGrpc;
 import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetOutcomeResponse;
 import dev.holdfast.v1.GetPlanRequest;
+import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +83,95 @@ class OtherZonesTest {
     planner.seal(address("api.other.", "192.0.2.2"));
 
     assertThat(early.join()).isInstanceOf(Failure.NotPermitted.class);
+  }
+
+  @Test
+  void givesAPlannerOnlyTheDefinitionsOfItsNamesAndThenOnlyChanges() {
+    grant("pat", Role.PLANNER, THIS);
+    define(Planner.pooled("www.example.", "127.0.0.1"), Planner.pooled("www.other.", "127.0.0.2"));
+    FollowDefinitionsResponse first = definitions("");
+    assertThat(first.getNamesList())
+        .extracting(DefinedName::getName)
+        .containsExactly("www.example.");
+    assertThat(first.getDefinitionsList())
+        .containsExactly(Planner.pooled("www.example.", "127.0.0.1").getDefinition());
+
+    define(Planner.pooled("new.example.", "127.0.0.1"));
+    FollowDefinitionsResponse second = definitions(first.getPosition());
+    assertThat(second.getNamesList())
+        .extracting(DefinedName::getName)
+        .containsExactly("new.example.");
+
+    FollowDefinitionsResponse repeated = definitions(first.getPosition());
+    assertThat(repeated.getFromStart()).as("after a lost response").isTrue();
+    assertThat(repeated.getNamesList()).hasSize(2);
+
+    grant("pat", Role.PLANNER, OTHER);
+    assertThat(definitions(repeated.getPosition()).getNamesList()).hasSize(3);
+  }
+
+  @Test
+  void asksForALookupOnceTheTargetOfAnAliasLeavesTheStore() {
+    grant("pat", Role.PLANNER, THIS);
+    PlannedEndpoint.Builder alias = PlannedEndpoint.newBuilder().setName("www.example.");
+    alias.getDefinitionBuilder().addAliasesBuilder().setType("A").setTarget("api.other.");
+    define(alias.build());
+    FollowDefinitionsResponse inside = definitions("");
+    assertThat(inside.getDefinitionsList()).isEmpty();
+
+    define(Planner.endpoint("api.other.", Planner.set("", "CNAME", "lb.invalid.")));
+
+    assertThat(definitions(inside.getPosition()).getDefinitionsList())
+        .containsExactly(alias.getDefinition());
+  }
+
+  @Test
+  void listsASharedBackendWithOnlyThePoolsOfTheCallersZone() {
+    define(Planner.pooled("www.example.", "127.0.0.1"));
+    ReportBackendsRequest.Builder report = ReportBackendsRequest.newBuilder().setPlanner("one");
+    report
+        .addBackendsBuilder()
+        .setCheck("HTTP 127.0.0.1 port 80, shared/")
+        .addPools("www.other. A main");
+    report
+        .addBackendsBuilder()
+        .setCheck("HTTP 127.0.0.2 port 80, shared/")
+        .addPools("www.other. A main");
+    BackendServiceGrpc.newBlockingStub(one.node().channel()).reportBackends(report.build());
+
+    try (RunningNode.Connection connection = one.node().connectAs("ada")) {
+      var backends = BackendServiceGrpc.newBlockingStub(connection.channel());
+      assertThat(
+              backends
+                  .listBackends(ListBackendsRequest.newBuilder().setZone("example.").build())
+                  .getBackendsList())
+          .singleElement()
+          .satisfies(it -> assertThat(it.getPoolsList()).containsExactly("www.example. A main"));
+      Failures.of(
+          Failure.NotPermitted.class,
+          () -> backends.listBackends(ListBackendsRequest.newBuilder().setZone("other.").build()));
+    }
+  }
+
+  private void define(PlannedEndpoint... endpoints) {
+    long generation =
+        one.node()
+            .plans()
+            .openPlan(OpenPlanRequest.newBuilder().setStatesDefinitions(true).build())
+            .getGeneration();
+    one.planner().seal(generation, endpoints);
+    one.planner().enactAll(generation);
+  }
+
+  private FollowDefinitionsResponse definitions(String position) {
+    try (RunningNode.Connection connection = one.node().connectAs("pat")) {
+      return PlannerServiceGrpc.newBlockingStub(connection.channel())
+          .followDefinitions(
+              FollowDefinitionsRequest.newBuilder()
+                  .setPlanner("one")
+                  .setPosition(position)
+                  .build());
+    }
   }
 
   /// Whether a read has been admitted and not yet answered.

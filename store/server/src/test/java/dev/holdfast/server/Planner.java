@@ -1,6 +1,7 @@
 package dev.holdfast.server;
 
 import com.google.protobuf.ByteString;
+import dev.holdfast.v1.BackendCheck;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
@@ -9,6 +10,8 @@ import dev.holdfast.v1.ImportZoneResponse;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PoolMember;
+import dev.holdfast.v1.PooledRecordSet;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.Soa;
@@ -58,6 +61,33 @@ final class Planner {
 
   static PlannedEndpoint address(String name, String... addresses) {
     return endpoint(name, set("", "A", addresses));
+  }
+
+  /// A name with one pool of one backend, which has a check by HTTP.
+  static PlannedEndpoint pooled(String name, String address) {
+    PlannedEndpoint.Builder endpoint = address(name, address).toBuilder();
+    PooledRecordSet.Builder set =
+        endpoint
+            .getDefinitionBuilder()
+            .addPooledBuilder()
+            .setType("A")
+            .setTtlSeconds(60)
+            .addValues(address)
+            .setPolicy(PooledRecordSet.Policy.POLICY_FAIL_OPEN);
+    set.addPoolsBuilder()
+        .setName("main")
+        .addMembersBuilder()
+        .setValue(address)
+        .setWeight(1)
+        .setStatus(PoolMember.Status.STATUS_OBEY);
+    set.getCheckBuilder()
+        .setProtocol(BackendCheck.Protocol.PROTOCOL_HTTP)
+        .setPort(80)
+        .setHost("shared")
+        .setPath("/")
+        .setRise(5)
+        .setFall(3);
+    return endpoint.build();
   }
 
   static RecordSet set(String name, String type, String... values) {

@@ -9,8 +9,12 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.GetPlanRequest;
+import dev.holdfast.v1.OpenPlanRequest;
+import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
+import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Refusal;
+import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +25,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Enactors on three real nodes: they enact new plans, and a delayed one never enacts an old plan.
 class EnactorTest {
@@ -51,6 +57,69 @@ class EnactorTest {
           .extracting(EnactorStep.BeforeWrite::slice)
           .containsExactly(1, 2, 3, 4);
     }
+  }
+
+  @Test
+  void writesANameAfterTheSlicesWithTheNamesBelowIt() throws Exception {
+    List<String> address = List.of("192.0.2.1");
+    long generation =
+        zone.seal(
+            Map.of(
+                "top", address, "a.top", address, "b.top", address, "c.top", address, "d.top",
+                address));
+    try (RunningEnactor enactor = RunningEnactor.start(SLICES_OF_3, StepHook.FREE)) {
+      await().until(() -> enactor.isDone(generation));
+
+      assertThat(
+              enactor
+                  .steps(EnactorStep.Wrote.class, generation)
+                  .getLast()
+                  .response()
+                  .getVerdictsList())
+          .extracting(Verdict::getName)
+          .containsExactly(zone.endpoint("top"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void writesAnUncheckedNameAgainOnlyWhenItsCheckHasAResult(boolean atomic) throws Exception {
+    PlannedEndpoint.Builder alias = PlannedEndpoint.newBuilder().setName(zone.endpoint("www"));
+    String target = zone.name() + "invalid.";
+    alias.getDefinitionBuilder().addAliasesBuilder().setType("A").setTarget(target);
+    PlannedEndpoint.Builder plain = PlannedEndpoint.newBuilder().setName(zone.endpoint("api"));
+    plain.addRecordSetsBuilder().setType("A").addValues("192.0.2.2");
+    OpenPlanRequest open =
+        OpenPlanRequest.newBuilder()
+            .setSource(PlanSource.PLAN_SOURCE_FILES)
+            .setStatesDefinitions(true)
+            .build();
+    long generation =
+        client.plans().submit(open, _ -> List.of(plain.build(), alias.build())).getGeneration();
+    EnactorOptions options =
+        EnactorOptions.DEFAULT.withAtomic(atomic).withRecheck(Duration.ofHours(1));
+    try (RunningEnactor enactor = RunningEnactor.start(options, StepHook.FREE)) {
+      await().until(() -> enactor.isDone(generation));
+      int passes = enactor.steps(EnactorStep.PassDone.class, generation).size();
+      reportLookup("other." + target);
+      await().until(() -> enactor.steps(EnactorStep.PassDone.class, generation).size() > passes);
+      assertThat(zone.addresses("www")).isEmpty();
+
+      reportLookup(target);
+
+      await().until(() -> zone.addresses("www").equals(List.of("192.0.2.1")));
+      assertThat(enactor.steps(EnactorStep.BeforeWrite.class, generation)).hasSize(2);
+    }
+  }
+
+  private void reportLookup(String target) {
+    ReportBackendsRequest.Builder report = ReportBackendsRequest.newBuilder().setPlanner("one");
+    report
+        .addBackendsBuilder()
+        .setCheck("lookup of " + target + " A")
+        .getFoundBuilder()
+        .addAddresses("192.0.2.1");
+    client.backends().report(report.build());
   }
 
   /// As when a backend fails during a deployment.

@@ -20,7 +20,7 @@ class CapacityTest {
         "/a~1b | {\"a/b\": 3} | 3",
       })
   void findsNumberByPointer(String pointer, String json, int weight) {
-    assertThat(capacity(pointer).weight(json)).isEqualTo(weight);
+    assertThat(CapacityAnswer.weight(json, pointer)).isEqualTo(weight);
   }
 
   @ParameterizedTest
@@ -38,14 +38,14 @@ class CapacityTest {
         "{\"free\": | the answer is not JSON",
       })
   void refusesUnusableAnswerWithReason(String json, String reason) {
-    assertThatThrownBy(() -> capacity("/free").weight(json))
+    assertThatThrownBy(() -> CapacityAnswer.weight(json, "/free"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(reason);
   }
 
   @Test
   void refusesDeeplyNestedAnswer() {
-    assertThatThrownBy(() -> capacity("/free").weight("[".repeat(60_000)))
+    assertThatThrownBy(() -> CapacityAnswer.weight("[".repeat(60_000), "/free"))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -73,9 +73,5 @@ class CapacityTest {
     assertThat(weight.weight()).hasValue(100);
     weight.add(9);
     assertThat(weight.weight()).hasValue(9);
-  }
-
-  private static Capacity capacity(String pointer) {
-    return new Capacity(false, "www.example", 80, "/load", pointer);
   }
 }

@@ -2,21 +2,23 @@ package dev.holdfast.agents.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agents.health.PooledRecordSet.Change;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a pooled record set publishes under a drain. Each digit stands for an address: the first
-/// pool has 1, 2 and 3, its fallback has 4, and the own values are 1 and 5. The first pool is live.
+/// What a pooled record set publishes under a forced drain. Each digit stands for an address: the
+/// first pool has 1, 2 and 3, its fallback has 4, and the own values are 1 and 5. The first pool is
+/// live.
 class DrainedPoolsTest {
 
   private static final HealthCheck.Options TCP =
@@ -42,23 +44,18 @@ class DrainedPoolsTest {
   })
   void publishesADrainedAddressOnlyIfNoOtherWouldRemain(
       FailurePolicy.Action policy, String drained, String down, String published) {
-    PooledRecordSet set =
-        new PooledRecordSet(
-            "a test",
-            DomainName.of("www.example."),
+    PooledSet set =
+        new PooledSet(
             new RecordSet(RecordType.A, 60, addresses("15")),
             List.of(pool("123"), pool("4")),
-            new FailurePolicy(50, policy));
+            new FailurePolicy(50, policy),
+            List.of(),
+            TCP);
     Set<HealthCheck> failed = addresses(down).stream().map(TCP::at).collect(Collectors.toSet());
     Predicate<Rdata> isDrained = addresses(drained)::contains;
 
     List<Rdata> answer =
-        switch (set.select(failed, isDrained).change()) {
-          case Change.Publish(RecordSet chosen) -> chosen.rdata();
-          case Change.Keep() -> set.kept(Optional.of(set.whole()), isDrained).rdata();
-          case Change.KeepSome _ -> throw new AssertionError("the record set has no rules");
-          case Change.Delete() -> List.of();
-        };
+        TestPools.select(set, failed::contains, isDrained).map(RecordSet::rdata).orElse(List.of());
 
     assertThat(answer).isEqualTo(addresses(published));
   }
@@ -66,9 +63,7 @@ class DrainedPoolsTest {
   private static Pool pool(String digits) {
     return new Pool(
         digits,
-        addresses(digits).stream()
-            .map(it -> Pool.Member.of(it, 1, Pool.Status.OBEY, TCP))
-            .toList());
+        addresses(digits).stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
   }
 
   private static List<Rdata> addresses(String digits) {

@@ -3,8 +3,9 @@ package dev.holdfast.agents.health;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;

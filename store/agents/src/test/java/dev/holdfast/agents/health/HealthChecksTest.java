@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
-import dev.holdfast.agents.health.HealthCheck.Schedule;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck.Schedule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,19 +3,23 @@ package dev.holdfast.agents.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agents.health.BackendState.Health;
-import dev.holdfast.agents.health.FailurePolicy.Action;
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
-import dev.holdfast.agents.health.HealthCheck.Schedule;
-import dev.holdfast.agents.health.PooledRecordSet.Change;
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.FailurePolicy.Action;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Selection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +46,7 @@ class LaggingNetworkTest {
   private final List<Pool.Member> members =
       IntStream.rangeClosed(1, BACKENDS).mapToObj(LaggingNetworkTest::member).toList();
   private final RecordSet all =
-      new RecordSet(RecordType.A, 60, members.stream().map(Pool.Member::address).toList());
+      new RecordSet(RecordType.A, 60, members.stream().map(Pool.Member::value).toList());
 
   /// docs/plan-files.md has these figures.
   @Test
@@ -61,45 +65,41 @@ class LaggingNetworkTest {
     List<BackendState> states = members.stream().map(_ -> new BackendState(rise, fall)).toList();
     states.forEach(state -> state.add(true));
     boolean[] failing = new boolean[BACKENDS];
-    PooledRecordSet set =
-        new PooledRecordSet(
-            "a test",
-            DomainName.of("www.example."),
+    PooledSet set =
+        new PooledSet(
             all,
             List.of(new Pool("main", members)),
-            policy);
-    Change published = new Change.Publish(all);
+            policy,
+            List.of(),
+            new Options(Protocol.TCP, 80, "", ""));
+    RecordSet published = all;
     Result result = new Result(0, 0);
     for (int check = 0; check < CHECKS_IN_FOUR_HOURS * BACKENDS; check++) {
       int backend = check % BACKENDS;
       failing[backend] = random.nextDouble() < (failing[backend] ? FAILS_AGAIN : BEGINS_TO_FAIL);
       states.get(backend).add(!failing[backend]);
-      Change now = set.select(down(states)).change();
+      RecordSet now =
+          Selection.of(set, down(states), Optional.of(published), _ -> true).orElseThrow();
       if (!now.equals(published)) {
         published = now;
-        int removed = BACKENDS - addresses(now);
+        int removed = BACKENDS - now.rdata().size();
         result = new Result(result.changes() + 1, Math.max(result.mostRemoved(), removed));
       }
     }
     return result;
   }
 
-  private Set<HealthCheck> down(List<BackendState> states) {
+  private Map<Rdata, Fact> down(List<BackendState> states) {
     return IntStream.range(0, BACKENDS)
         .filter(backend -> states.get(backend).health() == Health.DOWN)
-        .mapToObj(backend -> members.get(backend).check())
-        .collect(Collectors.toSet());
-  }
-
-  private static int addresses(Change change) {
-    return switch (change) {
-      case Change.Publish(RecordSet set) -> set.rdata().size();
-      case Change.Keep _, Change.KeepSome _, Change.Delete _ -> 0;
-    };
+        .mapToObj(members::get)
+        .collect(
+            Collectors.toMap(
+                Pool.Member::value, _ -> new Fact(Fact.Health.DOWN, 0, Fact.Drained.NO)));
   }
 
   private static Pool.Member member(int last) {
     Rdata address = RdataText.parse(RecordType.A, "192.0.2." + last);
-    return Pool.Member.of(address, 1, Pool.Status.OBEY, new Options(Protocol.TCP, 80, "", ""));
+    return new Pool.Member(address, 1, Pool.Status.OBEY);
   }
 }

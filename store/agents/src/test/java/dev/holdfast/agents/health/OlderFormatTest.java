@@ -6,13 +6,22 @@ import static dev.holdfast.agents.health.TestPools.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.PlannerLoop;
+import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.RefusedException;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +33,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A planner reports to a real node that cannot take parts, and goes on when it is upgraded.
+/// A planner reports to a real node in an older format, and goes on when it is upgraded.
 class OlderFormatTest {
 
   private static final String NEWEST_FORMAT = "holdfast.newest-format";
@@ -36,7 +45,7 @@ class OlderFormatTest {
   @TempDir Path folder;
 
   @Test
-  void sendsWholeReportsAndFollowsItsOwnResultsBeyondTheirLimit() throws IOException {
+  void sendsWholeReportsAndHasTroubleBeyondTheirLimit() throws IOException {
     NodeConfig config = config();
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         HoldfastClient client =
@@ -50,11 +59,11 @@ class OlderFormatTest {
                 Long.MAX_VALUE)) {
       HealthCheck web = check(backend.port(), "/", OFTEN);
       List<HealthCheck> all = new ArrayList<>(List.of(web));
-      try (Node _ = startInFormatFive(config)) {
+      try (Node _ = startInFormat(5, config)) {
         health.check(pools(all));
-        exchangeUntil(health, () -> health.results().isKnown(web));
+
         backend.answerWith(503);
-        exchangeUntil(health, () -> health.results().isDown(web));
+        exchangeUntil(health, () -> isListedAsDown(client, web));
         assertThat(health.trouble()).isEmpty();
         assertThat(isListedAsDown(client, web)).isTrue();
 
@@ -63,7 +72,7 @@ class OlderFormatTest {
         }
         health.check(pools(all));
         backend.answerWith(200);
-        exchangeUntil(health, () -> !health.results().isDown(web));
+        exchangeUntil(health, () -> health.trouble().isPresent());
         assertThat(health.trouble().orElseThrow()).contains("10001 checks", "upgrade");
         assertThat(isListedAsDown(client, web)).isTrue();
       }
@@ -73,9 +82,67 @@ class OlderFormatTest {
             health,
             () -> {
               skippedNanos.addAndGet(ReportedHealth.AFTER_REFUSAL.toNanos());
-              return health.trouble().isEmpty();
+              return health.trouble().isEmpty() && !isListedAsDown(client, web);
             });
         assertThat(isListedAsDown(client, web)).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void onlyVotesUntilTheStoreHasDefinitions() throws Exception {
+    NodeConfig config = config();
+    Path plans = Files.createDirectory(folder.resolve("plans"));
+    try (TestBackend backend = new TestBackend("127.0.0.1", 0);
+        HoldfastClient client =
+            HoldfastClient.connect(List.of(grpc), new ClientOptions("planner", LONG, LONG));
+        PlannerLoop planner =
+            new PlannerLoop(
+                client, "one", plans, OFTEN, Duration.ZERO, new HealthChecks(OFTEN, LONG))) {
+      LiveZone zone = LiveZone.notYetCreated(client);
+      Files.writeString(
+          plans.resolve(zone.name() + "yaml"),
+          "'': {type: A, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {values: [{value: 127.0.0.1}]}}}, octodns: {healthcheck: {protocol: HTTP, port: %d}}}"
+              .formatted(backend.port()));
+      try (Node _ = startInFormat(6, config)) {
+        zone.make();
+        await()
+            .atMost(LONG)
+            .ignoreException(RefusedException.class)
+            .until(() -> {
+              planner.runOnce();
+              return client.backends().list(ListBackendsRequest.getDefaultInstance()).count() == 1;
+            });
+        assertThat(client.plans().list(ListPlansRequest.getDefaultInstance())).isEmpty();
+        assertThat(
+                client
+                    .planners()
+                    .drift(ListDriftRequest.getDefaultInstance())
+                    .getPlanners(0)
+                    .getTrouble())
+            .contains("format 7");
+
+        PlannedContents files = PlanFolder.read(plans);
+        zone.enact(
+            new SubmittedFiles(client, List.of(), _ -> {})
+                .submit("a test", () -> files)
+                .getGeneration());
+        assertThat(client.recordSets().find(zone.name()).orElseThrow().getRecordSetsList())
+            .extracting(it -> it.getType())
+            .containsExactly("A", "NS");
+      }
+      try (Node _ = Node.start(config)) {
+        await()
+            .atMost(LONG)
+            .until(() -> {
+              planner.runOnce();
+              return client
+                  .planners()
+                  .drift(ListDriftRequest.getDefaultInstance())
+                  .getPlanners(0)
+                  .getTrouble()
+                  .isEmpty();
+            });
       }
     }
   }
@@ -84,20 +151,20 @@ class OlderFormatTest {
     return client
         .backends()
         .list(ListBackendsRequest.getDefaultInstance())
-        .anyMatch(found -> found.getCheck().equals(ReportedHealth.name(check)) && found.getDown());
+        .anyMatch(found -> found.getCheck().equals(check.key()) && found.getDown());
   }
 
   private static void exchangeUntil(PoolHealth health, BooleanSupplier condition) {
     await()
         .atMost(LONG)
         .until(() -> {
-          health.exchange(false);
+          health.exchange();
           return condition.getAsBoolean();
         });
   }
 
-  private static Node startInFormatFive(NodeConfig config) throws IOException {
-    System.setProperty(NEWEST_FORMAT, "5");
+  private static Node startInFormat(int format, NodeConfig config) throws IOException {
+    System.setProperty(NEWEST_FORMAT, String.valueOf(format));
     try {
       return Node.start(config);
     } finally {

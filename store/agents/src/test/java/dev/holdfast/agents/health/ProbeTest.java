@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.net.InetAddress;

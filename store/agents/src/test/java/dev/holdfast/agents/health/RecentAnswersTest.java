@@ -16,12 +16,8 @@ class RecentAnswersTest {
   private final RecentAnswers recent = new RecentAnswers();
 
   @Test
-  void keepsAnAddressUntilThreeAnswersHaveLackedIt() {
+  void dropsAnAddressWithTheNextAnswer() {
     add(60, TWO);
-    add(60, ONE);
-    add(60, ONE);
-    assertThat(recent.addresses()).contains(List.of(ONE, TWO));
-
     add(60, ONE);
     assertThat(recent.addresses()).contains(List.of(ONE));
   }

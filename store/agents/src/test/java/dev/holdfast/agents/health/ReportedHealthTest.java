@@ -2,30 +2,34 @@ package dev.holdfast.agents.health;
 
 import static dev.holdfast.agents.health.TestPools.OFTEN;
 import static dev.holdfast.agents.health.TestPools.check;
-import static dev.holdfast.agents.health.TestPools.owner;
 import static dev.holdfast.agents.health.TestPools.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.health.HealthCheck.Schedule;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.record.Network;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.GetAgreedHealthRequest;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Schedule;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -70,21 +74,16 @@ class ReportedHealthTest {
     try (TestBackend steady = new TestBackend("127.0.0.1", 0)) {
       HealthCheck api = check(steady.port(), "/", OFTEN);
       health.check(pools(List.of(web, api, web)));
-      exchangeUntil(() -> health.results().isKnown(web) && health.results().isKnown(api));
-      assertThat(health.takeChanged()).containsOnly(owner(0), owner(1), owner(2));
-      HealthResults before = health.results();
-      health.exchange(true);
-      assertThat(health.results()).isSameAs(before);
+      exchangeUntil(() -> isKnown(web) && isKnown(api));
 
       backend.answerWith(503);
-      exchangeUntil(() -> health.results().isDown(web));
-      assertThat(health.takeChanged()).containsOnly(owner(0), owner(2));
-      assertThat(before.isDown(web)).isFalse();
+      exchangeUntil(() -> isDown(web));
+
       assertThat(listed(web).orElseThrow().getPoolsList())
           .containsExactly("p0.example. A main", "p2.example. A main");
 
       backend.answerWith(200);
-      exchangeUntil(() -> !health.results().isDown(web));
+      exchangeUntil(() -> !isDown(web));
       assertThat(health.trouble()).isEmpty();
     }
   }
@@ -96,55 +95,41 @@ class ReportedHealthTest {
 
     health.check(pools(List.of(slow, web)));
 
-    exchangeUntil(() -> health.results().isDown(web));
-    assertThat(health.results().isKnown(slow)).isFalse();
+    exchangeUntil(() -> isDown(web));
+    assertThat(isKnown(slow)).isFalse();
   }
 
   @Test
-  void followsMostPlannersAndSeesTheirChangeWhenItConfirms() {
+  void votesBesideOtherPlanners() {
     report(other, result(web, ""));
     backend.answerWith(503);
     health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isKnown(web));
-    assertThat(health.results().isDown(web)).isFalse();
+    exchangeUntil(() -> isKnown(web));
+    assertThat(isDown(web)).isFalse();
 
     report(other, result(web, "refused").setWeight(7));
-    health.exchange(true);
+    health.exchange();
 
-    assertThat(health.results().isDown(web)).isTrue();
-    assertThat(health.results().weight(web)).hasValue(7);
-  }
-
-  @Test
-  void asksAgainByItselfWhileItIsOutvoted() {
-    report(other, result(web, ""));
-    backend.answerWith(503);
-    health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isKnown(web));
-
-    report(other, result(web, "refused"));
-    skippedNanos.addAndGet(ReportedHealth.READ_WHILE_OUTVOTED.toNanos());
-    health.exchange(false);
-
-    assertThat(health.results().isDown(web)).isTrue();
+    assertThat(isDown(web)).isTrue();
+    assertThat(listed(web).orElseThrow().getWeight()).isEqualTo(7);
   }
 
   @Test
   void removesAChangedCheckFromItsReport() {
     HealthCheck changed = check(backend.port(), "/changed", OFTEN);
     health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isKnown(web));
+    exchangeUntil(() -> isKnown(web));
 
     health.check(pools(List.of(changed)));
 
-    exchangeUntil(() -> health.results().isKnown(changed) && listed(web).isEmpty());
-    assertThat(health.results().isKnown(web)).isFalse();
+    exchangeUntil(() -> isKnown(changed) && listed(web).isEmpty());
+    assertThat(isKnown(web)).isFalse();
   }
 
   @Test
   void sendsItsResultsAgainIfTheStoreHasLostThem() {
     health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isKnown(web));
+    exchangeUntil(() -> isKnown(web));
 
     report(planner);
     skippedNanos.addAndGet(ReportedHealth.RENEWAL.toNanos());
@@ -153,38 +138,48 @@ class ReportedHealthTest {
   }
 
   @Test
-  void followsItsOwnResultsWhileItHasMoreChecksThanAReportHolds() {
+  void reportsAsManyChecksAsAReportHolds() {
     health.close();
     health = start(1);
-    report(other, result(web, ""));
-    health.check(pools(List.of(web, check(backend.port(), "/second", OFTEN))));
-    exchangeUntil(() -> health.results().isKnown(web));
+    HealthCheck second = check(backend.port(), "/second", OFTEN);
+    health.check(pools(List.of(web, second)));
     backend.answerWith(503);
-    exchangeUntil(() -> health.results().isDown(web));
+    exchangeUntil(() -> isDown(web));
+    assertThat(isKnown(second)).isFalse();
     assertThat(health.trouble().orElseThrow()).contains("it has 2 checks, and a report holds 1");
 
-    health.check(pools(List.of(web)));
-    skippedNanos.addAndGet(ReportedHealth.AFTER_REFUSAL.toNanos());
-
-    exchangeUntil(() -> !health.results().isDown(web));
+    health.check(pools(List.of(second)));
+    exchangeUntil(() -> isDown(second));
     assertThat(health.trouble()).isEmpty();
   }
 
   @Test
-  void followsItsOwnResultsWhileTheStoreHasTooManyPlanners() {
+  void neitherContactsNorJudgesABackendOutsideItsNetworks() {
+    checks.limitTo(List.of(Network.of("127.0.1.0/24")));
+    health.check(pools(List.of(web)));
+    exchangeUntil(() -> health.trouble().isPresent());
+    assertThat(health.trouble().orElseThrow()).contains("--check-networks");
+    assertThat(backend.requests()).isEmpty();
+    assertThat(isKnown(web)).isFalse();
+
+    checks.limitTo(List.of(Network.of("127.0.0.0/24")));
+    exchangeUntil(() -> isKnown(web));
+  }
+
+  @Test
+  void hasTroubleWhileTheStoreHasTooManyPlanners() {
     for (int i = 0; i < 32; i++) {
       reporters.add(other + i);
       report(other + i, result(web, ""));
     }
     backend.answerWith(503);
     health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isDown(web));
-    assertThat(health.trouble().orElseThrow()).contains("alone", "planners of reported-health");
+    exchangeUntil(() -> health.trouble().isPresent());
+    assertThat(health.trouble().orElseThrow()).contains("planners of reported-health");
 
     report(other + 0);
     skippedNanos.addAndGet(ReportedHealth.AFTER_REFUSAL.toNanos());
-
-    exchangeUntil(() -> !health.results().isDown(web));
+    exchangeUntil(() -> isKnown(web));
     assertThat(health.trouble()).isEmpty();
   }
 
@@ -193,7 +188,7 @@ class ReportedHealthTest {
   void sendsLongChecksInPartsAndABackendThatWentDownBeforeThem() throws IOException {
     List<HealthCheck> all = new ArrayList<>(List.of(web));
     health.check(pools(all));
-    exchangeUntil(() -> health.results().isKnown(web));
+    exchangeUntil(() -> isKnown(web));
     int closed = FreePorts.next();
     for (int i = 0; i < 2_200; i++) {
       all.add(check(closed, "/" + i + "x".repeat(930), Duration.ofSeconds(3)));
@@ -202,22 +197,19 @@ class ReportedHealthTest {
     awaitOwnResults(all);
     backend.answerWith(503);
     await().atMost(LONG).until(() -> checks.result(web).orElseThrow().isDown());
+    long before = revision();
     await()
         .atMost(LONG)
         .until(() -> {
-          health.exchange(true);
-          return health.results().isDown(web);
+          health.exchange();
+          return own().count() == all.size();
         });
-    assertThat(all).filteredOn(health.results()::isKnown).containsExactly(web);
-
-    long before = revision();
-    exchangeUntil(() -> all.stream().allMatch(health.results()::isDown));
+    assertThat(own().map(ReportedHealthTest::since).min(Comparator.naturalOrder()))
+        .contains(since(listed(web).orElseThrow()));
+    assertThat(own()).allMatch(Backend::getDown);
 
     assertThat(health.trouble()).isEmpty();
     assertThat(revision() - before).as("writes").isLessThan(100);
-    assertThat(client.backends().list(ListBackendsRequest.getDefaultInstance()))
-        .filteredOn(found -> found.getResults(0).getPlanner().equals(planner))
-        .hasSize(all.size());
   }
 
   @Test
@@ -229,7 +221,7 @@ class ReportedHealthTest {
     backend.answerWith(503);
 
     health.check(pools(List.of(slow, web)));
-    exchangeUntil(() -> health.results().isDown(web));
+    exchangeUntil(() -> isDown(web));
     assertThat(listed(slow).orElseThrow().getDown()).isFalse();
 
     skippedNanos.addAndGet(PlannerReport.VALID_FOR.toNanos());
@@ -238,20 +230,20 @@ class ReportedHealthTest {
   }
 
   @Test
-  void confirmsWithoutAWrite() {
+  void writesNothingWhileNothingIsDue() {
     health.check(pools(List.of(web)));
-    exchangeUntil(() -> health.results().isKnown(web));
+    exchangeUntil(() -> isKnown(web));
     var before = listed(web).orElseThrow().getResults(0).getReportedAt();
     // However slow this machine is, no renewal is due.
     skippedNanos.addAndGet(-SELDOM.toNanos());
 
-    health.exchange(true);
+    health.exchange();
 
     assertThat(listed(web).orElseThrow().getResults(0).getReportedAt()).isEqualTo(before);
   }
 
   @Test
-  void doesNotFollowItsOwnResultsWhileTheStoreDoesNotAnswer() throws IOException {
+  void hasTroubleWhileTheStoreDoesNotAnswer() throws IOException {
     Duration brief = Duration.ofMillis(200);
     try (HoldfastClient nowhere =
         HoldfastClient.connect(
@@ -261,10 +253,10 @@ class ReportedHealthTest {
       health.check(pools(List.of(web)));
       await().atMost(LONG).until(() -> backend.requests().size() > 1);
 
-      health.exchange(true);
+      health.exchange();
 
       assertThat(health.trouble().orElseThrow()).contains("could not be reported");
-      assertThat(health.results().isKnown(web)).isFalse();
+      assertThat(isKnown(web)).isFalse();
     }
   }
 
@@ -292,13 +284,13 @@ class ReportedHealthTest {
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
           health.awaitChange(OFTEN);
-          health.exchange(false);
+          health.exchange();
           return condition.getAsBoolean();
         });
   }
 
   private static BackendReport.Builder result(HealthCheck check, String problem) {
-    return BackendReport.newBuilder().setCheck(ReportedHealth.name(check)).setProblem(problem);
+    return BackendReport.newBuilder().setCheck(check.key()).setProblem(problem);
   }
 
   /// A whole report, as released planners send it.
@@ -312,7 +304,29 @@ class ReportedHealthTest {
     return client
         .backends()
         .list(ListBackendsRequest.getDefaultInstance())
-        .filter(found -> found.getCheck().equals(ReportedHealth.name(check)))
+        .filter(found -> found.getCheck().equals(check.key()))
         .findFirst();
+  }
+
+  private Stream<Backend> own() {
+    return client
+        .backends()
+        .list(ListBackendsRequest.getDefaultInstance())
+        .filter(found ->
+            found.getResultsList().stream().anyMatch(it -> it.getPlanner().equals(planner)));
+  }
+
+  /// Whether the store has this planner's result.
+  private boolean isKnown(HealthCheck check) {
+    return own().anyMatch(found -> found.getCheck().equals(check.key()));
+  }
+
+  private boolean isDown(HealthCheck check) {
+    return listed(check).filter(Backend::getDown).isPresent();
+  }
+
+  private static Instant since(Backend backend) {
+    var time = backend.getResults(0).getSince();
+    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
   }
 }

@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
+import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.record.DomainName;
@@ -28,6 +31,7 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.SetGuardsRequest;
@@ -38,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,6 +149,39 @@ class TargetEnactorTest {
                         .setTtlSeconds(60)
                         .addValues("10 " + host))
                 .build());
+  }
+
+  @Test
+  void followsAFailOverAndAnOlderPlanWithoutPublishingTheDeadAddress() throws Exception {
+    String yaml =
+        "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
+    SubmittedFiles plans = new SubmittedFiles(client, List.of(), _ -> {});
+    Path file = folder.resolve(live.name() + "yaml");
+    PlannedContents first = PlanFolder.read(Files.writeString(file, yaml));
+    live.enact(plans.submit("a test", () -> first).getGeneration());
+    new Adoption(client, target, zone).adopt();
+    PlannedContents second =
+        PlanFolder.read(Files.writeString(file, yaml.replace("127.0.0.2", "127.0.0.3")));
+    long waiting = plans.submit("a test", () -> second).getGeneration();
+
+    ReportBackendsRequest.Builder report = ReportBackendsRequest.newBuilder().setPlanner("one");
+    Stream.concat(first.checks().stream(), second.checks().stream())
+        .distinct()
+        .forEach(check ->
+            report
+                .addBackendsBuilder()
+                .setCheck(check.key())
+                .setProblem(check.address().getHostAddress().equals("127.0.0.1") ? "refused" : ""));
+    client.backends().report(report.build());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> live.addresses("api").equals(List.of("127.0.0.2")));
+    assertThat(pass(false).notices()).noneMatch(notice -> notice.contains(live.endpoint("api")));
+    assertThat(held("api").contents()).isEqualTo(Samples.address("127.0.0.2"));
+
+    live.enact(waiting);
+    pass(false);
+    assertThat(held("api").contents()).isEqualTo(Samples.address("127.0.0.3"));
   }
 
   @Test

@@ -3,9 +3,9 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.health.AliasRecord;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Alias;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class AliasReaderTest {
     assertThat(contents.checks())
         .map(Object::toString)
         .containsExactlyInAnyOrder("lookup of lb.example. A", "lookup of www.eu.example. AAAA");
-    assertThat(AliasRecord.among(contents.pooled()).orElseThrow().ttlSeconds()).isEqualTo(60);
+    assertThat(contents.definition(APEX).aliases()).extracting(Alias::ttlSeconds).containsOnly(60);
   }
 
   @Test

@@ -3,17 +3,20 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.health.Capacity;
-import dev.holdfast.agents.health.FailurePolicy;
-import dev.holdfast.agents.health.FailurePolicy.Action;
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
-import dev.holdfast.agents.health.HealthCheck.Schedule;
+import dev.holdfast.agents.health.TestPools;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.FailurePolicy.Action;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +24,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,8 +46,7 @@ class HoldfastOptionsTest {
             "{protocol: grpc, service: shop.Cart, interval: 2s, rise: 4, fall: 2, min_healthy: 30%,"
                 + " policy: keep-last}");
     assertThat(contents.remarks()).isEmpty();
-    assertThat(contents.pooled().getFirst().policy())
-        .isEqualTo(new FailurePolicy(30, Action.KEEP_LAST));
+    assertThat(pooled(contents).policy()).isEqualTo(new FailurePolicy(30, Action.KEEP_LAST));
     assertThat(contents.checks())
         .extracting(HealthCheck::options)
         .containsOnly(
@@ -68,19 +69,22 @@ class HoldfastOptionsTest {
   @Test
   void publishesWeightsThatBackendsReport() throws IOException {
     PlannedContents contents = read("{capacity: {pointer: /free}}");
-    Map<HealthCheck, Integer> weights = new HashMap<>();
-    contents.checks().forEach(check -> weights.put(check, 20 + weights.size()));
-    PlannedContents weighted = contents.withWeights(weights);
-    assertThat(weighted.isWithoutDown(Set.of())).isFalse();
+    Map<Rdata, Fact> facts = new HashMap<>();
+    pooled(contents)
+        .checks()
+        .keySet()
+        .forEach(value ->
+            facts.put(value, new Fact(Fact.Health.UP, 20 + facts.size(), Fact.Drained.NO)));
+
     RecordSet published =
-        weighted.withoutDown(Set.of()).endpoints().get(OWNER).find(RecordType.A).orElseThrow();
+        Selection.of(pooled(contents), facts, Optional.empty(), _ -> true).orElseThrow();
     assertThat(published.weights()).containsExactlyInAnyOrder(20, 21);
   }
 
   @Test
   void hasDefaultForEveryKey() throws IOException {
     PlannedContents contents = read("{}");
-    assertThat(contents.pooled().getFirst().policy()).isEqualTo(FailurePolicy.STANDARD);
+    assertThat(pooled(contents).policy()).isEqualTo(FailurePolicy.STANDARD);
     assertThat(contents.checks())
         .allSatisfy(check -> {
           assertThat(check.options().protocol()).isEqualTo(Protocol.HTTPS);
@@ -123,26 +127,19 @@ class HoldfastOptionsTest {
   @Test
   void keepsLiveAddressesWithKeepLast() throws IOException {
     PlannedContents contents = read("{policy: keep-last}");
-    PlannedContents failing = contents.withoutDown(contents.checks());
-    assertThat(contents.isWithoutDown(contents.checks())).isTrue();
-    RecordSets live =
-        RecordSets.of(
-            new RecordSet(RecordType.A, 60, contents.pooled().getFirst().lastResort().rdata()));
-    assertThat(failing.completed(Map.of(OWNER, live)).endpoints()).containsEntry(OWNER, live);
-    assertThat(failing.completed(Map.of(OWNER, RecordSets.NONE)).endpoints())
-        .isEqualTo(contents.endpoints());
-    assertThat(failing.isWithoutDown(Set.of())).isFalse();
-    assertThat(failing.withoutDown(Set.of())).isEqualTo(contents);
+    PooledSet set = pooled(contents);
+    Map<Rdata, Fact> facts = new HashMap<>();
+    set.values().forEach(value -> facts.put(value, new Fact(Fact.Health.DOWN, 0, Fact.Drained.NO)));
+
+    assertThat(Selection.of(set, facts, Optional.of(set.lastResort()), _ -> true))
+        .contains(set.lastResort());
+    assertThat(Selection.of(set, facts, Optional.empty(), _ -> true)).contains(set.whole());
   }
 
   @Test
   void deletesRecordSetWithFailClosed() throws IOException {
     PlannedContents contents = read("{policy: fail-closed}");
-    PlannedContents failing = contents.withoutDown(contents.checks());
-    assertThat(contents.isWithoutDown(contents.checks())).isFalse();
-    assertThat(failing.isWithoutDown(contents.checks())).isTrue();
-    assertThat(failing.endpoints()).containsEntry(OWNER, RecordSets.NONE);
-    assertThat(failing.withoutDown(Set.of())).isEqualTo(contents);
+    assertThat(TestPools.select(pooled(contents), _ -> true, _ -> false)).isEmpty();
   }
 
   private PlannedContents read(String options) throws IOException {
@@ -153,5 +150,9 @@ class HoldfastOptionsTest {
     Path file = folder.resolve("eu.example.yaml");
     Files.writeString(file, yaml);
     return PlanFolder.read(file);
+  }
+
+  private static PooledSet pooled(PlannedContents contents) {
+    return contents.definition(OWNER).pooled().getFirst();
   }
 }

@@ -3,22 +3,22 @@ package dev.holdfast.agents.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.HealthCheck.Options;
-import dev.holdfast.agents.health.HealthCheck.Protocol;
-import dev.holdfast.agents.health.HealthCheck.Schedule;
-import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.agents.health.TestPools;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.HealthCheck.Options;
+import dev.holdfast.wanted.HealthCheck.Protocol;
+import dev.holdfast.wanted.HealthCheck.Schedule;
+import dev.holdfast.wanted.PooledSet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,10 +56,14 @@ class PoolReaderTest {
     HealthCheck first = http("192.0.2.1");
     HealthCheck second = http("192.0.2.2");
     assertThat(contents.checks()).containsExactlyInAnyOrder(first, second);
-    PlannedContents changed = contents.withoutDown(Set.of(first, second));
-    assertThat(addresses(changed)).containsExactly("192.0.2.3");
-    assertThat(contents.isWithoutDown(Set.of())).isTrue();
-    assertThat(changed.isWithoutDown(Set.of())).isFalse();
+    assertThat(
+            TestPools.select(
+                    contents.pooled().getFirst().definition().pooled().getFirst(),
+                    _ -> true,
+                    _ -> false)
+                .orElseThrow()
+                .rdata())
+        .containsExactly(RdataText.parse(RecordType.A, "192.0.2.3"));
   }
 
   @Test
@@ -189,36 +193,39 @@ class PoolReaderTest {
         read(
             ofNames(
                 "{a: {values: [{value: a.example., weight: 3, status: up}, {value: b.example.}]}}"));
-    PooledRecordSet pooled = contents.pooled().getFirst();
+    PooledSet pooled = contents.pooled().getFirst().definition().pooled().getFirst();
 
     assertThat(pooled.whole().weights()).containsExactly(3, 1);
-    assertThat(pooled.select(contents.checks()).change())
-        .isEqualTo(new PooledRecordSet.Change.Publish(pooled.lastResort()));
+    assertThat(TestPools.select(pooled, _ -> true, _ -> false))
+        .isEqualTo(Optional.of(pooled.lastResort()));
   }
 
   @Test
   void aDrainTakesAnAddressOutOfEveryRule() throws IOException {
     String pools =
         "{a: {fallback: b, values: [{value: 192.0.2.1}]}, b: {values: [{value: 192.0.2.2}]}}";
-    PooledRecordSet pooled =
-        read(record(pools, "[{pool: a, geos: [EU]}, {pool: b}]")).pooled().getFirst();
+    PooledSet pooled =
+        read(record(pools, "[{pool: a, geos: [EU]}, {pool: b}]"))
+            .pooled()
+            .getFirst()
+            .definition()
+            .pooled()
+            .getFirst();
     RecordSet whole = pooled.whole();
 
-    assertThat(pooled.select(Set.of(), whole.variant(1).rdata()::contains).change())
+    assertThat(TestPools.select(pooled, _ -> false, whole.variant(1).rdata()::contains))
         .isEqualTo(
-            new PooledRecordSet.Change.Publish(
+            Optional.of(
                 RecordSet.joined(List.of(whole.variant(0), whole.variant(0)), whole.conditions())));
   }
 
   @Test
-  void remarksAFailOverBetweenNamesOfTheZone() throws IOException {
+  void hasNoRemarkOnAFailOverBetweenNamesOfTheZone() throws IOException {
     String pools =
         "{a: {values: [{value: a.eu.example.}], fallback: b}, b: {values: [{value: %s}]}}";
 
     assertThat(read(ofNames(pools.formatted("b.example."))).remarks()).isEmpty();
-    assertThat(read(ofNames(pools.formatted("b.eu.example."))).remarks())
-        .extracting(PlanProblem::key)
-        .containsExactly("www.dynamic");
+    assertThat(read(ofNames(pools.formatted("b.eu.example."))).remarks()).isEmpty();
   }
 
   private static String ofNames(String pools) {

@@ -11,6 +11,8 @@ import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +22,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,24 +57,28 @@ class BadBackendsTest {
               + record("silent", silent.getLocalPort(), "")
               + record("endless", endless.getLocalPort(), "capacity: {pointer: /free}"));
       PlannedContents contents = PlanFolder.read(file);
-      health.check(contents.pools());
+      SortedMap<DomainName, List<PoolHealth.Checked>> all = new TreeMap<>();
+      contents
+          .pooled()
+          .forEach(it ->
+              all.put(it.owner(), List.of(new PoolHealth.Checked(it.source(), it.definition()))));
+      health.check(SortedTable.copyOf(all));
+
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> {
-            health.exchange(false);
-            return contents.checks().stream().allMatch(health.results()::isKnown);
-          });
-      assertThat(log.lines())
-          .anyMatch(line ->
-              line.matches(
-                  ".*/eu.example.yaml:1: moved: .* is down: status 302 .*; redirects are not"
-                      + " followed"))
-          .anyMatch(line ->
-              line.matches(".*/eu.example.yaml:2: silent: .* is down: no answer within 500 ms"))
-          .anyMatch(line ->
-              line.matches(
-                  ".*/eu.example.yaml:3: endless: .* keeps its weight: the answer is longer than"
-                      + " 65536 octets"));
+          .untilAsserted(() ->
+              assertThat(log.lines())
+                  .anyMatch(line ->
+                      line.matches(
+                          ".*/eu.example.yaml:1: moved: .* is down: status 302 .*; redirects are not"
+                              + " followed"))
+                  .anyMatch(line ->
+                      line.matches(
+                          ".*/eu.example.yaml:2: silent: .* is down: no answer within 500 ms"))
+                  .anyMatch(line ->
+                      line.matches(
+                          ".*/eu.example.yaml:3: endless: .* keeps its weight: the answer is longer than"
+                              + " 65536 octets")));
     }
   }
 

@@ -15,6 +15,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
@@ -28,8 +29,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +49,6 @@ class NamesAsTargetsTest {
   private final LiveZone zone = LiveZone.create(client);
   private final TestResolver resolver = new TestResolver();
   private final List<Thread> planners = new ArrayList<>();
-  private final Set<Long> enacted = ConcurrentHashMap.newKeySet();
 
   /// Reports outlast a test, so each test has its own target.
   private final String target = "lb." + zone.name() + "example.";
@@ -215,9 +213,11 @@ class NamesAsTargetsTest {
   /// Submits and enacts the files once, and returns the warnings.
   private List<String> submit(List<InetSocketAddress> resolvers) throws IOException {
     List<String> warnings = new ArrayList<>();
-    var contents =
-        KeptRecordSets.complete(client, PlanFolder.read(folder), resolvers, warnings::add);
-    zone.enact(client.plans().submit("a test", contents::messages).getGeneration());
+    var files = PlanFolder.read(folder);
+    zone.enact(
+        new SubmittedFiles(client, resolvers, warnings::add)
+            .submit("a test", () -> files)
+            .getGeneration());
     return warnings;
   }
 
@@ -263,7 +263,12 @@ class NamesAsTargetsTest {
               .list(ListPlansRequest.newBuilder().addStates(PlanState.PLAN_STATE_SEALED).build())
               .filter(plan -> plan.getPlanner().endsWith("@" + zone.name()))
               .map(Plan::getGeneration)
-              .filter(enacted::add)
+              .filter(plan ->
+                  client
+                          .plans()
+                          .page(GetPlanRequest.newBuilder().setGeneration(plan).build())
+                          .getWaitingEndpointCount()
+                      > 0)
               .forEach(zone::enact);
           assertion.run();
         });

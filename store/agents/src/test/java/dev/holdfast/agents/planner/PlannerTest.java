@@ -5,22 +5,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.agents.enactor.StoredPlans;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planner.SteppedPlanner.Sealed;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drift.Drift.Cause;
-import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.plan.PlanOrigin.Source;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DrainRequest;
+import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GateKind;
+import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetRollOutRequest;
+import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.GuardSettings;
+import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.Plan;
@@ -413,10 +417,9 @@ class PlannerTest {
     }
 
     @Test
-    void leavesARollBackUntilTheHealthOfTheNameChanges() throws Exception {
+    void leavesARollBackThroughAFailOverUntilTheNameIsGivenBack() throws Exception {
       planner.publish(pool("", ONE, TWO, THREE));
-      planner.down(THREE);
-      planner.publish();
+      planner.publish(pool("", ONE, TWO, FOUR));
       client
           .plans()
           .rollBack(
@@ -424,12 +427,16 @@ class PlannerTest {
                   .addEndpoints(zone.endpoint("www"))
                   .setLeaveUnfrozen(true)
                   .build());
-      assertThat(planner.runAfter(A_WHILE)).isEmpty();
-
       planner.down(TWO);
-      planner.publish();
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      awaitAnswer("www", ONE, THREE);
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
+      client
+          .recordSets()
+          .giveBack(GiveBackRequest.newBuilder().addNames(zone.endpoint("www")).build());
+      settle();
+      awaitAnswer("www", ONE, FOUR);
     }
 
     @Test
@@ -470,7 +477,7 @@ class PlannerTest {
     }
 
     @Test
-    void restoresTheNameServersOfAnOlderPlanThatWentLiveBeforeItsOwn() throws Exception {
+    void keepsTheNameServersOfAnOlderPlanThatWentLiveBeforeItsOwn() throws Exception {
       PlannedEndpoint apex =
           PlannedEndpoint.newBuilder()
               .setName(zone.name())
@@ -481,9 +488,6 @@ class PlannerTest {
       long own = planner.run().getFirst().generation();
       zone.enact(older);
       zone.enact(own);
-      assertThat(values(zone.name())).containsExactly(ONE, "ns1.test.");
-
-      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
 
       assertThat(values(zone.name())).containsExactly(ONE, "ns3.test.");
       assertThat(planner.runAfter(A_WHILE)).isEmpty();
@@ -494,26 +498,52 @@ class PlannerTest {
   class WithPools {
 
     @Test
-    void removesADeadBackendWithAPlanOfItsOwnKind() throws Exception {
+    void failsOverWithoutAPlan() throws Exception {
       planner.publish(pool("", ONE, TWO));
-
       planner.down(TWO);
-      Sealed plan = planner.runHealth().getFirst();
-      zone.enact(plan.generation());
-
-      assertThat(plan.origin().source()).isEqualTo(Source.HEALTH);
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
     }
 
     @Test
-    void repeatsAFailOverWhosePlanWasAbandoned() throws Exception {
+    void failsOverAfterRestartsWithoutAnyFiles() throws Exception {
       planner.publish(pool("", ONE, TWO));
+      planner.loseFolder();
+      planner.restart();
+      planner.run();
+      planner.restart();
+
       planner.down(TWO);
-      client.plans().abandon(planner.run().getFirst().generation(), "it cannot go live");
+      planner.runHealth();
 
-      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
+      awaitAnswer("www", ONE);
+    }
 
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+    @Test
+    void checksNoBackendOfAnotherZone() throws Exception {
+      LiveZone inner = new LiveZone(client, zone.endpoint("inner"));
+      inner.make();
+      try (SteppedPlanner other = new SteppedPlanner("other", inner, folder)) {
+        other.publish(pool("", THREE));
+        planner.publish(pool("", ONE));
+
+        assertThat(planner.checked()).containsOnly(ONE);
+        assertThat(other.checked()).containsOnly(THREE);
+      }
+    }
+
+    @Test
+    void checksTheBackendsOfAWaitingPlanUntilItIsAbandoned() throws Exception {
+      planner.write(pool("", ONE));
+      Sealed plan = planner.run().getFirst();
+      planner.loseFolder();
+      planner.restart();
+      planner.runHealth();
+      assertThat(planner.checked()).containsOnly(ONE);
+
+      client.plans().abandon(plan.generation(), "a test");
+      planner.runHealth();
+      assertThat(planner.checked()).isEmpty();
     }
 
     @Test
@@ -529,17 +559,21 @@ class PlannerTest {
       planner.down(TWO);
       planner.publish(pool("", ONE, TWO) + a("api", ONE));
 
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
       assertThat(planner.drift()).containsOnly(entry("api", Cause.NOT_PROPOSED));
     }
 
     @Test
-    void holdsUpOnlyTheNameOfABackendThatHasNoResultYet() throws Exception {
+    void plansAtOnceAndOnlyTheNameOfAnUncheckedBackendWaits() throws Exception {
       planner.health(Set.of(), Set.of(TWO));
+      Sealed plan = planner.publish(pool("", ONE, TWO) + a("api", ONE)).getFirst();
+      assertThat(plan.labels()).containsExactly("api", "www");
+      assertThat(zone.addresses("api")).containsExactly(ONE);
+      assertThat(zone.addresses("www")).isEmpty();
 
-      assertThat(labels(planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE))))
-          .containsExactly("api");
-      assertThat(planner.drift()).containsOnly(entry("www", Cause.HEALTH_UNKNOWN));
+      planner.down(TWO);
+      zone.enact(plan.generation());
+      assertThat(zone.addresses("www")).containsExactly(ONE);
     }
 
     @Test
@@ -550,7 +584,7 @@ class PlannerTest {
       planner.health(Set.of(THREE), Set.of(TWO));
       planner.publish();
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      awaitAnswer("www", ONE, TWO);
     }
 
     @Test
@@ -569,13 +603,17 @@ class PlannerTest {
     void removesDeadBackendsInTheStepsThatMaxRemovalAllows() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
       guards(GuardSettings.newBuilder().setMaxRemovalPercent(50));
+
       planner.down(TWO, THREE, FOUR);
 
-      planner.publish();
-      assertThat(zone.addresses("www")).hasSize(2).contains(ONE);
-
-      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
+      assertThat(
+              client
+                  .recordSets()
+                  .history(GetHistoryRequest.newBuilder().setName(zone.endpoint("www")).build())
+                  .getContentsList())
+          .extracting(it -> it.getRecordSets(0).getValuesCount())
+          .containsExactly(1, 2, 4);
     }
 
     @Test
@@ -587,18 +625,17 @@ class PlannerTest {
       planner.down(TWO, THREE, FOUR);
       planner.publish();
       assertThat(planner.runAfter(A_WHILE)).isEmpty();
-      assertThat(zone.addresses("www")).hasSize(2);
-      assertThat(planner.drift()).containsOnly(entry("www", Cause.REMOVAL_LIMITED));
+      eventually(() -> zone.addresses("www").size() == 2);
+      awaitLimitedRemoval();
 
       guards(GuardSettings.newBuilder());
-      zone.enact(planner.runAfter(A_WHILE).getFirst().generation());
 
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
       assertThat(planner.drift()).isEmpty();
     }
 
     @Test
-    void leavesItsOwnValuesInTheStepsThatMaxRemovalAllows() throws Exception {
+    void leavesItsOwnValuesUnderMaxRemoval() throws Exception {
       String file = pool("policy: fallback", ONE, TWO);
       planner.down(ONE, TWO);
       planner.publish(
@@ -608,7 +645,7 @@ class PlannerTest {
       planner.down();
       settle();
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      awaitAnswer("www", ONE, TWO);
     }
 
     @Test
@@ -619,16 +656,16 @@ class PlannerTest {
       guards(limits);
       planner.down(ONE, TWO);
       settle();
-      assertThat(zone.addresses("www")).containsExactly(THREE, FOUR);
+      awaitAnswer("www", THREE, FOUR);
 
       planner.down();
       planner.publish();
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      awaitAnswer("www", ONE, TWO);
       assertThat(planner.drift()).isEmpty();
 
       planner.down(TWO);
       planner.publish();
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
     }
 
     @Test
@@ -637,12 +674,11 @@ class PlannerTest {
       guards(GuardSettings.newBuilder().setMaxRemovalPercent(30));
       planner.down(ONE, TWO);
       settle();
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO, THREE);
-
+      awaitAnswer("www", THREE);
       planner.down();
       planner.publish();
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      awaitAnswer("www", ONE, TWO);
     }
 
     @Test
@@ -654,36 +690,24 @@ class PlannerTest {
       planner.down(TWO);
       settle();
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
+      awaitAnswer("www", ONE, THREE);
     }
   }
 
   @Nested
   @Tag("thorough")
   class WithDrains {
-
     @Test
-    void followsADrainAndItsEndWithFailOvers() throws Exception {
-      planner.publish(withSpares("www", THREE) + withSpares("api", FOUR) + a("fixed", ONE));
-      planner.inspected = 0;
+    void aDrainAndItsEndNeedNoPlan() throws Exception {
+      planner.publish(withSpares("www", THREE) + a("fixed", ONE));
 
-      drain(zone.name(), FOUR);
-      assertThat(planner.runHealth()).isEmpty();
-      assertThat(planner.inspected).as("only the name with that address").isEqualTo(1);
-
-      long id = drain(zone.name(), "192.0.2.0/30");
-      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
-      assertThat(zone.addresses("www")).as("all is drained").containsExactly(ONE, TWO);
-
-      undrain(id);
-      id = drain(zone.name(), ONE, TWO);
-      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
-      assertThat(zone.addresses("www")).containsExactly(THREE);
+      long id = drain(zone.name(), ONE, TWO);
+      awaitAnswer("www", THREE);
       assertThat(zone.addresses("fixed")).containsExactly(ONE);
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
 
-      undrain(id);
-      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
+      awaitAnswer("www", ONE, TWO);
     }
 
     @Test
@@ -699,67 +723,38 @@ class PlannerTest {
 
       planner.publish();
 
-      assertThat(zone.addresses("www")).containsExactly(TWO);
-      assertThat(zone.addresses("api")).containsExactly(THREE);
-      assertThat(zone.addresses("a.inner")).containsExactly(ONE, TWO);
+      awaitAnswer("www", TWO);
+      awaitAnswer("api", THREE);
+      awaitAnswer("a.inner", ONE, TWO);
     }
 
     @Test
-    void takesAFailOverBeforeTheRestOfALargeDrain() throws Exception {
-      int names = 2 * Planner.HEALTH_PLAN_NAMES + 1;
-      planner.publish(
-          IntStream.range(0, names)
-                  .mapToObj(i ->
-                      "n%d: {type: A, ttl: 60, value: %s, dynamic: {pools: {main: {values: [{value: %s, status: up}]}}, rules: [{pool: main}]}}%n"
-                          .formatted(i, THREE, FOUR))
-                  .collect(Collectors.joining())
-              + pool("min_healthy: 0%", ONE, TWO));
-      drain(zone.name(), FOUR);
-      List<Sealed> plans = new ArrayList<>(planner.runHealth());
-
-      planner.downAt("www", ONE);
-      plans.addAll(planner.runHealth());
-
-      assertThat(plans.getLast().labels()).contains("www");
-      assertThat(plans.stream().mapToInt(plan -> plan.labels().size()).sum()).isLessThan(names);
-    }
-
-    @Test
-    void readsTheDrainsAfterTheGenerationWasDrawn() throws Exception {
-      planner.publish(withSpares("www", THREE));
-      planner.down(ONE);
-      planner.afterOpen = () -> drain(zone.name(), ONE, TWO);
-
-      zone.enact(planner.runHealth().getFirst().generation());
-
-      assertThat(zone.addresses("www")).containsExactly(THREE);
-    }
-
-    @Test
-    void plansAFailOverAgainThatTheStartOfADrainHasOvertaken() throws Exception {
+    void aWaitingPlanRespectsALaterDrainAndFailOver() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE));
+      planner.write(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
+      Sealed waiting = planner.run().getFirst();
+      drain(zone.name(), TWO);
       planner.down(THREE);
-      planner.afterOpen = () -> drain(zone.name(), TWO);
-      planner.runHealth();
-      assertThat(zone.addresses("www")).containsExactly(ONE, THREE);
+      awaitAnswer("www", ONE);
 
-      planner.afterOpen = () -> {};
-      planner.runAfter(Duration.ofSeconds(2)).forEach(plan -> zone.enact(plan.generation()));
+      zone.enact(waiting.generation());
 
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      assertThat(zone.addresses("www")).containsExactly(ONE, FOUR);
+      assertThat(zone.generation("www")).isGreaterThan(waiting.generation());
+      eventually(() -> new StoredPlans(client).isLive(waiting.generation(), zone.endpoint("www")));
     }
 
     @Test
     void removesADeadAddressBeforeADrainedOneIfGuardsAllowOnlyOne() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(25));
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(1));
       drain(zone.name(), TWO, THREE);
       planner.down(ONE);
 
-      planner.publish();
+      guards(GuardSettings.newBuilder().setMaxRemovalPercent(25));
 
-      assertThat(zone.addresses("www")).containsExactly(TWO, THREE, FOUR);
-      assertThat(planner.drift()).containsOnly(entry("www", Cause.REMOVAL_LIMITED));
+      awaitAnswer("www", TWO, THREE, FOUR);
+      awaitLimitedRemoval();
     }
 
     private long drain(String apex, String... networks) {
@@ -771,10 +766,6 @@ class PlannerTest {
           DrainRequest.newBuilder().addAllNetworks(List.of(networks)).addScopes(scope);
       request.getHeaderBuilder().setReason("a test");
       return client.drains().drain(request.build()).getDrain().getId();
-    }
-
-    private void undrain(long id) {
-      client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
     }
   }
 
@@ -793,11 +784,11 @@ class PlannerTest {
     void failsOverAndBackAtAllNames() throws Exception {
       planner.down(ONE, TWO);
       planner.publish();
-      assertThat(zone.addresses("n9")).containsExactly(THREE);
+      awaitAnswer("n9", THREE);
 
       planner.down();
       planner.publish();
-      assertThat(zone.addresses("n9")).containsExactly(ONE, TWO);
+      awaitAnswer("n9", ONE, TWO);
     }
 
     @Test
@@ -807,9 +798,8 @@ class PlannerTest {
       assertThat(labels(plans)).containsExactly("n0");
 
       planner.down(ONE, TWO, THREE);
-      planner.runHealth().forEach(plan -> zone.enact(plan.generation()));
 
-      assertThat(zone.addresses("n0")).containsExactly(FOUR);
+      awaitAnswer("n0", FOUR);
     }
 
     @Test
@@ -819,32 +809,34 @@ class PlannerTest {
       planner.down(TWO);
       settle();
 
-      assertThat(zone.addresses("n0")).containsExactly(ONE);
-      assertThat(zone.addresses("n7")).containsExactly(ONE);
+      awaitAnswer("n0", ONE);
+      awaitAnswer("n7", ONE);
       assertThat(ttls()).containsOnly(60);
-      assertThat(state(held)).isNotEqualTo(PlanState.PLAN_STATE_SEALED);
-      assertThat(planner.runAfter(HeldPlans.LONGEST_WAIT)).isEmpty();
+      assertThat(state(held)).isEqualTo(PlanState.PLAN_STATE_SEALED);
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
     }
 
     @Test
-    void proposesAllOfAHeldFileAgainAfterAFailOverAtOneOfItsNames() throws Exception {
-      String own = withSpares("n0", THREE).replace(TWO, FOUR);
-      String others = names(60, 10).replaceFirst("n0.*\n", "");
-      planner.publish(own + others);
-      planner.publish((own + others).replace("ttl: 60", "ttl: 5"));
+    void proposesAllOfAHeldFileAgainAfterAPutOrAnEditAtOneOfItsNames() throws Exception {
+      planner.publish(names(5, 10));
+      put("n0", "TXT", "verified");
 
-      planner.down(FOUR);
-      List<Sealed> failOver = planner.run();
-      assertThat(labels(failOver))
-          .as("nothing covers the fail-over before it is live")
-          .containsExactly("n0");
-      zone.enact(failOver.getFirst().generation());
       List<Sealed> again = planner.runAfter(A_WHILE);
-      again.forEach(plan -> zone.enact(plan.generation()));
-
       assertThat(again).singleElement().satisfies(plan -> assertThat(plan.labels()).hasSize(10));
-      assertThat(zone.addresses("n0")).containsExactly(ONE);
+      zone.enact(again.getFirst().generation());
+      assertThat(labels(planner.publish(names(5, 9)))).hasSize(10);
       assertThat(ttls()).containsOnly(60);
+    }
+
+    @Test
+    void doesNotHalveAnEditWithANameThatTheStoreRefuses() throws Exception {
+      String values =
+          IntStream.range(0, 1_001).mapToObj(i -> "v" + i).collect(Collectors.joining(", "));
+
+      assertThat(
+              planner.publish(names(5, 10) + "big: {type: TXT, values: [%s]}\n".formatted(values)))
+          .isEmpty();
+      assertThat(planner.drift()).containsEntry("n0", Cause.NOT_PROPOSED);
     }
 
     @Test
@@ -856,7 +848,7 @@ class PlannerTest {
       // No time passes, so no comparison in the background finds the names.
       planner.publish();
 
-      assertThat(zone.addresses("n9")).containsExactly(ONE);
+      awaitAnswer("n9", ONE);
       assertThat(ttls()).containsOnly(60);
     }
 
@@ -867,7 +859,7 @@ class PlannerTest {
 
       planner.down(TWO);
       settle();
-      assertThat(zone.addresses("n9")).containsExactly(ONE);
+      awaitAnswer("n9", ONE);
 
       guards(GuardSettings.newBuilder());
       client
@@ -876,7 +868,7 @@ class PlannerTest {
           .filter(plan -> plan.getPlanner().equals("one@" + zone.name()))
           .forEach(plan -> zone.enact(plan.getGeneration()));
       settle();
-      assertThat(zone.addresses("n9")).containsExactly(ONE, FOUR);
+      awaitAnswer("n9", ONE, FOUR);
       assertThat(planner.checked()).doesNotContain(TWO);
     }
 
@@ -889,16 +881,19 @@ class PlannerTest {
       planner.down(ONE, TWO);
       planner.publish();
 
-      assertThat(zone.addresses("n9")).containsExactly(THREE);
+      awaitAnswer("n9", THREE);
     }
 
     @Test
-    void withdrawsAHeldPlanWhenTheFileIsCorrected() throws Exception {
+    void aHeldPlanCannotGoLiveOnceTheFileIsCorrected() throws Exception {
       Sealed held = planner.publish(names(5, 10)).getFirst();
+      planner.publish(names(60, 10));
 
-      assertThat(planner.publish(names(60, 10))).isEmpty();
+      guards(GuardSettings.newBuilder());
+      zone.enact(held.generation());
 
-      assertThat(state(held)).isNotEqualTo(PlanState.PLAN_STATE_SEALED);
+      assertThat(ttls()).containsOnly(60);
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
     }
 
     /// @param pooled how many of the ten names have pools
@@ -922,6 +917,7 @@ class PlannerTest {
   class InAStagedZone {
 
     private final String before = WithAGuardOfTheZone.names(60, 10);
+    private Sealed change;
 
     @BeforeEach
     void beginToReplaceABackend() throws Exception {
@@ -935,8 +931,8 @@ class PlannerTest {
           .rollOuts()
           .setPolicy(
               SetRollOutPolicyRequest.newBuilder().setZone(zone.name()).setPolicy(policy).build());
-      planner.publish(before.replace(TWO, FOUR));
-      assertThat(zone.addresses("n0")).containsExactly(ONE, FOUR);
+      change = planner.publish(before.replace(TWO, FOUR)).getFirst();
+      awaitAnswer("n0", ONE, FOUR);
     }
 
     private long rollOut() {
@@ -945,39 +941,39 @@ class PlannerTest {
     }
 
     @Test
-    void failsOverWithinTheOldPoolsOfWaitingNamesAndThenRepeatsTheirChange() throws Exception {
+    void failsOverWithinTheOldPoolsOfWaitingNamesWithoutOvertakingTheirChange() throws Exception {
       planner.down(ONE);
-      List<Sealed> failOvers = planner.run();
-      assertThat(failOvers).allMatch(plan -> plan.origin().source() == PlanOrigin.Source.HEALTH);
-      failOvers.forEach(plan -> zone.enact(plan.generation()));
-      assertThat(zone.addresses("n0")).containsExactly(FOUR);
-      assertThat(zone.addresses("n9")).containsExactly(TWO);
+      assertThat(planner.runAfter(A_WHILE)).isEmpty();
+      awaitAnswer("n0", FOUR);
+      awaitAnswer("n9", TWO);
 
       client
           .rollOuts()
           .setPolicy(SetRollOutPolicyRequest.newBuilder().setZone(zone.name()).build());
-      settle();
-      assertThat(zone.addresses("n9")).containsExactly(FOUR);
+      zone.enact(change.generation());
+      awaitAnswer("n9", FOUR);
     }
 
     @Test
-    void failsOverAtARestoredName() throws Exception {
-      planner.runAfter(A_WHILE);
+    void checksWhatAnAbortWouldRestoreAlsoAfterARestart() throws Exception {
+      planner.restart();
+      planner.run();
+      planner.down(TWO);
       client
           .rollOuts()
           .abort(AbortRollOutRequest.newBuilder().setZone(zone.name()).setId(rollOut()).build());
-      assertThat(zone.addresses("n0")).containsExactly(ONE, TWO);
-
-      planner.down(TWO);
-      settle();
-
       assertThat(zone.addresses("n0")).containsExactly(ONE);
+      planner.down();
+      awaitAnswer("n0", ONE, TWO);
+      planner.down(TWO);
+
+      awaitAnswer("n0", ONE);
     }
   }
 
-  /// Enacts the steps of a change that guards limit.
+  /// Lets the planner compare its unsettled names, and enacts its plans.
   private void settle() throws InterruptedException {
-    for (int step = 0; step < 4; step++) {
+    for (int step = 0; step < 2; step++) {
       planner.runAfter(A_WHILE).stream()
           .filter(plan -> state(plan) == PlanState.PLAN_STATE_SEALED)
           .forEach(plan -> zone.enact(plan.generation()));
@@ -1026,13 +1022,12 @@ class PlannerTest {
     void failsOverWhereAPlannerWithOlderFilesHasMadeTheLastPlan() throws Exception {
       other.publish(pool("", ONE, TWO, THREE, FOUR));
       planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE));
-      other.down(FOUR);
-      assertThat(other.publish()).hasSize(1);
+      other.down(THREE, FOUR);
 
       planner.down(THREE, FOUR);
       planner.publish();
 
-      assertThat(zone.addresses("www")).containsExactly(ONE, TWO);
+      awaitAnswer("www", ONE, TWO);
     }
 
     @Test
@@ -1043,7 +1038,7 @@ class PlannerTest {
       other.publish(pool("policy: fail-closed", ONE, TWO, THREE));
 
       assertThat(planner.runAfter(A_WHILE)).isEmpty();
-      assertThat(zone.addresses("www")).containsExactly(ONE);
+      awaitAnswer("www", ONE);
     }
 
     @Test
@@ -1148,5 +1143,20 @@ class PlannerTest {
   /// For what the planner learns from its watch. Its time stands still meanwhile.
   private static void eventually(Callable<Boolean> condition) {
     await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(condition);
+  }
+
+  /// The leader selects an answer a moment after its facts have changed.
+  private void awaitAnswer(String label, String... addresses) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> assertThat(zone.addresses(label)).containsExactly(addresses));
+  }
+
+  private void awaitLimitedRemoval() {
+    ListDriftRequest request = ListDriftRequest.newBuilder().setZone(zone.name()).build();
+    eventually(() ->
+        client.planners().drift(request).getEntriesList().stream()
+            .anyMatch(it -> it.getCause() == DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED));
   }
 }

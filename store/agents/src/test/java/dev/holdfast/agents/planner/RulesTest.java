@@ -1,17 +1,17 @@
 package dev.holdfast.agents.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.SetGuardsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,11 +66,12 @@ class RulesTest {
         .replace("192.0.2.", "");
   }
 
-  private String withDown(int... last) throws InterruptedException {
-    planner.down(IntStream.of(last).mapToObj(it -> "192.0.2." + it).toArray(String[]::new));
-    List<SteppedPlanner.Sealed> plans = planner.publish();
-    assertThat(plans).allMatch(plan -> plan.origin().source() == PlanOrigin.Source.HEALTH);
-    return answers();
+  private void awaitAnswers(String expected, int... down) throws InterruptedException {
+    planner.down(IntStream.of(down).mapToObj(it -> "192.0.2." + it).toArray(String[]::new));
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> assertThat(answers()).isEqualTo(expected));
+    assertThat(planner.run()).isEmpty();
   }
 
   private void guards(GuardSettings.Builder settings) {
@@ -85,9 +86,9 @@ class RulesTest {
     guards(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(1));
 
     assertThat(answers()).isEqualTo("3 | 1 2 | 5 6");
-    assertThat(withDown(1)).isEqualTo("3 | 2 | 5 6");
-    assertThat(withDown(1, 2)).isEqualTo("3 | 5 6 | 5 6");
-    assertThat(withDown()).isEqualTo("3 | 1 2 | 5 6");
+    awaitAnswers("3 | 2 | 5 6", 1);
+    awaitAnswers("3 | 5 6 | 5 6", 1, 2);
+    awaitAnswers("3 | 1 2 | 5 6");
     assertThat(planner.run()).isEmpty();
   }
 
@@ -95,14 +96,15 @@ class RulesTest {
   void aRuleThatKeepsItsAddressesDoesNotHoldUpTheOthers() throws Exception {
     planner.publish(FILE.formatted("holdfast: {policy: keep-last}"));
 
-    assertThat(withDown(3, 1)).isEqualTo("3 | 2 | 5 6");
+    awaitAnswers("3 | 2 | 5 6", 3, 1);
   }
 
   @Test
-  void aRuleThatFailsClosedGetsTheRecordsOwnValues() throws Exception {
+  void aRuleThatFailsClosedGetsAHealthyPoolOrElseTheRecordsOwnValues() throws Exception {
     planner.publish(FILE.formatted("holdfast: {policy: fail-closed}"));
 
-    assertThat(withDown(3)).isEqualTo("9 | 1 2 | 5 6");
+    awaitAnswers("5 6 | 1 2 | 5 6", 3);
+    awaitAnswers("9 | 9 | 9", 1, 2, 3, 5, 6);
   }
 
   @Test
@@ -110,8 +112,8 @@ class RulesTest {
     planner.publish(FILE.formatted(""));
     guards(GuardSettings.newBuilder().setMinAddresses(2));
 
-    assertThat(withDown(1, 2, 5)).isEqualTo("3 | 1 6 | 5 6");
-    assertThat(withDown(1, 2)).isEqualTo("3 | 5 6 | 5 6");
+    awaitAnswers("3 | 1 6 | 5 6", 1, 2, 5);
+    awaitAnswers("3 | 5 6 | 5 6", 1, 2);
   }
 
   @Test

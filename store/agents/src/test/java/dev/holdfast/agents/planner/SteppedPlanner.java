@@ -1,23 +1,21 @@
 package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.HealthResults;
 import dev.holdfast.agents.health.PoolHealth;
-import dev.holdfast.agents.health.PooledRecordSet;
 import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.drain.Drain;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
+import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.ReportBackendsRequest;
+import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A planner for one zone of the real cluster, which a test runs step by step. The test sets its
 /// time and the results of its health checks, and sees its calls.
@@ -106,26 +103,28 @@ final class SteppedPlanner implements AutoCloseable {
   void health(Set<String> down, Set<String> unchecked) {
     health.down = down;
     health.unchecked = unchecked;
-    health.changed.addAll(health.pools.keySet());
+    health.exchange();
   }
 
   /// The addresses that the planner has asked to check.
   List<String> checked() {
-    return health.pools.values().stream()
-        .flatMap(List::stream)
-        .flatMap(set -> set.checks().stream())
-        .map(check -> check.address().getHostAddress())
-        .toList();
+    return health.checks().map(check -> check.address().getHostAddress()).toList();
+  }
+
+  /// Takes only steps for health.
+  void runHealth() {
+    while (planner.followHealth()) {}
+    health.exchange();
+  }
+
+  /// From here on the folder cannot be read.
+  void loseFolder() {
+    files =
+        new FolderContents(PlannedContents.NONE, SortedTable.empty(), Optional.of("it is gone"));
   }
 
   void down(String... addresses) {
     health(Set.of(addresses), Set.of());
-  }
-
-  /// The same for a backend that only one name has.
-  void downAt(String label, String address) {
-    health.down = Set.of(address);
-    health.changed.add(DomainName.of(zone.endpoint(label)));
   }
 
   /// Takes steps until no work is waiting, and returns the plans that they have sealed.
@@ -138,13 +137,6 @@ final class SteppedPlanner implements AutoCloseable {
       hasMore |= planner.followHealth();
       hasMore |= planner.report();
     }
-    return List.copyOf(sealed);
-  }
-
-  /// Takes only the step for health.
-  List<Sealed> runHealth() throws InterruptedException {
-    sealed.clear();
-    planner.followHealth();
     return List.copyOf(sealed);
   }
 
@@ -176,35 +168,54 @@ final class SteppedPlanner implements AutoCloseable {
 
   @Override
   public void close() {
+    health.close();
     store.close();
     client.close();
   }
 
-  private static final class Results implements PoolHealth, HealthResults {
-
-    private final Set<DomainName> changed = new HashSet<>();
-    private SortedTable<DomainName, List<PooledRecordSet>> pools = SortedTable.empty();
+  /// Reports the results that the test has set. It connects to no backend.
+  private final class Results implements PoolHealth {
+    private SortedTable<DomainName, List<Checked>> pools = SortedTable.empty();
     private Set<String> down = Set.of();
     private Set<String> unchecked = Set.of();
+    private List<BackendReport> sent = List.of();
 
     @Override
-    public void check(SortedTable<DomainName, List<PooledRecordSet>> present) {
+    public void check(SortedTable<DomainName, List<Checked>> present) {
       pools = present;
     }
 
-    @Override
-    public void exchange(boolean confirm) {}
-
-    @Override
-    public Set<DomainName> takeChanged() {
-      Set<DomainName> taken = Set.copyOf(changed);
-      changed.clear();
-      return taken;
+    Stream<HealthCheck> checks() {
+      return pools.values().stream()
+          .flatMap(List::stream)
+          .flatMap(it -> it.definition().checks().stream())
+          .distinct();
     }
 
     @Override
-    public HealthResults results() {
-      return this;
+    public void exchange() {
+      List<BackendReport> results =
+          checks()
+              .filter(check -> !unchecked.contains(check.address().getHostAddress()))
+              .map(check ->
+                  BackendReport.newBuilder()
+                      .setCheck(check.key())
+                      .setProblem(
+                          down.contains(check.address().getHostAddress())
+                              ? "down in this test"
+                              : "")
+                      .build())
+              .toList();
+      if (!results.equals(sent)) {
+        client
+            .backends()
+            .report(
+                ReportBackendsRequest.newBuilder()
+                    .setPlanner(name)
+                    .addAllBackends(results)
+                    .build());
+        sent = results;
+      }
     }
 
     @Override
@@ -216,21 +227,9 @@ final class SteppedPlanner implements AutoCloseable {
     }
 
     @Override
-    public void close() {}
-
-    @Override
-    public boolean isKnown(HealthCheck check) {
-      return !unchecked.contains(check.address().getHostAddress());
-    }
-
-    @Override
-    public boolean isDown(HealthCheck check) {
-      return down.contains(check.address().getHostAddress());
-    }
-
-    @Override
-    public OptionalInt weight(HealthCheck check) {
-      return OptionalInt.empty();
+    public void close() {
+      pools = SortedTable.empty();
+      exchange();
     }
   }
 
@@ -239,7 +238,6 @@ final class SteppedPlanner implements AutoCloseable {
 
     private final PlannerStore cluster;
     private final Map<Long, PlanOrigin> origins = new HashMap<>();
-    private List<Drain> drainsRead = List.of();
 
     Recorded(PlannerStore cluster) {
       this.cluster = cluster;
@@ -267,21 +265,13 @@ final class SteppedPlanner implements AutoCloseable {
     }
 
     @Override
-    public boolean storesPools() {
-      return cluster.storesPools();
+    public boolean storesDefinitions() {
+      return cluster.storesDefinitions();
     }
 
     @Override
-    public List<Drain> drains() {
-      List<Drain> drains = cluster.drains();
-      drainsRead = drains;
-      return drains;
-    }
-
-    /// Asks the store, so that a step never comes before the event of a watch.
-    @Override
-    public boolean haveDrainsChanged() {
-      return !losesChanges && !cluster.drains().equals(drainsRead);
+    public Definitions definitions(String planner, String position) {
+      return cluster.definitions(planner, position);
     }
 
     @Override
@@ -310,11 +300,6 @@ final class SteppedPlanner implements AutoCloseable {
     public Changes changes(PlannedContents planned, Set<DomainName> zones) {
       Changes changes = cluster.changes(planned, zones);
       return losesChanges || cannotWatch ? new Changes(Set.of(), true, !cannotWatch) : changes;
-    }
-
-    @Override
-    public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
-      return cluster.undone(generation, contents);
     }
 
     @Override

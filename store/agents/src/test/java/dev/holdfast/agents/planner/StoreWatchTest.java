@@ -9,12 +9,14 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The planner learns of every change at its names, or learns that it may have missed one.
 class StoreWatchTest {
@@ -58,6 +60,21 @@ class StoreWatchTest {
     assertThat(changes().isComplete()).isTrue();
     change("api");
     assertThat(awaitNames()).containsExactly(name("api"));
+  }
+
+  @Test
+  void leavesOutFailOvers(@TempDir Path folder) throws Exception {
+    try (SteppedPlanner planner = new SteppedPlanner("one", zone, folder)) {
+      planner.publish(
+          "www: {type: A, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {values: [{value: 127.0.0.1}, {value: 127.0.0.2}]}}}}");
+      changes();
+
+      planner.down("127.0.0.2");
+      await().atMost(Duration.ofMinutes(1)).until(() -> zone.addresses("www").size() == 1);
+      change("api");
+
+      assertThat(awaitNames()).containsExactly(name("api"));
+    }
   }
 
   private PlannerStore.Changes changes() {

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 ///
 /// For each planner, the node remembers the state that it has last read. States share what is
 /// equal, so a call costs as much as has changed, and writes cost nothing. A planner whose state
-/// node lacks gets all names again.
+/// the node lacks gets all names again.
 public final class DefinitionFeed {
   /// A page ends after the name with which it reaches this size in wire form.
   private static final int PAGE_BYTES = 256 << 10;
