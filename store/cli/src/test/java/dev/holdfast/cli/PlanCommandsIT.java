@@ -61,11 +61,11 @@ class PlanCommandsIT {
         "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
     plan(file);
     LiveNodes.done("plan", "submit", folder.toString(), "--enact");
-    plan(file.replace("127.0.0.2", "127.0.0.3"));
+    plan(file.replace("127.0.0.2", "127.0.0.3") + "\nnew: {type: A, value: 192.0.2.1}");
     String generation = submit();
 
     for (String compared : List.of(generation, folder.toString())) {
-      assertThat(LiveNodes.done("plan", "diff", compared).lines())
+      assertThat(LiveNodes.done("plan", "diff", compared, "api." + zone).lines())
           .filteredOn(line -> line.startsWith("  "))
           .containsExactly("  - 60 A pool b: 127.0.0.2", "  + 60 A pool b: 127.0.0.3");
     }
@@ -73,7 +73,9 @@ class PlanCommandsIT {
         .contains("pool b: 127.0.0.3", "policy: fail-open below 50%");
 
     LiveNodes.done("plan", "enact", generation);
-    LiveNodes.done("plan", "rollback", "--plan", generation, "--leave-unfrozen");
+    assertThat(LiveNodes.done("plan", "rollback", "--plan", generation, "--leave-unfrozen").lines())
+        .contains(
+            "Restored: api." + zone, "Left as they are, because the plan added them: new." + zone);
     plan(file);
     assertThat(LiveNodes.done("plan", "diff", folder.toString()).out())
         .contains("would change 0 endpoints");

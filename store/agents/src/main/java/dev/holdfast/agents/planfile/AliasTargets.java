@@ -72,11 +72,14 @@ public record AliasTargets(PlannedContents files) {
   /// that is in the files gets the addresses that it has there. A name that would get no records at
   /// all is left out.
   ///
-  /// @param reader returns the contents whose addresses are copied where a lookup fails
+  /// @param reader returns the live contents of names
+  /// @param copiesLive whether the plan must repeat the live addresses where a lookup fails. A
+  ///   store with definitions keeps them by itself
   /// @throws InvalidPlanException if ALIAS records form a loop
   public PlannedContents resolved(
       TargetResolver resolver,
       Function<Collection<DomainName>, Map<DomainName, RecordSets>> reader,
+      boolean copiesLive,
       Consumer<String> warnings) {
     List<DomainName> owners = files.pools().keySet().stream().filter(this::hasAlias).toList();
     if (owners.isEmpty()) {
@@ -95,9 +98,9 @@ public record AliasTargets(PlannedContents files) {
                   .formatted(owner, lookup.type(), found.get(lookup).problem()));
         }
       }
-      RecordSets contents = withAddresses(owner, found, live.getOrDefault(owner, RecordSets.NONE));
-      resolved.put(owner, contents);
-      if (contents.isEmpty()) {
+      RecordSets contents = withAddresses(owner, found, live.get(owner));
+      resolved.put(owner, copiesLive ? contents : withAddresses(owner, found, RecordSets.NONE));
+      if (contents.isEmpty() || !copiesLive && contents.has(RecordType.CNAME)) {
         planned.remove(owner);
       }
     }

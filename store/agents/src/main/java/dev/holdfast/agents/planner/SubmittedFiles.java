@@ -65,7 +65,7 @@ public record SubmittedFiles(
   public List<Command.Desired> withDefinitions(PlannedContents files) {
     PlannedContents named = besideZones(files, Delegation.toOtherZones(files));
     return new AliasTargets(named)
-            .resolved(ClusterStore.resolver(client, resolvers), _ -> Map.of(), warnings)
+            .resolved(ClusterStore.resolver(client, resolvers), this::live, false, warnings)
             .endpoints()
             .entrySet()
             .stream()
@@ -81,7 +81,7 @@ public record SubmittedFiles(
   private List<Command.Desired> withoutDefinitions(PlannedContents files) {
     PlannedContents named = besideZones(files, Delegation.toOtherZones(files));
     return new AliasTargets(named.completed(live(named.kept().keySet())))
-            .resolved(ClusterStore.resolver(client, resolvers), names -> live(names), warnings)
+            .resolved(ClusterStore.resolver(client, resolvers), this::live, true, warnings)
             .endpoints()
             .entrySet()
             .stream()

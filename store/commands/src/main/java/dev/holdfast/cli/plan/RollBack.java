@@ -92,12 +92,17 @@ final class RollBack extends ClusterCommand {
 
   private static boolean isCut(PlanRollBackScope scope) {
     return scope.getRestoredCount() > scope.getRestoredNamesCount()
+        || scope.getAddedCount() > scope.getAddedNamesCount()
         || scope.getChangedAgainCount() > scope.getChangedAgainNamesCount()
         || scope.getUnknownCount() > scope.getUnknownNamesCount();
   }
 
   private static String names(PlanRollBackScope scope) {
     return line("Restored", scope.getRestoredNamesList(), scope.getRestoredCount())
+        + line(
+            "Left as they are, because the plan added them",
+            scope.getAddedNamesList(),
+            scope.getAddedCount())
         + line(
             "Not restored, because they were changed again after the plan",
             scope.getChangedAgainNamesList(),

@@ -5,7 +5,6 @@ import dev.holdfast.access.Role;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
-// the
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.reports.BackendHealth;

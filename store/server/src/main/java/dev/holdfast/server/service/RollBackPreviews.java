@@ -10,6 +10,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.PlanRequests;
@@ -19,10 +20,9 @@ import dev.holdfast.v1.PreviewRollBackResponse;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RollBackRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Shows which rules would refuse a roll-back, and which endpoints the roll-back of a plan affects.
@@ -42,26 +42,31 @@ final class RollBackPreviews {
     Command.RollBack command = PlanRequests.rollBack(request);
     ReadState moment = reads.at(ReadOptions.getDefaultInstance());
     PreviewRollBackResponse.Builder response = PreviewRollBackResponse.newBuilder();
-    scope(command, moment.state()).ifPresent(response::setScope);
+    Step trial = trial(command, moment);
+    Outcome outcome = trial.reply().outcome();
+    changes(command, moment.state())
+        .map(changes ->
+            message(
+                changes,
+                outcome instanceof Outcome.RolledBack done
+                    ? isRestored(done.generation(), trial.state())
+                    : Set.copyOf(changes.current())::contains,
+                moment.state()))
+        .ifPresent(response::setScope);
     return response
         .setHeader(headers.of(moment))
         .addAllRefusals(
-            outcome(command, moment).refusals().stream()
+            outcome.refusals().stream()
                 .limit(Limits.NAMES_PER_CALL)
                 .map(refusal -> Refusals.previewed(refusal, command, moment.state()))
                 .toList())
         .build();
   }
 
-  /// Applies the roll-back for a caller with every role, and discards the new state.
-  private static Outcome outcome(Command.RollBack command, ReadState moment) {
+  /// Applies the roll-back for a caller with every role.
+  private static Step trial(Command.RollBack command, ReadState moment) {
     Request request = Request.of(CallerInterceptor.name(), command);
-    return Protocol.apply(moment.state().withoutAccess(), request, moment.now()).reply().outcome();
-  }
-
-  /// What the roll-back of a plan would restore and leave in `state`.
-  private static Optional<PlanRollBackScope> scope(Command.RollBack command, State state) {
-    return changes(command, state).map(changes -> message(changes, state));
+    return Protocol.apply(moment.state().withoutAccess(), request, moment.now());
   }
 
   /// What the roll-back of a plan has restored and left.
@@ -70,16 +75,11 @@ final class RollBackPreviews {
   /// @param after the state after the roll-back, or a later one
   static Optional<PlanRollBackScope> scope(Command.RollBack command, long generation, State after) {
     return changes(command, after)
-        .map(changes -> {
-          Predicate<DomainName> isRestored =
-              owner ->
-                  after.zones().at(owner).endpoint().flatMap(it -> it.at(generation)).isPresent();
-          Map<Boolean, List<DomainName>> parts =
-              changes.replaced().stream().collect(Collectors.partitioningBy(isRestored));
-          List<DomainName> restored =
-              Stream.concat(changes.current().stream(), parts.get(true).stream()).toList();
-          return message(new PlanChanges(restored, parts.get(false), changes.unknown()), after);
-        });
+        .map(changes -> message(changes, isRestored(generation, after), after));
+  }
+
+  private static Predicate<DomainName> isRestored(long generation, State after) {
+    return owner -> after.zones().at(owner).endpoint().flatMap(it -> it.at(generation)).isPresent();
   }
 
   private static Optional<PlanChanges> changes(Command.RollBack command, State state) {
@@ -89,12 +89,21 @@ final class RollBackPreviews {
         : Optional.empty();
   }
 
-  private static PlanRollBackScope message(PlanChanges changes, State state) {
+  private static PlanRollBackScope message(
+      PlanChanges changes, Predicate<DomainName> isRestored, State state) {
+    List<DomainName> restored =
+        Stream.concat(changes.current().stream(), changes.replaced().stream())
+            .filter(isRestored)
+            .toList();
+    List<DomainName> added = changes.current().stream().filter(isRestored.negate()).toList();
+    List<DomainName> replaced = changes.replaced().stream().filter(isRestored.negate()).toList();
     return PlanRollBackScope.newBuilder()
-        .addAllRestoredNames(readable(changes.current(), state))
-        .setRestoredCount(changes.current().size())
-        .addAllChangedAgainNames(readable(changes.replaced(), state))
-        .setChangedAgainCount(changes.replaced().size())
+        .addAllRestoredNames(readable(restored, state))
+        .setRestoredCount(restored.size())
+        .addAllAddedNames(readable(added, state))
+        .setAddedCount(added.size())
+        .addAllChangedAgainNames(readable(replaced, state))
+        .setChangedAgainCount(replaced.size())
         .addAllUnknownNames(readable(changes.unknown(), state))
         .setUnknownCount(changes.unknown().size())
         .build();
