@@ -97,6 +97,7 @@ public final class HistoryText {
           Command.CleanUp _,
           Command.AbandonPlan _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -69,6 +69,11 @@ final class RegionBackends implements AutoCloseable {
     }
   }
 
+  /// Starts one more backend, which belongs to none of the pools.
+  void add(String address) throws IOException {
+    listen(address, false);
+  }
+
   static String address(int pool, int backend) {
     return "127.%d.%d.%d".formatted(64 + (pool >> 8), pool & 0xff, 1 + backend);
   }

@@ -68,7 +68,7 @@ public final class RegionBenchmark {
           return report;
         }
         progress.accept("draining an address of %,d names".formatted(drained));
-        return report.with(RegionDrain.measure(client, plans, drained, planners, alive));
+        return report.with(RegionDrain.measure(client, load, plans, drained, planners, alive));
       }
     }
   }

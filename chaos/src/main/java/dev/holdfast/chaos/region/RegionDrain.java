@@ -21,21 +21,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Compares a drain of an address that many names have with a plan that takes an address from as
-/// many names. Each has a zone of its own, and is timed until all nodes answer with the change. The
-/// end of the drain is timed too, because planners have to plan every name for it.
+/// Compares the drain and the failure of a backend that many names share with a plan that takes an
+/// address from as many names. The plan has a zone of its own. Each change is timed until all nodes
+/// answer with it.
 public final class RegionDrain {
 
   /// The times of all rounds.
   public record Times(
-      int names, List<Duration> drains, List<Duration> undrains, List<Duration> plans) {}
+      int names,
+      List<Duration> drains,
+      List<Duration> undrains,
+      List<Duration> failOvers,
+      List<Duration> plans) {}
 
   private static final int ROUNDS = 3;
   private static final Duration SAMPLE = Duration.ofSeconds(1);
@@ -47,21 +51,27 @@ public final class RegionDrain {
   private static final String POOLED = "drain.example.";
   private static final String PLANNED = "plan.example.";
 
-  /// The pool's members have the status `up`, so planners send nothing to these addresses.
+  /// The first one is drained, and the last one fails. Planners check only the last one.
   private static final List<String> ADDRESSES = List.of("127.98.0.1", "127.98.0.2", "127.98.0.3");
 
   /// The lines of a file. Larger ones would exceed what a planner reads.
   private static final int LINES = 2_000;
 
   private final HoldfastClient client;
+  private final RegionLoad load;
   private final int names;
   private final List<AgentProcess> planners;
   private final Runnable alive;
 
   private RegionDrain(
-      HoldfastClient client, int names, List<AgentProcess> planners, Runnable alive) {
+      HoldfastClient client,
+      RegionLoad load,
+      int names,
+      List<AgentProcess> planners,
+      Runnable alive) {
     this.client = client;
     this.planners = planners;
+    this.load = load;
     this.names = names;
     this.alive = alive;
   }
@@ -70,16 +80,23 @@ public final class RegionDrain {
   /// @param alive throws if a planner or an enactor has ended
   /// @throws ClusterException if a change does not become live
   static Times measure(
-      HoldfastClient client, Path folder, int names, List<AgentProcess> planners, Runnable alive)
+      HoldfastClient client,
+      RegionLoad load,
+      Path folder,
+      int names,
+      List<AgentProcess> planners,
+      Runnable alive)
       throws IOException, InterruptedException {
-    RegionDrain step = new RegionDrain(client, names, planners, alive);
+    RegionDrain step = new RegionDrain(client, load, names, planners, alive);
     client.zones().create(EmptyZone.named(POOLED));
     client.zones().create(EmptyZone.named(PLANNED));
+    load.backends().add(ADDRESSES.getLast());
     step.writeFiles(folder);
+    List<Duration> failOvers = new ArrayList<>();
     List<Duration> drains = new ArrayList<>();
     List<Duration> plans = new ArrayList<>();
     List<Duration> undrains = new ArrayList<>();
-    step.awaitUndrained();
+    step.awaitAnswering(ADDRESSES.getLast(), names);
     for (int round = 0; round < ROUNDS; round++) {
       step.plan(ADDRESSES);
       step.awaitIdlePlanners();
@@ -87,21 +104,27 @@ public final class RegionDrain {
       drains.add(step.drain());
       step.awaitIdlePlanners();
       undrains.add(step.undrain());
+      failOvers.add(step.failOver());
     }
-    return new Times(names, drains, undrains, plans);
+    return new Times(names, drains, undrains, failOvers, plans);
   }
 
   /// Planners skip hidden folders, so they see all files at once.
   private void writeFiles(Path folder) throws IOException {
     Path hidden = Files.createDirectory(folder.resolve(".new"));
     String record =
-        ": {type: A, ttl: %d, values: [%s], dynamic: {pools: {main: {values: [%s]}}, rules: [{pool: main}]}}%n"
+        """
+        : {type: A, ttl: %d, values: [%s, %s, %s], dynamic: {pools: {main: {values: \
+        [{value: %2$s, status: up}, {value: %3$s, status: up}, {value: %4$s}]}}, rules: [{pool: main}]}, \
+        octodns: {healthcheck: {protocol: HTTP, port: %5$d, path: /, host: backend}}, \
+        holdfast: {interval: 200ms, rise: 1}}
+        """
             .formatted(
                 RegionNames.TTL_SECONDS,
-                String.join(", ", ADDRESSES),
-                ADDRESSES.stream()
-                    .map("{value: %s, status: up}"::formatted)
-                    .collect(Collectors.joining(", ")));
+                ADDRESSES.get(0),
+                ADDRESSES.get(1),
+                ADDRESSES.get(2),
+                load.backends().port());
     for (int first = 0; first < names; first += LINES) {
       Path file = hidden.resolve("part-%04d.yaml".formatted(first / LINES));
       try (BufferedWriter out = Files.newBufferedWriter(file)) {
@@ -160,7 +183,26 @@ public final class RegionDrain {
         client.drains().list(ListDrainsRequest.getDefaultInstance()).toList().getFirst().getId();
     long beganNanos = System.nanoTime();
     client.drains().undrain(UndrainRequest.newBuilder().setId(id).build());
-    return answered(awaitUndrained(), beganNanos);
+    return answered(awaitAnswering(ADDRESSES.getFirst(), names), beganNanos);
+  }
+
+  /// Lets the checked backend fail, and return after the measurement.
+  private Duration failOver() throws InterruptedException {
+    String backend = ADDRESSES.getLast();
+    Instant began = Instant.now();
+    long beganNanos = System.nanoTime();
+    load.backends().set(backend, true);
+    Instant live = began.plus(answered(awaitAnswering(backend, 0), beganNanos));
+    Instant decision =
+        load.health()
+            .decision(backend, true, began)
+            .orElseThrow(() ->
+                new ClusterException(
+                    "backend %s was found down before it failed: the machine is busy"
+                        .formatted(backend)));
+    load.backends().set(backend, false);
+    awaitAnswering(backend, names);
+    return Duration.between(decision, live);
   }
 
   /// After a change, each planner compares the changed names again. That must not slow down the
@@ -179,22 +221,20 @@ public final class RegionDrain {
     return planners.stream().map(AgentProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
   }
 
-  /// Waits until all pooled names have the address, and a planner would take it out.
+  /// Waits until exactly `count` of the pooled names answer with the address.
   ///
   /// @return the revision at which they do
-  private long awaitUndrained() throws InterruptedException {
+  private long awaitAnswering(String address, int count) throws InterruptedException {
     SurveyDrainRequest preview =
         SurveyDrainRequest.newBuilder()
-            .addNetworks(ADDRESSES.getFirst())
+            .addNetworks(address)
             .addScopes(AccessScope.newBuilder().setZone(POOLED))
             .setProgressOnly(true)
             .build();
     return await(
-            "the plan of zone " + POOLED,
+            "the change of " + address + " in zone " + POOLED,
             () -> client.drains().survey(preview),
-            survey ->
-                survey.getSummary().getRemainingCount() == names
-                    && survey.getSummary().getPendingCount() > 0)
+            survey -> survey.getSummary().getRemainingCount() == count)
         .getHeader()
         .getRevision();
   }

@@ -166,6 +166,14 @@ public final class RegionLoad implements AutoCloseable {
     cluster.nodes().forEach(this::welcome);
   }
 
+  RegionBackends backends() {
+    return backends;
+  }
+
+  BackendHealth health() {
+    return health;
+  }
+
   /// Adds a node to those that DNS clients query.
   public void welcome(NodeProcess node) {
     dns.begin(node.id(), node.dnsAddress());

@@ -81,6 +81,10 @@ public record RegionReport(
       text.append(row("the end of that drain, from the call to all nodes", times.undrains()));
       text.append(
           row(
+              "a backend of those names is down, from the decision to all nodes",
+              times.failOvers()));
+      text.append(
+          row(
               "a plan of %,d names beside it, from submit to all nodes".formatted(times.names()),
               times.plans()));
     });
@@ -148,6 +152,7 @@ public record RegionReport(
       json.addProperty("drained", times.names());
       json.add("drain", json(histogram(times.drains())));
       json.add("undrain", json(histogram(times.undrains())));
+      json.add("mass_fail_over", json(histogram(times.failOvers())));
       json.add("plan_beside_drain", json(histogram(times.plans())));
     });
     JsonObject octets = new JsonObject();

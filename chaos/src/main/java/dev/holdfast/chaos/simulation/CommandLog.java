@@ -13,6 +13,8 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +60,8 @@ final class CommandLog implements CommandListener {
       tally.count(CoverageGoal.LATE_WRITE_REFUSED);
     } else if (refusal.rule().equals(Rule.FROZEN)) {
       tally.count(CoverageGoal.FREEZE_HELD);
+    } else if (refusal.rule().equals(RollOutPolicy.RULE)) {
+      tally.count(CoverageGoal.STAGE_REFUSED);
     } else if (LIMITS.contains(refusal.rule())) {
       tally.count(CoverageGoal.LIMIT_REACHED);
     } else if (Guards.LIFTABLE.contains(refusal.rule())) {
@@ -75,6 +79,12 @@ final class CommandLog implements CommandListener {
         tally.count(CoverageGoal.NAME_FORGOTTEN, Math.toIntExact(cleaned.forgotten()));
       }
       case Outcome.Drained _ -> tally.count(CoverageGoal.BACKEND_DRAINED);
+      case Outcome.Refreshed refreshed ->
+          tally.count(CoverageGoal.ANSWER_REFRESHED, refreshed.changed());
+      case Outcome.RollOutMoved moved when moved.hasPassed() ->
+          tally.count(CoverageGoal.STAGE_PASSED);
+      case Outcome.RollOutMoved moved when moved.phase() == RollOut.Phase.ABORTED ->
+          tally.count(CoverageGoal.ROLL_OUT_ABORTED);
       case Outcome.RolledBack _ -> tally.count(CoverageGoal.ROLLED_BACK);
       case Outcome.ZoneDeleted _ -> tally.count(CoverageGoal.ZONE_DELETED);
       case Outcome _ -> {}
@@ -92,6 +102,10 @@ final class CommandLog implements CommandListener {
         && request.command() instanceof Command.ReportPlanner report) {
       return "reports the drift %s, and as resolved %s"
           .formatted(report.drifts(), report.resolved());
+    }
+    if (step.reply().outcome() instanceof Outcome.BackendsReported
+        || step.reply().outcome() instanceof Outcome.Refreshed) {
+      return step.reply().result();
     }
     StringBuilder words = new StringBuilder(request.command().getClass().getSimpleName());
     step.state().audit().entries().get(step.state().audit().last()).subjects().stream()

@@ -52,6 +52,7 @@ final class Run {
   private final Injector injector;
   private final RollOutProgram rollOuts = new RollOutProgram();
   private final Process stager;
+  private final Process refresher;
 
   private Run(Schedule schedule, boolean logged) {
     this.schedule = schedule;
@@ -64,6 +65,7 @@ final class Run {
         new ReferenceReplica(
             rules,
             SimulatedNames.all(),
+            SimulatedNames.PLANNED,
             tally,
             List.of(new CommandLog(story, tally), sources.judge(), sources::carriedOut));
     SeededRandom size = chance.fork("cluster");
@@ -81,6 +83,7 @@ final class Run {
     this.environment = new Environment(timeline, cluster, witness, tally, story, habits, sources);
     this.processes = SimulatedProcesses.of(environment, chance.fork("processes"));
     this.stager = SimulatedProcesses.stager(environment, chance, rollOuts);
+    this.refresher = SimulatedProcesses.refresher(environment, chance);
     this.injector = new Injector(timeline, cluster, processes, tally, story);
   }
 
@@ -115,6 +118,7 @@ final class Run {
     }
     processes.forEach(Process::end);
     stager.end();
+    refresher.end();
     return new Verdict(
         schedule,
         timeline.events(),
@@ -166,6 +170,7 @@ final class Run {
     if (isStaged()) {
       stager.start();
     }
+    refresher.start();
     ask(chance.fork("resolver"));
     while (timeline.nowMicros() < schedule.safetyMicros() && timeline.step()) {}
   }

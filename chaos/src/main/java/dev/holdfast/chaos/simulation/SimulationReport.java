@@ -1,7 +1,6 @@
 package dev.holdfast.chaos.simulation;
 
 import com.google.gson.JsonObject;
-import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import java.time.Duration;
 import java.util.Locale;
@@ -78,7 +77,8 @@ public record SimulationReport(
     return json.toString();
   }
 
-  private static String key(CoverageGoal what) {
+  /// The name of a count in JSON.
+  public static String key(Enum<?> what) {
     StringBuilder key = new StringBuilder();
     for (String word : what.name().toLowerCase(Locale.ROOT).split("_")) {
       key.append(key.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1));

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation;
 
+import dev.holdfast.chaos.simulation.protections.Protections;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 
@@ -28,6 +29,14 @@ public final class FirstBrokenSeed {
           return verdict.breach().isEmpty();
         });
     return found.get();
+  }
+
+  /// As [#hunt], in the simulation of the protections.
+  public static String huntInProtections(long first, long seeds) {
+    return Protections.run(SimulationOptions.of(first, seeds), _ -> {})
+        .breach()
+        .map(it -> "%s%nseed %d%n%s".formatted(it.property(), it.seed(), it.what()))
+        .orElse("");
   }
 
   /// The report of this seed's failure.

@@ -50,6 +50,11 @@ final class Mutant implements AutoCloseable {
     return call("hunt", first, seeds);
   }
 
+  /// See [FirstBrokenSeed#huntInProtections].
+  String huntInProtections(long first, long seeds) {
+    return call("huntInProtections", first, seeds);
+  }
+
   /// See [FirstBrokenSeed#describe].
   String describe(long seed) {
     return call("describe", seed);

@@ -33,14 +33,26 @@ class MutantsIT {
   void findsEveryBugByTheRightBrokenPromise(Mutation mutation, @TempDir Path folder)
       throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
-      String found = mutant.hunt(mutation.firstSeed(), SEEDS);
-
-      // If this seed is later than the mutation's first one, pass it to Mutation#from.
-      System.out.println(mutation + " -> " + found.replace(System.lineSeparator(), ", "));
-      assertThat(found.lines().findFirst())
-          .as("what is found of '%s': %s", mutation, found)
-          .hasValueSatisfying(promise -> assertThat(mutation.promises()).contains(promise));
+      assertFound(mutation, mutant.hunt(mutation.firstSeed(), SEEDS));
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.chaos.simulation.ProtectionBugs#all")
+  void findsEachMissingRuleOfTheProtections(Mutation mutation, @TempDir Path folder)
+      throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, folder)) {
+      assertFound(mutation, mutant.huntInProtections(mutation.firstSeed(), SEEDS));
+    }
+  }
+
+  private static void assertFound(Mutation mutation, String found) {
+
+    // If this seed is later than the mutation's first one, pass it to Mutation#from.
+    System.out.println(mutation + " -> " + found.replace(System.lineSeparator(), ", "));
+    assertThat(found.lines().findFirst())
+        .as("what is found of '%s': %s", mutation, found)
+        .hasValueSatisfying(promise -> assertThat(mutation.promises()).contains(promise));
   }
 
   @Test

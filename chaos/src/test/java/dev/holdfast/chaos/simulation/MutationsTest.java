@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutationsTest {
 
   @ParameterizedTest
-  @MethodSource("dev.holdfast.chaos.simulation.MutantsIT#mutations")
+  @MethodSource({
+    "dev.holdfast.chaos.simulation.MutantsIT#mutations",
+    "dev.holdfast.chaos.simulation.ProtectionBugs#all"
+  })
   void everyMutationFitsTheSource(Mutation mutation) throws IOException {
     assertThat(ChangedClasses.sources(mutation.edits())).isNotEmpty();
   }

@@ -43,6 +43,7 @@ class RegionBenchIT {
             "put",
             "drain",
             "undrain",
+            "mass_fail_over",
             "plan_beside_drain")) {
       assertThat(report.getAsJsonObject(change).get("count").getAsLong()).as(change).isPositive();
     }

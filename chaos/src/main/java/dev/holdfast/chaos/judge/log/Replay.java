@@ -28,7 +28,7 @@ public final class Replay {
     State state = State.begunIn(Formats.OLDEST);
     for (var indexed : log.entries().entrySet()) {
       LogEntry entry = indexed.getValue();
-      state = state.reaching(entry.formatVersion());
+      state = Protocol.reaching(state, entry.formatVersion());
       int offset = 0;
       for (Request request : entry.requests()) {
         Step step = Protocol.apply(state, request, entry.stamp());

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /// Calls the store for one process: finds the leader, and repeats a request under the same id until
 /// its outcome is known.
-final class Client {
+final class Client implements StoreCalls {
 
   private static final long TIMEOUT_MICROS = 2_000_000;
   private static final long RETRY_FOR_MICROS = 30_000_000;
@@ -39,10 +39,9 @@ final class Client {
     this.believedLeader = process.chance().below(environment.cluster().size());
   }
 
-  /// Applies a command; a rule may refuse it.
-  ///
   /// @throws UnreachableException if there is no response in time; it may have been applied
-  Reply call(Command command, String reason) {
+  @Override
+  public Reply call(Command command, String reason) {
     Request request = request(process.name(), command, reason);
     earlier.add(request);
     return submit(request);
@@ -78,8 +77,13 @@ final class Client {
     }
   }
 
-  /// A linearizable read.
-  State read() {
+  @Override
+  public Instant now() {
+    return environment.timeline().now();
+  }
+
+  @Override
+  public State read() {
     long acknowledged = environment.witness().acknowledged();
     Answer answer =
         ask(

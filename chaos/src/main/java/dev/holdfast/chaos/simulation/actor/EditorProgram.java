@@ -65,8 +65,8 @@ final class EditorProgram implements Process.Program {
 
   /// Contents that the files can have too, or others.
   private static RecordSets contents(SeededRandom chance) {
-    return new PlanSources.Entry(true, chance.below(3), chance.below(3))
-        .contents(Set.of(chance.below(4)));
+    return new PlanSources.Entry(false, chance.below(3), chance.below(3))
+        .contents(Set.of(chance.below(8)));
   }
 
   private static void put(Client client, DomainName owner, SeededRandom chance) {

@@ -2,8 +2,8 @@ package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.agents.folder.FolderContents;
-import dev.holdfast.agents.health.HealthCheck;
 import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.chaos.simulation.engine.Timeline;
@@ -17,6 +17,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The plan files of the reconciled zone and the health of its backends. Each planner gets new
 /// files after a delay of its own. The judge learns each wish from here, and not from the planner's
@@ -47,7 +49,10 @@ public final class PlanSources {
 
   static final int TTL_SECONDS = 60;
 
-  /// The scope of the drains that the planners have to apply.
+  /// By this TTL the judge tells a pool from the same addresses without one.
+  private static final int POOL_TTL_SECONDS = 59;
+
+  /// The scope of the drains that concern the planners' names.
   static final Scope RECONCILED = new Scope.Suffix(SimulatedNames.RECONCILED);
 
   private static final long LONGEST_DELAY_MICROS = 8_000_000;
@@ -65,16 +70,20 @@ public final class PlanSources {
       return List.of(0, 1, 2 + 2 * variant, 3 + 2 * variant);
     }
 
-    RecordSets contents(Set<Integer> down) {
+    private int ttlSeconds() {
+      return isPool ? POOL_TTL_SECONDS : TTL_SECONDS;
+    }
+
+    RecordSets contents(Set<Integer> omitted) {
       List<Rdata> addresses =
           backends().stream()
-              .filter(backend -> !(isPool && down.contains(backend)))
+              .filter(backend -> !omitted.contains(backend))
               .map(PlanSources::address)
               .toList();
       Rdata digit = Rdata.of(new byte[] {1, (byte) ('0' + text)});
       return RecordSets.of(
           List.of(
-              new RecordSet(RecordType.A, TTL_SECONDS, addresses),
+              new RecordSet(RecordType.A, ttlSeconds(), addresses),
               RecordSet.of(RecordType.TXT, TTL_SECONDS, digit)));
     }
 
@@ -83,7 +92,7 @@ public final class PlanSources {
           ", dynamic: {pools: {main: {values: [%s]}}, rules: [{pool: main}]}"
               .formatted(addresses("{value: %s}"));
       return "[{type: A, ttl: %d, values: [%s]%s}, {type: TXT, ttl: %d, value: '%d'}]"
-          .formatted(TTL_SECONDS, addresses("%s"), isPool ? pool : "", TTL_SECONDS, text);
+          .formatted(ttlSeconds(), addresses("%s"), isPool ? pool : "", TTL_SECONDS, text);
     }
 
     private String addresses(String form) {
@@ -176,7 +185,7 @@ public final class PlanSources {
     if (!down.remove(backend)) {
       down.add(backend);
     }
-    updateWishes();
+    updateFacts();
   }
 
   /// Follows the drains of the store. Only those of the reconciled zone count, and they have no
@@ -193,7 +202,7 @@ public final class PlanSources {
                         drain.scopes().contains(RECONCILED) && drain.holds(address(backend))))
             .boxed()
             .collect(Collectors.toSet());
-    updateWishes();
+    updateFacts();
   }
 
   private static Rdata address(int backend) {
@@ -209,13 +218,15 @@ public final class PlanSources {
     return check.address().getAddress()[3] - 1;
   }
 
+  private void updateFacts() {
+    judge.areOut(Stream.concat(down.stream(), drained.stream()).map(PlanSources::address).toList());
+  }
+
   private void updateWishes() {
-    Set<Integer> out = new HashSet<>(down);
-    out.addAll(drained);
     for (DomainName owner : SimulatedNames.RECONCILED_NAMES) {
       List<Optional<RecordSets>> byFiles =
           versions.stream()
-              .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(out)))
+              .map(files -> Optional.ofNullable(files.get(owner)).map(it -> it.contents(Set.of())))
               .toList();
       judge.wishes(owner, byFiles, changedIn.get(owner));
     }
@@ -231,15 +242,20 @@ public final class PlanSources {
     files.forEach((owner, entry) ->
         yaml.append(
             "%s: %s\n".formatted(owner.toString().replaceFirst("\\..*", ""), entry.yaml())));
+    return new FolderContents(
+        read(SimulatedNames.RECONCILED, yaml.toString()),
+        SortedTable.<DomainName, FolderContents.Zone>empty()
+            .plus(SimulatedNames.RECONCILED, new FolderContents.Zone(true, Optional.empty())),
+        Optional.empty());
+  }
+
+  /// Reads the plan file of a zone with the product's parser.
+  public static PlannedContents read(DomainName zone, String yaml) {
     try {
       Path folder = Files.createTempDirectory("holdfast-simulated-plans");
-      Path file = Files.writeString(folder.resolve(SimulatedNames.RECONCILED + "yaml"), yaml);
+      Path file = Files.writeString(folder.resolve(zone + "yaml"), yaml);
       try {
-        return new FolderContents(
-            PlanFolder.read(folder),
-            SortedTable.<DomainName, FolderContents.Zone>empty()
-                .plus(SimulatedNames.RECONCILED, new FolderContents.Zone(true, Optional.empty())),
-            Optional.empty());
+        return PlanFolder.read(folder);
       } finally {
         Files.delete(file);
         Files.delete(folder);

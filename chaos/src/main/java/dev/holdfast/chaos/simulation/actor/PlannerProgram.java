@@ -4,6 +4,8 @@ import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.wanted.HealthCheck;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Set;
 /// call to the store, and steps of other kinds may run in between.
 final class PlannerProgram implements Process.Program {
   private static final long LONGEST_PAUSE_MICROS = 1_000_000;
+  private static final long FIRST_CHECKS_MICROS = 3_000_000;
   private static final double RESTARTS = 0.03;
   private static final double STALLS = 0.1;
   private static final double INTERLEAVES = 0.15;
@@ -52,6 +55,7 @@ final class PlannerProgram implements Process.Program {
     private final Process me;
     private final PlanSources sources;
     private final Planner planner;
+    private final long checksFromMicros;
     private final Set<Step> running = EnumSet.noneOf(Step.class);
 
     /// The number of the files with which a step has last succeeded.
@@ -60,13 +64,15 @@ final class PlannerProgram implements Process.Program {
     Life(Process me, Client client) {
       this.me = me;
       this.sources = me.environment().sources();
+      this.checksFromMicros = me.nowMicros() + me.chance().skewed(0, FIRST_CHECKS_MICROS);
       this.planner =
           new Planner(
               me.name(),
               "plans",
               () -> sources.folder(me.name()),
-              new SimulatedHealth(me),
-              new SimulatedPlannerStore(me, client, this::beforeCall),
+              new SimulatedHealth(me.name(), client, this::check),
+              new SimulatedPlannerStore(
+                  me.name(), me.chance(), me.environment().story(), client, this::beforeCall),
               this::now);
     }
 
@@ -74,6 +80,19 @@ final class PlannerProgram implements Process.Program {
     /// become due, and make up for a change that the planner has missed.
     private Instant now() {
       return Timeline.BEGINNING.plus(me.environment().timeline().elapsed());
+    }
+
+    /// A planner has no results for a while after its start.
+    private List<Backend> check(List<HealthCheck> checks) {
+      return me.nowMicros() < checksFromMicros
+          ? List.of()
+          : checks.stream()
+              .map(check ->
+                  new Backend(
+                      check.key(),
+                      sources.down().contains(PlanSources.backend(check)) ? "no answer" : "",
+                      List.of()))
+              .toList();
     }
 
     private void beforeCall() {

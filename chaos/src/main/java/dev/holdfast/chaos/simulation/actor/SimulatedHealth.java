@@ -1,82 +1,78 @@
 package dev.holdfast.chaos.simulation.actor;
 
-import dev.holdfast.agents.health.HealthCheck;
-import dev.holdfast.agents.health.HealthResults;
 import dev.holdfast.agents.health.PoolHealth;
-import dev.holdfast.agents.health.PooledRecordSet;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.wanted.HealthCheck;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
 
-/// The health of backends as one planner sees it. All planners agree on it, but each learns of a
-/// change only at its next exchange, and has no results for a while after its start.
-final class SimulatedHealth implements PoolHealth {
-  private static final long FIRST_CHECKS_MICROS = 3_000_000;
+/// The health checks of one planner. Each exchange runs all checks that the planner has asked for,
+/// and reports the results if they have changed or the report is getting old.
+public final class SimulatedHealth implements PoolHealth {
 
-  private record Results(boolean areKnown, Set<Integer> down) implements HealthResults {
-    @Override
-    public boolean isKnown(HealthCheck check) {
-      return areKnown;
-    }
+  private static final Duration RENEWAL = Duration.ofSeconds(15);
 
-    @Override
-    public boolean isDown(HealthCheck check) {
-      return down.contains(PlanSources.backend(check));
-    }
+  private final String key;
+  private final StoreCalls store;
+  private final Function<List<HealthCheck>, List<Backend>> prober;
+  private SortedTable<DomainName, List<Checked>> asked = SortedTable.empty();
+  private List<HealthCheck> checks = List.of();
+  private List<Backend> reported = List.of();
+  private Instant renewAt = Instant.MIN;
 
-    @Override
-    public OptionalInt weight(HealthCheck check) {
-      return OptionalInt.empty();
-    }
-  }
-
-  private final Process me;
-  private final long knownFromMicros;
-  private Set<DomainName> pooled = Set.of();
-  private Set<DomainName> changed = new TreeSet<>();
-  private Results results = new Results(false, Set.of());
-
-  SimulatedHealth(Process me) {
-    this.me = me;
-    this.knownFromMicros = me.nowMicros() + me.chance().skewed(0, FIRST_CHECKS_MICROS);
+  /// @param prober returns the results of checks at this moment
+  public SimulatedHealth(
+      String planner, StoreCalls store, Function<List<HealthCheck>, List<Backend>> prober) {
+    this.key = new Reporter(planner, planner).key();
+    this.store = store;
+    this.prober = prober;
   }
 
   @Override
-  public void check(SortedTable<DomainName, List<PooledRecordSet>> pools) {
-    pooled = pools.keySet();
-  }
-
-  @Override
-  public void exchange(boolean confirm) {
-    Results present = new Results(true, me.environment().sources().down());
-    if (me.nowMicros() >= knownFromMicros && !present.equals(results)) {
-      results = present;
-      // Every pool has the backends that can fail.
-      changed.addAll(pooled);
+  public void check(SortedTable<DomainName, List<Checked>> all) {
+    if (all != asked) {
+      asked = all;
+      checks =
+          all.values().stream()
+              .flatMap(List::stream)
+              .flatMap(it -> it.definition().checks().stream())
+              .distinct()
+              .toList();
     }
   }
 
   @Override
-  public Set<DomainName> takeChanged() {
-    Set<DomainName> taken = changed;
-    changed = new TreeSet<>();
-    return taken;
+  public void exchange() {
+    List<Backend> results = prober.apply(checks);
+    boolean isUnchanged = results.equals(reported);
+    // An empty report would withdraw the votes of a planner that has only restarted.
+    if (results.isEmpty() || isUnchanged && store.now().isBefore(renewAt)) {
+      return;
+    }
+    // A call that fails may have replaced the report.
+    reported = List.of();
+    if (isUnchanged && send(results, true) || send(results, false)) {
+      reported = results;
+      renewAt = store.now().plus(RENEWAL);
+    }
   }
 
-  @Override
-  public HealthResults results() {
-    return results;
+  private boolean send(List<Backend> results, boolean isUnchanged) {
+    return store.call(new Command.ReportBackends(key, results, isUnchanged), "").outcome()
+        instanceof Outcome.BackendsReported;
   }
 
+  /// The simulation decides when the next exchange happens.
   @Override
-  public void awaitChange(Duration longest) {
-    me.sleep(longest.toNanos() / 1000);
-  }
+  public void awaitChange(Duration longest) {}
 
   @Override
   public Optional<String> trouble() {

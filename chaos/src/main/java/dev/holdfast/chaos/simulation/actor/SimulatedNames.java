@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// A third is deleted and created again. The product's planners have a fourth.
 public final class SimulatedNames {
 
-  static final DomainName PLANNED = DomainName.of("example.");
+  public static final DomainName PLANNED = DomainName.of("example.");
   static final DomainName DIRECT = DomainName.of("direct.test.");
   static final DomainName SPARE = DomainName.of("spare.test.");
 
@@ -136,7 +136,7 @@ public final class SimulatedNames {
     return RecordSet.of(RecordType.TXT, TTL_SECONDS, Rdata.of(octets));
   }
 
-  static Command.CreateZone creation(DomainName zone) {
+  public static Command.CreateZone creation(DomainName zone) {
     DomainName server = DomainName.of("ns.invalid.");
     Soa soa = new Soa(3600, server, DomainName.of("admin.invalid."), 900, 300, 86400, 60);
     RecordSets apex = RecordSets.of(RecordSet.of(RecordType.NS, 3600, Rdata.of(server.toWire())));

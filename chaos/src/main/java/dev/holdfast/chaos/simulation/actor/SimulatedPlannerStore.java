@@ -3,8 +3,8 @@ package dev.holdfast.chaos.simulation.actor;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.backend.Reporter;
-import dev.holdfast.drain.Drain;
-import dev.holdfast.format.Feature;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -13,7 +13,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.service.DefinitionFeed;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -23,18 +23,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The store of a planner, on top of the simulated cluster.
-final class SimulatedPlannerStore implements PlannerStore {
-  private final Process me;
-  private final Client client;
+/// The store of a planner, on top of the simulated store.
+public final class SimulatedPlannerStore implements PlannerStore {
+  private final String name;
+  private final SeededRandom chance;
+  private final EventLog story;
+  private final StoreCalls client;
   private final Runnable beforeCall;
-  private boolean storesPools;
+  private final DefinitionFeed feed = new DefinitionFeed();
 
   /// The names that are watched, with the revision of their last change that has been reported.
   private final Map<DomainName, Long> watched = new HashMap<>();
 
-  SimulatedPlannerStore(Process me, Client client, Runnable beforeCall) {
-    this.me = me;
+  public SimulatedPlannerStore(
+      String name, SeededRandom chance, EventLog story, StoreCalls client, Runnable beforeCall) {
+    this.name = name;
+    this.chance = chance;
+    this.story = story;
     this.client = client;
     this.beforeCall = beforeCall;
   }
@@ -64,8 +69,8 @@ final class SimulatedPlannerStore implements PlannerStore {
   @Override
   public Map<DomainName, EndpointStatus> inspect(List<DomainName> owners, long revision) {
     State state = read();
-    Instant now = me.environment().timeline().now();
-    storesPools |= state.has(Feature.POOLS);
+    Instant now = client.now();
+
     return owners.stream()
         .collect(Collectors.toMap(owner -> owner, EndpointStatus.reader(state, now)));
   }
@@ -75,31 +80,33 @@ final class SimulatedPlannerStore implements PlannerStore {
     beforeCall.run();
     Reply reply = client.call(new Command.OpenPlan(Optional.of(origin)), reason);
     long generation = ((Outcome.PlanOpened) accepted(reply.outcome())).generation();
-    me.log(() -> "has opened plan %d: %s".formatted(generation, origin));
+    story.log(name, () -> "has opened plan %d: %s".formatted(generation, origin));
     return new Opened(generation, reply.revision());
   }
 
   @Override
-  public boolean storesPools() {
-    return storesPools;
-  }
-
-  @Override
-  public List<Drain> drains() {
-    return read().drains().inForce(me.environment().timeline().now());
-  }
-
-  /// There is no watch, so the planner polls.
-  @Override
-  public boolean haveDrainsChanged() {
+  public boolean storesDefinitions() {
     return true;
   }
 
   @Override
+  public Definitions definitions(String planner, String position) {
+    DefinitionFeed.Page page = feed.read(read(), name, planner, position);
+    return new Definitions(
+        page.names().stream()
+            .map(it -> new Defined(it.owner(), it.zone(), it.definitions()))
+            .toList(),
+        page.reportedZones(),
+        page.position(),
+        page.isFromStart(),
+        page.hasMore());
+  }
+
+  @Override
   public void seal(long generation, List<Command.Desired> desired, String reason) {
-    me.log(() -> "writes plan %d: %s".formatted(generation, desired));
+    story.log(name, () -> "writes plan %d: %s".formatted(generation, desired));
     beforeCall.run();
-    if (!SubmitterProgram.submit(client, generation, desired, me.chance())) {
+    if (!SubmitterProgram.submit(client, generation, desired, chance)) {
       throw new NotAcceptedException("plan %d was refused".formatted(generation), false);
     }
   }
@@ -129,7 +136,7 @@ final class SimulatedPlannerStore implements PlannerStore {
         .anyMatch(plan -> plan.generation() < before && plan.origin().files().digest() == digest);
   }
 
-  /// Like a watch, this shows only changes of the live contents.
+  /// Like a planner's watch, this shows only changes of what is wanted.
   @Override
   public Changes changes(PlannedContents files, Set<DomainName> zones) {
     State state = read();
@@ -137,7 +144,12 @@ final class SimulatedPlannerStore implements PlannerStore {
     Set<DomainName> names = new TreeSet<>();
     for (DomainName owner : files.endpoints().keySet()) {
       Long changedAt =
-          state.zones().at(owner).endpoint().map(it -> it.live().change().revision()).orElse(0L);
+          state
+              .zones()
+              .at(owner)
+              .endpoint()
+              .map(it -> it.lastEdit().change().revision())
+              .orElse(0L);
       if (watched.put(owner, changedAt) instanceof Long before && !before.equals(changedAt)) {
         names.add(owner);
       }
@@ -145,18 +157,12 @@ final class SimulatedPlannerStore implements PlannerStore {
     return new Changes(names, true, true);
   }
 
-  /// The simulated files keep no live record sets, so no plan can undo a change of them.
-  @Override
-  public Optional<Map<DomainName, RecordSets>> undone(long generation, PlannedContents contents) {
-    return Optional.of(Map.of());
-  }
-
   @Override
   public boolean report(Command.ReportPlanner report) {
     Outcome outcome =
         call(
             new Command.ReportPlanner(
-                new Reporter(report.planner(), me.name()).key(),
+                new Reporter(report.planner(), name).key(),
                 report.summary(),
                 report.isPart(),
                 report.zones(),

@@ -19,10 +19,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The store of an enactor's pass, on top of the simulated cluster.
+/// The store of an enactor's pass, on top of the simulated store.
 ///
 /// @param openOlderThan the age at which clean-up may delete an open plan
-record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPlans {
+public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implements SealedPlans {
 
   @Override
   public List<Long> newestFirst() {
@@ -83,7 +83,7 @@ record SimulatedPlans(Client client, Duration openOlderThan) implements SealedPl
         .zones()
         .enclosing(owner)
         .flatMap(zone -> zone.endpoint(owner))
-        .filter(endpoint -> endpoint.live().generation() == generation)
+        .filter(endpoint -> endpoint.live().fence() == generation)
         .isPresent();
   }
 

@@ -85,6 +85,16 @@ public final class SimulatedProcesses {
         environment, "stager", FIRST_PLACE + ROLES.size() + 2, chance.fork("stager"), program);
   }
 
+  /// The process that proposes the leader's refreshes.
+  public static Process refresher(Environment environment, SeededRandom chance) {
+    return new Process(
+        environment,
+        "refresher",
+        FIRST_PLACE + ROLES.size() + 3,
+        chance.fork("refresher"),
+        new RefresherProgram());
+  }
+
   /// The process that lifts what holds the planners back at the end.
   public static Process clearer(Environment environment, SeededRandom chance, Clearance clearance) {
     return new Process(

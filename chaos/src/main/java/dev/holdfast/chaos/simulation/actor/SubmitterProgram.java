@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Submits plans for most names of two zones, like a deployment job. It is slow between opening a
 /// plan and writing it, and sometimes leaves the plan open.
-final class SubmitterProgram implements Process.Program {
+public final class SubmitterProgram implements Process.Program {
   private static final int CHUNK_MOST = 4;
 
   @Override
@@ -58,8 +58,8 @@ final class SubmitterProgram implements Process.Program {
   }
 
   /// Stages and seals a plan; returns whether it is sealed.
-  static boolean submit(
-      Client client, long generation, List<Command.Desired> desired, SeededRandom chance) {
+  public static boolean submit(
+      StoreCalls client, long generation, List<Command.Desired> desired, SeededRandom chance) {
     PlanContents contents = PlanContents.NONE;
     for (Command.Desired one : desired) {
       contents = contents.with(one.owner(), one.contents());

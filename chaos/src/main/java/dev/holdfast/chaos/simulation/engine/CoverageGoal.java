@@ -56,6 +56,7 @@ public enum CoverageGoal {
   NAME_REMOVED("names removed from plan files"),
   HEALTH_CHANGED("backends that failed or recovered"),
   BACKEND_DRAINED("drains"),
+  ANSWER_REFRESHED("answers that followed health or drains"),
   PLANNER_RESTARTED("restarts of planners"),
   PROPOSAL_REFUSED("proposals of planners that the store refused"),
   DRIFT_HELD_BACK("names that a freeze or guard held back until it was lifted"),

@@ -4,7 +4,11 @@ import dev.holdfast.dns.lookup.Answer;
 import dev.holdfast.dns.lookup.Lookup;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Zones;
 import java.util.List;
 
@@ -24,6 +28,19 @@ final class Answers {
       }
     }
     return false;
+  }
+
+  /// What a name would answer if all backends were healthy. The simulated files have only one pool
+  /// in a record, and give such a record a TTL that no other has.
+  static RecordSets unimpaired(Wanted wanted) {
+    RecordSets contents = wanted.contents();
+    for (PooledSet set : wanted.definition().pooled()) {
+      contents =
+          contents.with(
+              new RecordSet(
+                  set.type(), set.lastResort().ttlSeconds(), set.pools().getFirst().values()));
+    }
+    return contents;
   }
 
   /// The live generation of the name itself; 0 if there never was one.

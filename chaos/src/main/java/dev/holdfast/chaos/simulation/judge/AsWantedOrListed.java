@@ -76,6 +76,7 @@ public final class AsWantedOrListed implements CommandListener {
   private final SortedMap<String, Integer> takenIn = new TreeMap<>();
 
   private final Set<String> refused = new HashSet<>();
+  private List<Rdata> out = List.of();
   private long plansOpened;
 
   /// @param isAtomic whether enactors make a plan live at all its names or at none
@@ -92,9 +93,9 @@ public final class AsWantedOrListed implements CommandListener {
     planners.forEach(planner -> takenIn.put(planner, 0));
   }
 
-  /// The files or the health of backends have changed.
+  /// The files have changed.
   ///
-  /// @param byFiles what each version of the files asks for with the present health, in their order
+  /// @param byFiles what each version of the files asks for, in their order
   /// @param changedIn the number of the files that last changed the name's entry
   public void wishes(DomainName owner, List<Optional<RecordSets>> byFiles, int changedIn) {
     Name name = names.get(owner);
@@ -104,6 +105,15 @@ public final class AsWantedOrListed implements CommandListener {
     byFiles
         .subList(Collections.min(takenIn.values()), byFiles.size())
         .forEach(wish -> wish.ifPresent(name.wishes::add));
+  }
+
+  /// These addresses are dead or drained from here on, and no others.
+  public void areOut(List<Rdata> addresses) {
+    out = addresses;
+  }
+
+  private static RecordSets wanted(NameState name) {
+    return Answers.unimpaired(name.wanted());
   }
 
   /// No step of this planner works from older files any more.
@@ -122,7 +132,7 @@ public final class AsWantedOrListed implements CommandListener {
       if (!name.hasRested && isAtRest(before, was, name)) {
         name.hasRested = true;
         name.edits.clear();
-        name.wishes.retainAll(Set.of(was.contents()));
+        name.wishes.retainAll(Set.of(wanted(was)));
       }
       if (was.zone().isPresent() && was.generation() != is.generation()) {
         written(name, was, is, before, request.command());
@@ -148,6 +158,7 @@ public final class AsWantedOrListed implements CommandListener {
           Command.CleanUp _,
           Command.AbandonPlan _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,
@@ -160,7 +171,7 @@ public final class AsWantedOrListed implements CommandListener {
 
   private boolean isAtRest(State state, NameState live, Name name) {
     return !name.isLastWriteByHand
-        && name.wish.equals(Optional.of(live.contents()))
+        && name.wish.equals(Optional.of(wanted(live)))
         && takenIn.values().stream().allMatch(files -> files >= name.changedIn)
         && waiting(state, live).findAny().isEmpty()
         && state.plans().open().stream()
@@ -179,20 +190,16 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   private void written(Name name, NameState was, NameState is, State before, Command command) {
-    if (command instanceof Command.Drain) {
-      // A drain changes the wish, and is no change by hand.
-      name.hasRested = false;
-      return;
-    }
     // After the abort of a roll-out, planners rightly ask for their files again.
-    name.hasRested &= !RollOuts.mayAbort(command);
+    name.hasRested &=
+        !(command instanceof Command.AbortRollOut || command instanceof Command.ReportGate);
     name.isLastWriteByHand =
         before.plans().find(is.generation()).filter(this::isOfPlanner).isEmpty();
     if (name.isLastWriteByHand) {
       for (RecordType type : TYPES) {
-        Optional<RecordSet> left = is.contents().find(type);
+        Optional<RecordSet> left = wanted(is).find(type);
         // A roll-back is meant for the whole name.
-        if (command instanceof Command.RollBack || !left.equals(was.contents().find(type))) {
+        if (command instanceof Command.RollBack || !left.equals(wanted(was).find(type))) {
           List<HandEdit> edits = name.edits.computeIfAbsent(type, _ -> new ArrayList<>());
           if (!canBeOvertaken(before, is)) {
             edits.clear();
@@ -200,11 +207,11 @@ public final class AsWantedOrListed implements CommandListener {
           edits.add(new HandEdit(left, Set.copyOf(name.wishes)));
         }
       }
-    } else if (name.hasRested && !was.contents().equals(is.contents())) {
+    } else if (name.hasRested && !wanted(was).equals(wanted(is))) {
       throw new BreachException(
           "hand edits stay",
-          "plan %d changes %s from %s to %s, although its file entry and health are the same"
-              .formatted(is.generation(), is.owner(), was.contents(), is.contents()));
+          "plan %d changes %s from %s to %s, although its file entry is the same"
+              .formatted(is.generation(), is.owner(), wanted(was), wanted(is)));
     }
   }
 
@@ -228,15 +235,19 @@ public final class AsWantedOrListed implements CommandListener {
   /// What keeps this state from being an end state; empty if nothing does.
   public Optional<String> objection(State state) {
     for (DomainName owner : names.keySet()) {
+      NameState live = state.zones().at(owner);
+      if (!followsBackends(state, live)) {
+        return Optional.of(
+            "%s answers %s while %s are dead or drained".formatted(owner, live.contents(), out));
+      }
       for (String planner : takenIn.keySet()) {
-        NameState live = state.zones().at(owner);
         Optional<Drift.Cause> listed = listed(state, planner, owner);
         if (!isExplained(state, live, planner, listed)) {
           return Optional.of(
               "%s has %s and should have %s; waiting plans: %s; %s lists it as: %s"
                   .formatted(
                       owner,
-                      live.contents(),
+                      wanted(live),
                       names.get(owner).wish.map(RecordSets::toString).orElse("no plan"),
                       waiting(state, live).map(Plan.Sealed::generation).toList(),
                       planner,
@@ -263,57 +274,49 @@ public final class AsWantedOrListed implements CommandListener {
             .filter(this::isOfPlanner)
             .findFirst()
             .map(plan -> plan.contents().endpoints().get(live.owner()))
-            .orElse(live.contents());
+            .orElse(wanted(live));
     if (waiting(state, live).findAny().isPresent() && !isHeldBack(state, live)) {
       return false;
     }
     if (name.wish.isEmpty()) {
-      return listed.isEmpty() && next.equals(live.contents());
+      return listed.isEmpty() && next.equals(wanted(live));
     }
     if (listed.isEmpty()) {
       return next.equals(name.wish.get());
     }
     return switch (listed.get()) {
-      case CHANGED_BY_HAND -> !next.equals(name.wish.get()) && differsByHand(next, name);
-      case REMOVAL_LIMITED ->
-          !next.equals(name.wish.get()) && limitsRemoval(state, live, name.wish.get());
+      case CHANGED_BY_HAND -> differsByHand(wanted(live), next, name);
       case NOT_PROPOSED -> refused.contains(planner);
       // In the end all planners have the same valid files, and results for all backends.
-      case NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
+      case REMOVAL_LIMITED, NEWER_FILES, HEALTH_UNKNOWN, FILE_ERROR, LOOKUP_FAILED -> false;
     };
   }
 
-  private static boolean differsByHand(RecordSets contents, Name name) {
+  /// A waiting plan states the files, although the store will keep the edits beside it.
+  private static boolean differsByHand(RecordSets live, RecordSets next, Name name) {
     RecordSets wish = name.wish.orElseThrow();
-    return TYPES.stream()
-        .filter(type -> !contents.find(type).equals(wish.find(type)))
-        .allMatch(type ->
-            name.edits.getOrDefault(type, List.of()).stream()
-                .anyMatch(edit ->
-                    edit.left().equals(contents.find(type)) && edit.wishes().contains(wish)));
+    List<RecordType> edited =
+        TYPES.stream()
+            .filter(type -> !live.find(type).equals(wish.find(type)))
+            .filter(type ->
+                name.edits.getOrDefault(type, List.of()).stream()
+                    .anyMatch(edit ->
+                        edit.left().equals(live.find(type)) && edit.wishes().contains(wish)))
+            .toList();
+    return !edited.isEmpty()
+        && TYPES.stream()
+            .allMatch(type -> edited.contains(type) || next.find(type).equals(wish.find(type)));
   }
 
-  /// Whether a guard forbids removing all unwanted addresses of the name in one step.
-  private static boolean limitsRemoval(State state, NameState live, RecordSets wish) {
-    GuardSettings guards = live.settings();
-    Set<Rdata> held = VelocityHolds.addresses(live.contents());
-    Set<Rdata> wanted = VelocityHolds.addresses(wish);
-    long lost = held.stream().filter(address -> !wanted.contains(address)).count();
-    if (lost == 0) {
-      return false;
-    }
-    boolean isTooFast =
-        guards
-            .velocity()
-            .filter(limit -> {
-              int lately =
-                  live.endpoint().orElseThrow().removals().within(limit.window(), state.clock());
-              return 100 * (lost + lately) > (long) limit.percent() * (held.size() + lately);
-            })
-            .isPresent();
-    return isTooFast
-        || 100 * lost > (long) guards.maxRemovalPercent().orElse(100) * held.size()
-        || held.size() - lost < guards.minAddresses().orElse(0);
+  /// Whether a pool answers with its good addresses and no others. Each run ends without freezes
+  /// and guards, so every name is checked. The simulation of the protections checks what those may
+  /// hold up.
+  private boolean followsBackends(State state, NameState live) {
+    return live.definition().isEmpty()
+        || isFrozenOrGuarded(state, live)
+        || live.contents()
+            .find(RecordType.A)
+            .equals(wanted(live).find(RecordType.A).flatMap(set -> set.without(out::contains)));
   }
 
   /// Whether a freeze or a guard keeps enactors from making the newest waiting plan live here. The
@@ -330,11 +333,11 @@ public final class AsWantedOrListed implements CommandListener {
   }
 
   /// The write that an enactor owes to this name. An atomic enactor writes all names together at
-  /// which the plan is the newest, unless the plan is a fail-over.
+  /// which the plan is the newest.
   private Command enactment(State state, Plan.Sealed plan, DomainName owner) {
-    boolean isTogether = isAtomic && !plan.isOfHealth();
+
     List<DomainName> owners =
-        isTogether
+        isAtomic
             ? names.keySet().stream()
                 .filter(
                     name -> waiting(state, state.zones().at(name)).limit(1).anyMatch(plan::equals))
@@ -343,7 +346,7 @@ public final class AsWantedOrListed implements CommandListener {
     return new Command.EnactPlan(
         plan.generation(),
         new Command.Scope.Named(owners),
-        isTogether ? Command.Mode.ATOMIC : Command.Mode.INDEPENDENT,
+        isAtomic ? Command.Mode.ATOMIC : Command.Mode.INDEPENDENT,
         List.of());
   }
 

@@ -9,7 +9,8 @@ import dev.holdfast.protocol.state.Step;
 import java.util.Set;
 
 /// The revision counts changes; a refusal changes nothing; every command is in the audit log once,
-/// refused ones included. Only the accepted reports of planners are not.
+/// refused ones included. Only routine reports of planners, and refreshes that change nothing, are
+/// not.
 final class AuditComplete implements Promise {
 
   private static final Set<String> OF_KNOWN_IDS =
@@ -38,9 +39,15 @@ final class AuditComplete implements Promise {
     if (step.reply().revision() != after.revision()) {
       throw broken("the reply to a request of %s has another revision", request);
     }
-    if (!isOfKnownId(step) && !(step.reply().outcome() instanceof Outcome.PlannerReported)) {
+    if (!isOfKnownId(step) && !isRoutine(step.reply().outcome())) {
       judgeEntry(before, request, after, refused);
     }
+  }
+
+  private static boolean isRoutine(Outcome outcome) {
+    return outcome instanceof Outcome.PlannerReported
+        || outcome instanceof Outcome.BackendsReported(int changed) && changed == 0
+        || outcome instanceof Outcome.Refreshed it && it.changed() == 0 && it.expired().isEmpty();
   }
 
   /// Whether it was refused because a request with the same id is in the audit log already.

@@ -87,7 +87,8 @@ final class CleanUpCannotHurt implements Promise {
     boolean zoned = before.zones().enclosing(owner).isPresent();
     if (!overtaken
         && zoned
-        && Answers.generation(before.zones(), owner) < plan.generation()
+        && before.zones().at(owner).endpoint().map(it -> it.live().fence()).orElse(0L)
+            < plan.generation()
         && before.zones().enclosing(owner).orElseThrow().floorAt(owner) < plan.generation()) {
       throw gone(plan, "is still to be enacted at " + owner);
     }

@@ -36,7 +36,13 @@ final class ForwardOnly implements Promise {
       throw new BreachException(
           "forward only", "%s went from generation %d back to %d".formatted(owner, from, to));
     }
-    if (to == from && !now.live().equals(known.live())) {
+    if (now.live().fence() < known.live().fence()) {
+      throw new BreachException(
+          "forward only", "the fence of %s went back to %d".formatted(owner, now.live().fence()));
+    }
+    if (to == from
+        && !(now.live().contents().equals(known.live().contents())
+            && now.live().change().equals(known.live().change()))) {
       throw new BreachException(
           "forward only", "%s changed within generation %d".formatted(owner, to));
     }

@@ -50,6 +50,7 @@ final class LimitsHold implements Promise {
           Command.CleanUp _,
           Command.AbandonPlan _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

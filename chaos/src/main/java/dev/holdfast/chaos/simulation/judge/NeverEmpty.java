@@ -69,6 +69,7 @@ final class NeverEmpty implements Promise {
           Command.CleanUp _,
           Command.AbandonPlan _,
           Command.Drain _,
+          Command.Refresh _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

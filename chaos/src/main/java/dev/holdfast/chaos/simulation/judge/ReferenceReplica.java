@@ -50,8 +50,14 @@ public final class ReferenceReplica implements ClusterListener {
 
   /// @param rules at the start of the log
   /// @param names all names that are queried
+  /// @param guarded the zone of static names whose guards are checked. The simulation of the
+  ///   protections checks guards and stages at the names of planners
   public ReferenceReplica(
-      Rules rules, List<DomainName> names, Tally tally, List<CommandListener> listeners) {
+      Rules rules,
+      List<DomainName> names,
+      DomainName guarded,
+      Tally tally,
+      List<CommandListener> listeners) {
     this.state = State.EMPTY.with(rules);
     this.tally = tally;
     this.listeners = listeners;
@@ -63,9 +69,8 @@ public final class ReferenceReplica implements ClusterListener {
             new CleanUpCannotHurt(),
             new WholePlans(),
             new FreezesHold(),
-            new VelocityHolds(),
-            new ZoneGuardHolds(tally),
-            new StagesHold(tally),
+            new VelocityHolds(guarded),
+            new ZoneGuardHolds(guarded, tally),
             new LimitsHold(),
             new RollBacksUndo(),
             new ZonesApart(),

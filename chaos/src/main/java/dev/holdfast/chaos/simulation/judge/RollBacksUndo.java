@@ -22,7 +22,8 @@ final class RollBacksUndo implements Promise {
   }
 
   private static void judge(State before, State after, DomainName owner) {
-    if (before.zones().at(owner).contents().equals(after.zones().at(owner).contents())) {
+    if (Answers.unimpaired(before.zones().at(owner).wanted())
+        .equals(Answers.unimpaired(after.zones().at(owner).wanted()))) {
       throw new BreachException(
           "a roll-back undoes", "%s was rolled back to what it held".formatted(owner));
     }

@@ -22,13 +22,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /// With `velocity` set, no window of stamped time removes more addresses of a name than permitted,
-/// except by a roll-back or where an only address is replaced. Each address that a fail-over adds
-/// takes back one of the latest removals. Counting begins when guards were last set, so the count
-/// is never higher than the guard's own. No override is used here.
+/// except by a roll-back or where an only address is replaced. Counting begins when guards were
+/// last set, so the count is never higher than the guard's own. No override is used here.
 final class VelocityHolds implements Promise {
 
   /// The time of each removed address, by name.
   private final Map<DomainName, List<Instant>> losses = new HashMap<>();
+
+  private final DomainName guarded;
+
+  VelocityHolds(DomainName guarded) {
+    this.guarded = guarded;
+  }
 
   @Override
   public void judge(State before, Request request, Step step) {
@@ -37,17 +42,16 @@ final class VelocityHolds implements Promise {
     } else if (before.zones() != step.state().zones()) {
       for (Zone zone : before.zones().all()) {
         Optional<VelocityLimit> limit = zone.settings().guards().velocity();
-        if (limit.isPresent()) {
+        if (limit.isPresent() && zone.name().equals(guarded)) {
           for (DomainName owner : zone.endpoints().keySet()) {
-            judge(before, request.command(), before.zones().at(owner), step.state(), limit.get());
+            judge(request.command(), before.zones().at(owner), step.state(), limit.get());
           }
         }
       }
     }
   }
 
-  private void judge(
-      State before, Command command, NameState name, State after, VelocityLimit limit) {
+  private void judge(Command command, NameState name, State after, VelocityLimit limit) {
     NameState next = after.zones().at(name.owner());
     if (next.endpoint().isEmpty()) {
       losses.remove(name.owner());
@@ -55,18 +59,8 @@ final class VelocityHolds implements Promise {
     }
     Set<Rdata> held = addresses(name.contents());
     Set<Rdata> kept = addresses(next.contents());
-    boolean isFree =
-        command instanceof Command.RollBack
-            || RollOuts.mayAbort(command)
-            || (held.size() == 1 && !kept.isEmpty());
-    if (FailOvers.is(before, command, name, next.contents())) {
-      List<Instant> known = losses.getOrDefault(name.owner(), List.of());
-      for (Rdata address : kept) {
-        if (held.add(address) && !known.isEmpty()) {
-          known.removeLast();
-        }
-      }
-    }
+    boolean isFree = command instanceof Command.RollBack || (held.size() == 1 && !kept.isEmpty());
+
     int gone = (int) held.stream().filter(address -> !kept.contains(address)).count();
     if (gone > 0) {
       judge(name.owner(), held.size(), gone, limit, after.clock(), isFree);
@@ -87,7 +81,7 @@ final class VelocityHolds implements Promise {
     }
   }
 
-  static Set<Rdata> addresses(RecordSets contents) {
+  private static Set<Rdata> addresses(RecordSets contents) {
     Set<Rdata> addresses = new HashSet<>();
     for (RecordSet set : contents) {
       if (set.type().isAddress()) {

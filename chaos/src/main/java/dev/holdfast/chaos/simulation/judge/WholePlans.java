@@ -9,6 +9,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.zone.NameState;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -27,11 +28,11 @@ final class WholePlans implements Promise {
     for (DomainName owner : scope(command, plan)) {
       Optional<Live> live = live(step.state(), owner);
       boolean changed = !live.equals(live(before, owner));
-      if (changed && !says(plan, owner, live.orElseThrow())) {
+      if (changed && !says(plan, before.zones().at(owner), live.orElseThrow())) {
         throw new BreachException(
             "whole plans", "%s got what plan %d does not say".formatted(owner, plan.generation()));
       }
-      boolean isLive = live.filter(it -> it.generation() == plan.generation()).isPresent();
+      boolean isLive = live.filter(it -> it.fence() == plan.generation()).isPresent();
       if (command.mode() == Command.Mode.ATOMIC && !isLive) {
         throw new BreachException(
             "whole plans",
@@ -47,9 +48,18 @@ final class WholePlans implements Promise {
     };
   }
 
-  private static boolean says(Plan.Sealed plan, DomainName owner, Live live) {
-    RecordSets planned = plan.contents().endpoints().get(owner);
-    return live.generation() == plan.generation() && live.contents().equals(planned);
+  /// A planner's plan may leave record sets as they are. [AsWantedOrListed] checks that these were
+  /// changed by hand.
+  private static boolean says(Plan.Sealed plan, NameState was, Live live) {
+    RecordSets planned = plan.contents().endpoints().get(was.owner());
+    RecordSets wanted = Answers.unimpaired(live.wanted());
+    return live.fence() == plan.generation()
+        && (wanted.equals(planned)
+            || plan.origin().isPlanner()
+                && wanted.asList().stream()
+                    .allMatch(set ->
+                        planned.asList().contains(set)
+                            || Answers.unimpaired(was.wanted()).asList().contains(set)));
   }
 
   private static Optional<Live> live(State state, DomainName owner) {

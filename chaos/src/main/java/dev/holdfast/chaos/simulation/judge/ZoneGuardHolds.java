@@ -3,7 +3,6 @@ package dev.holdfast.chaos.simulation.judge;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.guard.MaxEndpointsChanged;
-import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -23,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// With `max-endpoints-changed` set, no plan changes more than its share of a zone, and with a
-/// budget no window of stamped time does. The guard refuses no roll-back and no fail-over, and no
-/// independent enactment as a whole.
+/// budget no window of stamped time does. The guard refuses no roll-back and no independent
+/// enactment as a whole.
 ///
 /// The judge counts what the zones contain, and reads none of the store's own counts. Counting
 /// begins when a zone's guards were last set, so it is never stricter than the guard. No override
@@ -47,9 +46,11 @@ final class ZoneGuardHolds implements Promise {
   }
 
   private final Map<DomainName, Counts> zones = new HashMap<>();
+  private final DomainName guarded;
   private final Tally tally;
 
-  ZoneGuardHolds(Tally tally) {
+  ZoneGuardHolds(DomainName guarded, Tally tally) {
+    this.guarded = guarded;
     this.tally = tally;
   }
 
@@ -62,40 +63,33 @@ final class ZoneGuardHolds implements Promise {
     for (Refusal refusal : step.reply().outcome().refusals()) {
       if (refusal.rule().equals(MaxEndpointsChanged.RULE)) {
         tally.count(CoverageGoal.ZONE_GUARD_REFUSED);
-        judgeRefusal(before, command, step.reply().outcome(), refusal);
+        judgeRefusal(command, step.reply().outcome(), refusal);
       }
     }
     if (command instanceof Command.SetGuards set) {
       zones.remove(set.zone());
-    } else if (before.zones() != step.state().zones()
-        && !(command instanceof Command.RollBack)
-        && !RollOuts.mayAbort(command)) {
+    } else if (before.zones() != step.state().zones() && !(command instanceof Command.RollBack)) {
       for (Zone zone : before.zones().all()) {
-        if (zone.limitsChanges()) {
+        if (zone.limitsChanges() && zone.name().equals(guarded)) {
           judgeChange(before, command, zone, step.state());
         }
       }
     }
   }
 
-  private static void judgeRefusal(State before, Command command, Outcome outcome, Refusal why) {
+  private static void judgeRefusal(Command command, Outcome outcome, Refusal why) {
     if (command instanceof Command.RollBack) {
       throw new BreachException(PROMISE, "a roll-back is refused: " + why.message());
     }
-    if (command instanceof Command.EnactPlan enact && enact.mode() == Command.Mode.INDEPENDENT) {
-      if (outcome instanceof Outcome.Refused) {
-        throw new BreachException(PROMISE, "a whole slice is refused: " + why.message());
-      }
-      NameState name = before.zones().at(why.endpoint().orElseThrow());
-      Plan.Sealed plan = (Plan.Sealed) before.plans().find(enact.generation()).orElseThrow();
-      if (FailOvers.is(before, command, name, plan.contents().endpoints().get(name.owner()))) {
-        throw new BreachException(PROMISE, "a fail-over is refused: " + why.message());
-      }
+    if (command instanceof Command.EnactPlan enact
+        && enact.mode() == Command.Mode.INDEPENDENT
+        && outcome instanceof Outcome.Refused) {
+      throw new BreachException(PROMISE, "a whole slice is refused: " + why.message());
     }
   }
 
   private void judgeChange(State before, Command command, Zone zone, State after) {
-    Effect effect = effect(before, command, zone, after);
+    Effect effect = effect(before, zone, after);
     Counts counts = zones.computeIfAbsent(zone.name(), _ -> new Counts());
     Effect whole =
         command instanceof Command.EnactPlan enact
@@ -127,15 +121,13 @@ final class ZoneGuardHolds implements Promise {
     }
   }
 
-  private static Effect effect(State before, Command command, Zone zone, State after) {
+  private static Effect effect(State before, Zone zone, State after) {
     Zone next = after.zones().find(zone.name()).orElse(zone);
     int changed = 0;
     for (DomainName owner : zone.endpoints().keySet()) {
       NameState name = before.zones().at(owner);
       RecordSets contents = next.contents(owner);
-      if (!name.contents().isEmpty()
-          && !name.contents().equals(contents)
-          && !FailOvers.is(before, command, name, contents)) {
+      if (!name.contents().isEmpty() && !name.contents().equals(contents)) {
         changed++;
       }
     }

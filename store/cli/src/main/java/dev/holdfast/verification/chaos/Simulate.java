@@ -3,6 +3,7 @@ package dev.holdfast.verification.chaos;
 import dev.holdfast.chaos.simulation.Simulation;
 import dev.holdfast.chaos.simulation.SimulationOptions;
 import dev.holdfast.chaos.simulation.SimulationReport;
+import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -68,6 +69,12 @@ public final class Simulate implements Callable<Integer> {
   @Option(names = "--json", description = "At the end, also print all figures as one line of JSON.")
   private boolean json;
 
+  @Option(
+      names = "--protections",
+      description =
+          "Simulate guards, roll-outs, drains, roll-backs and fail-over together, with one copy of the state instead of a cluster. A failing run is printed in full.")
+  private boolean protections;
+
   @Spec private CommandSpec spec;
 
   private long printedMinutes;
@@ -76,22 +83,33 @@ public final class Simulate implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SimulationOptions options = options();
     Progress progress = new Progress(spec.commandLine().getErr());
-    SimulationReport report = Simulation.run(options, soFar -> show(soFar, progress));
-    progress.clear();
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(report.text());
-    if (json) {
-      out.println(report.json());
+    if (protections) {
+      Protections report =
+          Protections.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
+      progress.clear();
+      return print(report.text(), report.json(), report.breach().isEmpty());
     }
-    out.flush();
-    return (report.passed() ? ExitCode.DONE : ExitCode.REFUSED).code();
+    SimulationReport report =
+        Simulation.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
+    progress.clear();
+    return print(report.text(), report.json(), report.passed());
   }
 
-  private void show(SimulationReport report, Progress progress) {
-    progress.show(report.summary());
-    if (report.took().toMinutes() > printedMinutes) {
-      printedMinutes = report.took().toMinutes();
-      progress.print(report.summary());
+  private int print(String text, String figures, boolean hasPassed) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(text);
+    if (json) {
+      out.println(figures);
+    }
+    out.flush();
+    return (hasPassed ? ExitCode.DONE : ExitCode.REFUSED).code();
+  }
+
+  private void show(String summary, Duration took, Progress progress) {
+    progress.show(summary);
+    if (took.toMinutes() > printedMinutes) {
+      printedMinutes = took.toMinutes();
+      progress.print(summary);
     }
   }
 

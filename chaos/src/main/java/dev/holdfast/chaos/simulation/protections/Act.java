@@ -1,0 +1,90 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A command with its effects, as the judges see it.
+///
+/// @param plan the one that the command enacts or rolls back
+/// @param overrides those that the store shows as used by this plan, or by another from the same
+///   files
+record Act(
+    Command command,
+    Outcome outcome,
+    View before,
+    View after,
+    Optional<Submitted> plan,
+    List<Long> overrides) {
+
+  /// A sealed plan.
+  ///
+  /// @param files from which it was made
+  /// @param isManual whether a person has submitted it, and not a planner
+  /// @param isOfNewestFiles whether there were no newer files when it was opened
+  /// @param atOpening the names when its generation was allocated
+  record Submitted(
+      long generation,
+      PlanFiles files,
+      boolean isManual,
+      boolean isOfNewestFiles,
+      Instant openedAt,
+      View atOpening) {
+
+    boolean isSameChangeAs(Submitted other) {
+      return !isManual && !other.isManual && files.equals(other.files);
+    }
+  }
+
+  /// The names that want something else after the command.
+  List<DomainName> edited() {
+    return written().stream().filter(owner -> !editedTypes(owner).isEmpty()).toList();
+  }
+
+  List<RecordType> editedTypes(DomainName owner) {
+    return View.differences(before.at(owner).wanted(), after.at(owner).wanted());
+  }
+
+  List<DomainName> written() {
+    return before == after
+        ? List.of()
+        : Catalogue.ALL.stream().filter(owner -> before.at(owner) != after.at(owner)).toList();
+  }
+
+  boolean deletes(long generation) {
+    return outcome.equals(new Outcome.PlanAbandoned(generation))
+        || outcome instanceof Outcome.CleanedUp cleanUp && cleanUp.cleaned().contains(generation);
+  }
+
+  boolean isAbort() {
+    return outcome instanceof Outcome.RollOutMoved moved && moved.phase() == RollOut.Phase.ABORTED;
+  }
+
+  boolean isUndo() {
+    return isAbort() || command instanceof Command.RollBack;
+  }
+
+  /// Whether the store treats the edit of a plan as a return. [LimitJudge] checks that it is one.
+  boolean isReturn(DomainName owner) {
+    return isEnactment() && after.at(owner).isUndone();
+  }
+
+  boolean isEnactment() {
+    return command instanceof Command.EnactPlan;
+  }
+
+  /// The zone of a command whose outcome is [Outcome.RollOutMoved].
+  DomainName zone() {
+    if (command instanceof Command.ReportGate gate) {
+      return gate.zone();
+    }
+    return command instanceof Command.AbortRollOut abort
+        ? abort.zone()
+        : ((Command.ResumeRollOut) command).zone();
+  }
+}

@@ -1,0 +1,199 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.agents.enactor.EnactorOptions;
+import dev.holdfast.agents.enactor.EnactorPass;
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.Planner;
+import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
+import dev.holdfast.chaos.simulation.actor.StoreCalls;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The product's planners and enactors, and the leader's refreshes. Before any write of an agent,
+/// others may act, so that the write is late.
+final class Agents {
+
+  static final int MOST_ROUNDS = 30;
+
+  private final World world;
+  private final Store store;
+  private final SeededRandom chance;
+  private final EventLog unlogged = new EventLog(new Timeline(), false);
+  private final Runnable beforeWrite;
+  private final List<PlannerProcess> planners = new ArrayList<>();
+  private final List<Runnable> enactors = new ArrayList<>();
+
+  /// The agents that are in the middle of a step.
+  private final Set<String> busy = new HashSet<>();
+
+  private PlanFiles files = new PlanFiles(new TreeMap<>());
+  private FolderContents parsed = FolderContents.NONE;
+  private boolean areFilesBroken;
+
+  private interface Work {
+    void run() throws InterruptedException;
+  }
+
+  Agents(World world, Store store, SeededRandom chance, Runnable beforeWrite) {
+    this.world = world;
+    this.store = store;
+    this.chance = chance;
+    this.beforeWrite = beforeWrite;
+    for (int left = chance.happens(0.3) ? 2 : 1; left > 0; left--) {
+      planners.add(new PlannerProcess("planner-" + left));
+    }
+    EnactorOptions options =
+        EnactorOptions.DEFAULT.withSliceSize(chance.pick(List.of(3, 1000, 1000)));
+    for (String name : List.of("enactor-1", "enactor-2")) {
+      EnactorPass pass =
+          new EnactorPass(
+              new SimulatedPlans(store.calls(name, beforeWrite, _ -> {}), Duration.ofHours(1)),
+              options,
+              _ -> {});
+      long[] newest = {0};
+      enactors.add(() -> unlessBusy(name, () -> newest[0] = pass.run(newest[0])));
+    }
+  }
+
+  private void unlessBusy(String agent, Work work) {
+    if (busy.add(agent)) {
+      try {
+        work.run();
+      } catch (InterruptedException impossible) {
+        throw new IllegalStateException("nobody interrupts an agent here", impossible);
+      }
+      busy.remove(agent);
+    }
+  }
+
+  /// Replaces the files. Each planner gets them at one of its next steps.
+  void publish(PlanFiles next) {
+    files = next;
+    parsed = folder(next.contents(), Optional.empty());
+    areFilesBroken = false;
+  }
+
+  /// Planners keep their last good files, and have none after a restart.
+  void breakFiles() {
+    areFilesBroken = true;
+  }
+
+  private static FolderContents folder(PlannedContents contents, Optional<String> problem) {
+    SortedMap<DomainName, FolderContents.Zone> zones = new TreeMap<>();
+    Catalogue.ZONES.forEach(
+        zone -> zones.put(zone, new FolderContents.Zone(!contents.isEmpty(), problem)));
+    return new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
+  }
+
+  void restartPlanner() {
+    int index = chance.below(planners.size());
+    String name = planners.get(index).name;
+    unlessBusy(name, () -> planners.set(index, new PlannerProcess(name)));
+  }
+
+  /// Lets one agent take one step.
+  void step() {
+    switch (chance.below(4)) {
+      case 0 -> chance.pick(planners).plan(chance.happens(0.8));
+      case 1 -> chance.pick(planners).check();
+      case 2 -> chance.pick(enactors).run();
+      default -> refresh();
+    }
+  }
+
+  private void refresh() {
+    unlessBusy("leader", () -> store.refresh(beforeWrite));
+  }
+
+  /// Lets every agent take one step; returns whether a plan or a name has changed.
+  boolean round() {
+    State before = store.state();
+
+    for (PlannerProcess planner : planners) {
+      planner.plan(true);
+      planner.check();
+    }
+    refresh();
+    chance.pick(enactors).run();
+    return before.zones() != store.state().zones() || before.plans() != store.state().plans();
+  }
+
+  /// Runs the agents until nothing changes any more, and has that state judged.
+  void rest() {
+    for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
+      if (rounds > MOST_ROUNDS) {
+        throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
+      }
+      // A planner looks at some names only every ten seconds.
+      world.pass(Duration.ofSeconds(quiet == 0 ? 3 : 11));
+      quiet = round() ? 0 : quiet + 1;
+    }
+    store.judgeRest(areFilesBroken ? Optional.empty() : Optional.of(files));
+  }
+
+  /// A planner from one start to the next.
+  private final class PlannerProcess {
+    private final String name;
+    private final Checks checks;
+    private final Planner planner;
+    private PlanFiles own = new PlanFiles(new TreeMap<>());
+    private FolderContents folder = FolderContents.NONE;
+
+    PlannerProcess(String name) {
+      this.name = name;
+      this.checks = new Checks(name, world, store);
+      StoreCalls calls = store.calls(name, beforeWrite, this::wrote);
+      this.planner =
+          new Planner(
+              name,
+              "plans",
+              () -> folder,
+              new SimulatedHealth(name, calls, checks::run),
+              new SimulatedPlannerStore(name, chance, unlogged, calls, () -> {}),
+              world::now);
+    }
+
+    private void wrote(Outcome outcome) {
+      if (outcome instanceof Outcome.PlanOpened(long generation)) {
+        store.opened(generation, own, false, own == files);
+      } else if (outcome instanceof Outcome.BackendsReported) {
+        checks.reported();
+      }
+    }
+
+    void plan(boolean getsFiles) {
+      unlessBusy(
+          name,
+          () -> {
+            if (areFilesBroken) {
+              folder = folder(folder.contents(), Optional.of("a syntax error"));
+            } else if (getsFiles || own.entries().isEmpty()) {
+              own = files;
+              folder = parsed;
+            }
+            planner.followFiles();
+            planner.report();
+          });
+    }
+
+    void check() {
+      unlessBusy(name, planner::followHealth);
+    }
+  }
+}

@@ -1,0 +1,417 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.chaos.simulation.judge.BreachException;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Velocity;
+import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.NameCondition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// No client gets a dead or drained value while its record has a healthy one that is not drained.
+///
+/// A value is dead if the check of its record fails, and good if it is neither dead nor drained.
+/// The judge checks all names at rest. It also checks each write of a name whose backends have been
+/// reported truly, so that no undo brings a dead address back even for a moment.
+final class FailOverJudge {
+
+  private record Loss(Instant at, String address) {}
+
+  private static final Set<NameCondition.Kind> ALARMING =
+      EnumSet.of(
+          NameCondition.Kind.ANSWERS_DEAD,
+          NameCondition.Kind.ANSWERS_DRAINED,
+          NameCondition.Kind.WITHDRAWN);
+
+  private final World world;
+
+  /// The addresses that have left the answers of each name.
+  private final Map<DomainName, List<Loss>> losses = new HashMap<>();
+
+  /// The times at which addresses have left the pools of each name since its last other change.
+  private final Map<DomainName, List<Instant>> shrinkage = new HashMap<>();
+
+  FailOverJudge(World world) {
+    this.world = world;
+  }
+
+  void judge(Act act) {
+    List<DomainName> written = act.written();
+    for (DomainName owner : written) {
+      View.Name was = act.before().at(owner);
+      View.Name name = act.after().at(owner);
+      noteLosses(was, name);
+      judgeCapacity(act, was, name);
+      for (Choice choice : choices(act.after(), name)) {
+        choice.judgeWrite(act, was.answer(choice.type, choice.client));
+      }
+    }
+    if (!written.isEmpty()) {
+      act.after().names().values().forEach(name -> judgeAliasStep(act, name));
+    }
+  }
+
+  /// The guards on removals hold where a fail-over only takes addresses from every client.
+  private void judgeCapacity(Act act, View.Name was, View.Name name) {
+    DomainName owner = name.owner();
+    GuardSettings guards = world.guards(owner);
+    if (!(act.command() instanceof Command.Refresh)
+        || guards.velocity().isEmpty()
+        || world.hasOverride(Velocity.RULE, owner)
+        || !Catalogue.FAMILIES.stream().allMatch(family -> onlyShrinks(was, name, family))) {
+      shrinkage.remove(owner);
+      return;
+    }
+    VelocityLimit limit = guards.velocity().get();
+    int left = name.addresses().size();
+    int lost = was.addresses().size() - left;
+    List<Instant> lately = shrinkage.computeIfAbsent(owner, _ -> new ArrayList<>());
+    lately.addAll(Collections.nCopies(lost, world.now()));
+    lately.removeIf(at -> !at.plus(limit.window()).isAfter(world.now()));
+    if (100 * lost > guards.maxRemovalPercent().orElseThrow() * (left + lost)
+        || 100 * lately.size() > limit.percent() * (left + lately.size())) {
+      throw Property.CONTAINMENT.broken(
+          "a fail-over removes more than the guards allow", was, name);
+    }
+  }
+
+  private static boolean onlyShrinks(View.Name was, View.Name name, RecordType family) {
+    return Stream.of(Stated.Client.values())
+        .allMatch(client -> {
+          SortedSet<String> earlier = was.answer(family, client);
+          return earlier.equals(name.answer(family, client))
+              || earlier.containsAll(name.answer(family, client))
+                  && name.wanted().get(family) instanceof Stated.Pooled record
+                  && record.pools().stream().anyMatch(pool -> pool.containsAll(earlier));
+        });
+  }
+
+  private void noteLosses(View.Name was, View.Name name) {
+    SortedSet<String> gone = was.addresses();
+    gone.removeAll(name.addresses());
+    List<Loss> known = losses.computeIfAbsent(name.owner(), _ -> new ArrayList<>());
+    gone.forEach(address -> known.add(new Loss(world.now(), address)));
+  }
+
+  /// @param conditions that the store reports
+  void judgeRest(View view, Map<DomainName, NameCondition> conditions) {
+    for (View.Name name : view.names().values()) {
+      boolean isBad = false;
+      for (Choice choice : choices(view, name)) {
+        choice.judgeRest();
+        isBad |=
+            choice.answer.isEmpty()
+                || choice.answer.stream().anyMatch(value -> !choice.isGood(value));
+      }
+      NameCondition condition = conditions.get(name.owner());
+      boolean isReported = condition != null && ALARMING.contains(condition.kind());
+      isBad |= Catalogue.FAMILIES.stream().anyMatch(family -> isBadAlias(view, name, family));
+      if (isBad != isReported
+          && (isBad || name.wanted().values().stream().noneMatch(Stated.Alias.class::isInstance))) {
+        throw Property.TRUTH.broken(
+            "the condition of a name is wrong", name, condition, world.dead());
+      }
+      if (!world.isFrozen(name.owner())) {
+        Catalogue.FAMILIES.forEach(family -> judgeAlias(view, name, family, true));
+      }
+    }
+  }
+
+  private List<Choice> choices(View view, View.Name name) {
+    List<Choice> choices = new ArrayList<>();
+    name.wanted()
+        .forEach((type, stated) -> {
+          if (stated instanceof Stated.Pooled record) {
+            choices.add(new Choice(view, name, type, record, Stated.Client.ELSEWHERE));
+            if (!record.office().isEmpty()) {
+              choices.add(new Choice(view, name, type, record, Stated.Client.OFFICE));
+            }
+          }
+        });
+    return choices;
+  }
+
+  /// An ALIAS of a name in the store follows that name in the same command.
+  private void judgeAliasStep(Act act, View.Name name) {
+    for (RecordType family : Catalogue.FAMILIES) {
+      if (name.wanted().get(family) instanceof Stated.Alias(String target)
+          && !world.isFrozen(name.owner())
+          && !leavesStore(act.after(), target)
+          && !world
+              .resolve(act.before(), target, family, Stated.Client.OFFICE)
+              .equals(world.resolve(act.after(), target, family, Stated.Client.OFFICE))) {
+        judgeAlias(act.after(), name, family, false);
+      }
+    }
+  }
+
+  /// Whether an ALIAS has a drained address, or one that fails the check of its target.
+  private boolean isBadAlias(View view, View.Name name, RecordType family) {
+    return name.wanted().get(family) instanceof Stated.Alias(String target)
+        && name.answer(family).stream()
+            .anyMatch(
+                address -> isDrained(name, address) || isDeadAt(view, target, family, address));
+  }
+
+  private boolean isDrained(View.Name name, String address) {
+    return !world.drains(name.owner(), address).isEmpty();
+  }
+
+  private boolean isDeadAt(View view, String target, RecordType family, String address) {
+    if (leavesStore(view, target)) {
+      return false;
+    }
+    View.Name source = view.source(DomainName.of(target));
+    return failsCheck(source, family, address)
+        || source.answer(RecordType.CNAME).stream()
+            .anyMatch(next ->
+                isDeadAt(view, next, family, address)
+                    || failsCheck(source, RecordType.CNAME, next)
+                        && world
+                            .resolve(view, next, family, Stated.Client.ELSEWHERE)
+                            .contains(address));
+  }
+
+  private boolean failsCheck(View.Name name, RecordType type, String value) {
+    return name.wanted().get(type) instanceof Stated.Pooled record
+        && record.members().contains(value)
+        && !world.passes(new World.Probe(value, record.path()));
+  }
+
+  private static boolean leavesStore(View view, String target) {
+    return target.equals(Catalogue.CDN)
+        || view.at(DomainName.of(target)).answer(RecordType.CNAME).contains(Catalogue.CDN);
+  }
+
+  private void judgeAlias(View view, View.Name name, RecordType family, boolean isAtRest) {
+    if (!(name.wanted().get(family) instanceof Stated.Alias(String target))) {
+      return;
+    }
+    for (Stated.Client client : Stated.Client.values()) {
+      SortedSet<String> offered = world.resolve(view, target, family, client);
+      SortedSet<String> answer = name.answer(family, client);
+      List<String> undrained =
+          offered.stream().filter(address -> !isDrained(name, address)).toList();
+      boolean needsNoDrained =
+          isAtRest
+              && undrained.stream().anyMatch(address -> !isDeadAt(view, target, family, address));
+      if (!(needsNoDrained ? undrained : offered).containsAll(answer)
+          || !answer.containsAll(undrained)
+          || answer.isEmpty() != offered.isEmpty()) {
+        throw Property.FAIL_OVER.broken(
+            "an ALIAS does not follow its target", name, client, offered);
+      }
+      world.count(Situation.ALIAS_FOLLOWED);
+    }
+  }
+
+  /// The answer that one client gets from one record with pools.
+  private final class Choice {
+    private final View view;
+    private final View.Name name;
+    private final RecordType type;
+    private final Stated.Pooled record;
+    private final Stated.Client client;
+    private final SortedSet<String> answer;
+    private final List<String> members;
+    private final Set<String> drained = new TreeSet<>();
+
+    Choice(View view, View.Name name, RecordType type, Stated.Pooled record, Stated.Client client) {
+      this.view = view;
+      this.name = name;
+      this.type = type;
+      this.record = record;
+      this.client = client;
+      this.answer = name.answer(type, client);
+      this.members = record.members();
+      Stream.concat(members.stream(), Stream.of(record.own()))
+          .filter(value -> isDrained(value, _ -> true))
+          .forEach(drained::add);
+    }
+
+    /// The target of a CNAME is drained if all its addresses are.
+    private boolean isDrained(String value, Predicate<Command.Drain> counts) {
+      Collection<String> addresses =
+          type.isAddress() ? List.of(value) : world.resolve(view, value, RecordType.A, client);
+      for (String address : addresses) {
+        List<Command.Drain> drains = world.drains(name.owner(), address);
+        if (drains.isEmpty() || drains.stream().noneMatch(counts)) {
+          return false;
+        }
+      }
+      return !addresses.isEmpty();
+    }
+
+    private World.Probe probe(String value) {
+      return new World.Probe(value, record.path());
+    }
+
+    private boolean isDead(String value) {
+      return members.contains(value) && !world.passes(probe(value));
+    }
+
+    private boolean isGood(String value) {
+      return !isDead(value) && !drained.contains(value);
+    }
+
+    /// Whether at least half of the members that are not drained are healthy.
+    private boolean hasEnough(List<String> pool) {
+      long good = pool.stream().filter(this::isGood).count();
+      return good > 0
+          && 2 * good >= pool.stream().filter(value -> !drained.contains(value)).count();
+    }
+
+    private BreachException broken(Property property, String what) {
+      return property.broken(
+          what, name, type + " for " + client, "dead " + world.dead(), "drained " + drained);
+    }
+
+    void judgeWrite(Act act, Set<String> earlier) {
+      if (answer.stream()
+          .anyMatch(value -> !members.contains(value) && !value.equals(record.own()))) {
+        throw broken(Property.CONTAINMENT, "an answer has a value that is not wanted");
+      }
+      List<String> added = answer.stream().filter(value -> !earlier.contains(value)).toList();
+      if (act.isEnactment()
+          && added.stream().anyMatch(this::isUnchecked)
+          && losesWorkingValue(act, earlier)) {
+        throw broken(Property.FAIL_OVER, "an edit replaces a working value with an unchecked one");
+      }
+      if (type.isAddress()
+          && added.stream().anyMatch(value -> !isGood(value))
+          && members.stream().allMatch(value -> world.isKnown(probe(value)))
+          && members.stream().anyMatch(this::isGood)
+          && !isOfPolicy(added)) {
+        throw broken(Property.FAIL_OVER, "a write adds a dead or drained value");
+      }
+    }
+
+    private boolean isUnchecked(String value) {
+      return members.contains(value)
+          && !world.isReported(probe(value), true)
+          && !world.isReported(probe(value), false);
+    }
+
+    private boolean losesWorkingValue(Act act, Set<String> earlier) {
+      return act.before().at(name.owner()).wanted().get(type) instanceof Stated.Pooled old
+          && earlier.stream()
+              .filter(value -> !answer.contains(value) && !isDrained(value, _ -> true))
+              .map(value -> new World.Probe(value, old.path()))
+              .anyMatch(probe -> world.passes(probe) && world.isKnown(probe));
+    }
+
+    void judgeRest() {
+      boolean isBad = answer.isEmpty() || !answer.stream().allMatch(this::isGood);
+      if (world.isFrozen(name.owner())) {
+        if (isBad) {
+          world.count(Situation.EXCUSED_BY_FREEZE);
+        }
+      } else if (members.stream().noneMatch(this::isGood)) {
+        judgeLastWorkingValue();
+        world.count(Situation.NOTHING_HEALTHY);
+      } else if (!isBad) {
+        judgeFailBack();
+      } else if (!answer.isEmpty() && isOfPolicy(answer)) {
+        world.count(Situation.EXCUSED_BY_POLICY);
+      } else if (isOfGuard()) {
+        world.count(Situation.EXCUSED_BY_GUARD);
+      } else {
+        throw broken(Property.FAIL_OVER, "a client gets a dead or drained value, or none");
+      }
+    }
+
+    private void judgeLastWorkingValue() {
+      boolean couldWork =
+          record.poolsOf(client).stream()
+              .anyMatch(pool -> {
+                long spared = pool.stream().filter(this::maySpare).count();
+                return record.policy() == Stated.Policy.FALLBACK
+                    ? 2 * spared >= pool.size()
+                    : spared > 0;
+              });
+      if (couldWork && answer.stream().allMatch(this::isDead)) {
+        throw broken(Property.FAIL_OVER, "a drain without force has taken the last working value");
+      }
+    }
+
+    private boolean maySpare(String value) {
+      return !isDead(value) && !isDrained(value, Command.Drain::isForced);
+    }
+
+    private void judgeFailBack() {
+      List<String> first = record.poolsOf(client).getFirst();
+      if (hasEnough(first) && !first.stream().filter(this::isGood).allMatch(answer::contains)) {
+        throw broken(Property.FAIL_OVER, "a good member of the preferred pool is not answered");
+      }
+      if (!answer.containsAll(first)) {
+        world.count(Situation.FAILED_OVER);
+      }
+    }
+
+    /// Whether the policy asks for these values, as the manual's table of policies describes it. If
+    /// `keep-last` or `fallback` would leave the client only dead values, a drain spares working
+    /// ones.
+    private boolean isOfPolicy(Collection<String> values) {
+      List<List<String>> chain = record.poolsOf(client);
+      boolean hasDrained = values.stream().anyMatch(drained::contains);
+      boolean isSpared =
+          hasDrained
+              && answer.stream().noneMatch(this::isGood)
+              && answer.stream().anyMatch(this::maySpare);
+      boolean isOpen = !hasDrained && answer.stream().anyMatch(this::isGood);
+      return switch (record.policy()) {
+        case FAIL_OPEN -> isOpen && record.pools().stream().noneMatch(this::hasEnough);
+        case KEEP_LAST ->
+            chain.stream()
+                .filter(pool -> pool.stream().anyMatch(this::isGood))
+                .findFirst()
+                .map(pool -> isOpen && !hasEnough(pool))
+                .orElse(!hasDrained || isSpared);
+        case FALLBACK ->
+            chain.stream().noneMatch(this::hasEnough)
+                && (drained.contains(record.own())
+                    ? isOpen
+                    : values.stream().allMatch(record.own()::equals)
+                        || isSpared && isDead(record.own()));
+        case FAIL_CLOSED -> false;
+      };
+    }
+
+    /// Whether a guard forbids the removal of one more address. That excuses only an answer which
+    /// has all good members of a pool.
+    private boolean isOfGuard() {
+      if (!type.isAddress()
+          || record.pools().stream()
+              .map(pool -> pool.stream().filter(this::isGood).toList())
+              .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
+        return false;
+      }
+      GuardSettings guards = world.guards(name.owner());
+      int ofClient =
+          name.answer(RecordType.A, client).size() + name.answer(RecordType.AAAA, client).size();
+      return ofClient <= guards.minAddresses().orElse(0)
+          || guards.velocity().filter(this::isExhausted).isPresent();
+    }
+
+    private boolean isExhausted(VelocityLimit limit) {
+      Instant since = world.now().minus(limit.window());
+      long lately =
+          losses.get(name.owner()).stream().filter(loss -> !loss.at.isBefore(since)).count();
+      return 100 * (lately + 1) > limit.percent() * (name.addresses().size() + lately);
+    }
+  }
+}

@@ -1,0 +1,284 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Edits change no more names of one zone than its guard, its budget and its stage allow. The judge
+/// keeps counts of its own. An edit counts if clients got an answer for the name before it, from
+/// the name itself or from a wildcard.
+final class LimitJudge {
+
+  private static final Duration FREE_RETURN = Duration.ofHours(1);
+
+  /// The store adds up a budget in steps of a sixtieth of its window.
+  private static final Duration ROUNDING = Duration.ofMinutes(1);
+
+  private record Spent(Instant at, DomainName owner, boolean isOverridden) {}
+
+  private record Replaced(Instant at, SortedMap<RecordType, Stated> wanted) {}
+
+  private final World world;
+  private final EditJudge edits;
+  private final DomainName zone;
+  private final List<Spent> spent = new ArrayList<>();
+
+  /// What each name wanted before its last edit, unless that was an undo.
+  private final Map<DomainName, Replaced> replaced = new HashMap<>();
+
+  private final Map<Long, Set<DomainName>> changedByPlan = new HashMap<>();
+
+  /// The files that each override has served.
+  private final Map<Long, PlanFiles> served = new HashMap<>();
+
+  /// The files from which plans have changed names since the last gate, once for each name.
+  private final List<PlanFiles> sinceGate = new ArrayList<>();
+
+  /// How many gates of the running roll-out each version of the files has passed.
+  private final Map<PlanFiles, Integer> passes = new HashMap<>();
+
+  /// The plan that has made the last staged change, unless it has been deleted.
+  private Optional<Act.Submitted> rollingOut = Optional.empty();
+
+  private int largestSize;
+  private boolean isAborted;
+
+  LimitJudge(World world, EditJudge edits, DomainName zone) {
+    this.world = world;
+    this.edits = edits;
+    this.zone = zone;
+  }
+
+  void judge(Act act) {
+    if (act.outcome() instanceof Outcome.RollOutMoved moved && act.zone().equals(zone)) {
+      judgePass(act, moved);
+      follow(moved);
+    }
+    rollingOut = rollingOut.filter(plan -> !act.deletes(plan.generation()));
+    act.outcome().refusals().forEach(refusal -> judgeRefusal(act, refusal));
+    List<DomainName> edited = act.edited().stream().filter(owner -> owner.isWithin(zone)).toList();
+    List<DomainName> counted = new ArrayList<>();
+    for (DomainName owner : edited) {
+      if (act.isUndo()) {
+        refund(owner);
+      } else if (act.isReturn(owner)) {
+        Act.Submitted plan = act.plan().orElseThrow();
+        if (plan.isManual() || !isReturn(plan.openedAt(), owner, act.after().at(owner).wanted())) {
+          throw Property.CONTAINMENT.broken(
+              "an edit passes as a return", act.after().at(owner), replaced.get(owner));
+        }
+        world.count(Situation.RETURNED);
+        refund(owner);
+      } else {
+        replaced.put(owner, new Replaced(world.now(), act.before().at(owner).wanted()));
+        if (act.before().serves(owner)) {
+          world.count(Situation.EDIT_COUNTED);
+          counted.add(owner);
+        }
+      }
+    }
+    if (!counted.isEmpty()) {
+      largestSize = Math.max(largestSize, act.before().size(zone));
+      judgeGuard(act, counted);
+      if (act.isEnactment()
+          && !world.stages(zone).isEmpty()
+          && !isOverridden(act, RollOutPolicy.RULE)) {
+        judgeStage(act, counted);
+      }
+    }
+  }
+
+  private boolean isReturn(Instant at, DomainName owner, SortedMap<RecordType, Stated> next) {
+    Replaced last = replaced.get(owner);
+    return last != null
+        && last.at.plus(FREE_RETURN).isAfter(at)
+        && View.differences(next, last.wanted).stream()
+            .allMatch(type -> next.get(type) instanceof Stated.Kept);
+  }
+
+  /// No guard and no stage holds up files that take the last edit of a name back.
+  void judgeRest(View view, PlanFiles files) {
+    files
+        .entries()
+        .forEach((owner, entry) -> {
+          if (isReturn(world.now(), owner, entry)
+              && !edits.isByHand(owner)
+              && !world.isFrozen(owner)
+              && !files.differences(view.at(owner)).isEmpty()) {
+            throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);
+          }
+        });
+  }
+
+  private void refund(DomainName owner) {
+    Replaced last = replaced.remove(owner);
+    if (last != null) {
+      spent.reversed().stream()
+          .filter(it -> it.owner.equals(owner) && it.at.equals(last.at))
+          .findFirst()
+          .ifPresent(spent::remove);
+    }
+  }
+
+  /// The operator grants these overrides for one use, which is one version of the files.
+  private boolean isOverridden(Act act, String rule) {
+    for (long id : act.overrides()) {
+      PlanFiles files = act.plan().orElseThrow().files();
+      if (world.lifts(id, rule, zone) && served.computeIfAbsent(id, _ -> files).equals(files)) {
+        world.count(Situation.OVERRIDDEN);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int share(int percent) {
+    return Math.max(1, percent * largestSize / 100);
+  }
+
+  private Stream<Spent> spentWithin(Duration window) {
+    Instant since = world.now().minus(window);
+    return spent.stream().filter(it -> it.at.isAfter(since));
+  }
+
+  private void judgeGuard(Act act, List<DomainName> counted) {
+    GuardSettings guards = world.guards(zone);
+    if (guards.maxEndpointsChangedPercent().isEmpty()) {
+      return;
+    }
+    boolean isOverridden = isOverridden(act, MaxEndpointsChanged.RULE);
+    counted.forEach(owner -> spent.add(new Spent(world.now(), owner, isOverridden)));
+    if (isOverridden) {
+      return;
+    }
+    int allowed = share(guards.maxEndpointsChangedPercent().getAsInt());
+    Collection<DomainName> whole = act.isEnactment() ? wholeChange(act, counted) : counted;
+    if (whole.size() > allowed) {
+      throw Property.CONTAINMENT.broken(
+          "a part of a change goes live that is larger than the guard allows", whole, allowed);
+    }
+    List<Spent> lately =
+        guards.changeWindow().stream()
+            .flatMap(this::spentWithin)
+            .filter(it -> !it.isOverridden)
+            .toList();
+    if (lately.size() > allowed) {
+      throw Property.CONTAINMENT.broken(
+          "more names have changed than the budget allows", lately, allowed);
+    }
+  }
+
+  /// The names that the plan has changed, and those that its files have yet to change. The second
+  /// kind counts whether or not the planner has put it into this plan.
+  private Set<DomainName> wholeChange(Act act, List<DomainName> counted) {
+    Act.Submitted plan = act.plan().orElseThrow();
+    Set<DomainName> changed =
+        changedByPlan.computeIfAbsent(plan.generation(), _ -> new TreeSet<>());
+    changed.addAll(counted);
+    Set<DomainName> whole = new TreeSet<>(changed);
+    if (plan.isOfNewestFiles() && !plan.isManual()) {
+      plan.files().entries().keySet().stream()
+          .filter(owner -> isOutstanding(plan, act.after(), owner))
+          .forEach(whole::add);
+    }
+    return whole;
+  }
+
+  private boolean isOutstanding(Act.Submitted plan, View view, DomainName owner) {
+    if (!owner.isWithin(zone) || !plan.atOpening().serves(owner)) {
+      return false;
+    }
+    List<RecordType> atOpening = plan.files().differences(plan.atOpening().at(owner));
+    return plan.files().differences(view.at(owner)).stream()
+            .anyMatch(type -> atOpening.contains(type) && !edits.isByHand(owner, type))
+        && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
+  }
+
+  /// Fail-overs and undone edits take nothing from the budget.
+  private void judgeRefusal(Act act, Refusal refusal) {
+    if (refusal instanceof Refusal.GuardBroken broken
+        && broken.name().isWithin(zone)
+        && broken.violation() instanceof Guard.Violation.OverBudget over) {
+      world.count(Situation.BUDGET_REFUSED);
+      List<Spent> lately = spentWithin(over.window().plus(ROUNDING)).toList();
+      if (act.isUndo() || over.spent() > lately.size()) {
+        throw Property.PROGRESS.broken(
+            "a budget counts more than the edits that stand", over, lately);
+      }
+    }
+  }
+
+  private void judgeStage(Act act, List<DomainName> counted) {
+    if (isAborted) {
+      throw Property.CONTAINMENT.broken("a plan changes names after an abort", counted);
+    }
+    PlanFiles files = act.plan().orElseThrow().files();
+    rollingOut = act.plan();
+    if (counted.contains(zone)
+        && act.outcome().refusals().stream()
+            .anyMatch(it ->
+                it.rule().equals(RollOutPolicy.RULE)
+                    && it.endpoint().orElseThrow().isWithin(zone))) {
+      throw Property.CONTAINMENT.broken(
+          "the apex changes while other names wait for a stage", act.outcome());
+    }
+    counted.forEach(_ -> sinceGate.add(files));
+    List<Integer> percents = world.stages(zone);
+    int stage = passes.getOrDefault(files, 0);
+    if (stage < percents.size() - 1 && sinceGate.size() > share(percents.get(stage))) {
+      throw Property.CONTAINMENT.broken(
+          "more names have changed than the stage allows",
+          sinceGate.size(),
+          "stage " + (stage + 1));
+    }
+  }
+
+  private void judgePass(Act act, Outcome.RollOutMoved moved) {
+    if (moved.hasPassed() && sinceGate.isEmpty()) {
+      rollingOut
+          .filter(plan -> plan.isOfNewestFiles() && !plan.isManual())
+          .ifPresent(plan -> {
+            for (DomainName owner : plan.files().entries().keySet()) {
+              View.Name name = act.after().at(owner);
+              if (isOutstanding(plan, act.after(), owner)
+                  && name.live().map(Live::fence).orElse(0L) < plan.generation()) {
+                throw Property.CONTAINMENT.broken(
+                    "a stage passes that has changed nothing, while its plan waits", name);
+              }
+            }
+          });
+    }
+  }
+
+  private void follow(Outcome.RollOutMoved moved) {
+    isAborted = moved.phase() == RollOut.Phase.ABORTED;
+    if (moved.hasPassed()) {
+      world.count(Situation.STAGE_PASSED);
+      sinceGate.stream().distinct().forEach(files -> passes.merge(files, 1, Integer::sum));
+      sinceGate.clear();
+    }
+    if (moved.phase() != RollOut.Phase.RUNNING) {
+      sinceGate.clear();
+      passes.clear();
+    }
+  }
+}

@@ -1,0 +1,422 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.chaos.simulation.actor.SimulatedNames;
+import dev.holdfast.chaos.simulation.actor.SubmitterProgram;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.guard.MaxRemoval;
+import dev.holdfast.guard.MinAddresses;
+import dev.holdfast.guard.Velocity;
+import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.zone.Zone;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Everything that people, gates and backends do. Each run has its own mix of these actions, so
+/// that some runs have long series of a few kinds.
+final class Operator {
+
+  private static final String NAME = "operator";
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Duration STAGE_TIME = Duration.ofSeconds(PlanFiles.ALIAS_TTL_SECONDS + 1L);
+  private static final List<String> GUARDS_OF_NAMES =
+      List.of(MaxRemoval.RULE, Velocity.RULE, MinAddresses.RULE);
+
+  /// Nothing contacts this address: the operator makes up the answers.
+  private static final RollOutPolicy POLICY =
+      new RollOutPolicy(
+          List.of(10, 30, 100), Duration.ofSeconds(10), Gate.http("http://127.0.0.1/"));
+
+  private final World world;
+  private final Store store;
+  private final Agents agents;
+  private final SeededRandom chance;
+  private final EventLog story;
+  private final List<PlanFiles> versions = new ArrayList<>();
+  private final List<Runnable> actions = new ArrayList<>();
+
+  /// Most actions concern these names, so that they meet.
+  private final List<DomainName> favourites;
+
+  Operator(World world, Store store, Agents agents, SeededRandom chance, EventLog story) {
+    this.world = world;
+    this.store = store;
+    this.agents = agents;
+    this.chance = chance;
+    this.story = story;
+    this.favourites = Stream.generate(() -> chance.pick(Catalogue.ALL)).limit(4).toList();
+    List<Runnable> frequent = List.of(this::editFiles, this::changeHealth, this::moveRollOut);
+    List<Runnable> others =
+        List.of(
+            this::revertFiles,
+            this::editByHand,
+            this::editByHand,
+            this::rollBack,
+            this::giveBack,
+            this::submit,
+            this::abandon,
+            this::drainOrUndrain,
+            this::drainOrUndrain,
+            this::freezeOrUnfreeze,
+            this::override,
+            this::disturb,
+            this::letTimePass);
+    frequent.forEach(action -> actions.addAll(Collections.nCopies(1 + chance.below(5), action)));
+    others.forEach(action -> actions.addAll(Collections.nCopies(chance.below(3), action)));
+  }
+
+  private Outcome send(Command command) {
+    return store.apply(NAME, command).outcome();
+  }
+
+  PlanFiles files() {
+    return versions.getLast();
+  }
+
+  void createZones() {
+    Catalogue.ZONES.forEach(zone -> send(SimulatedNames.creation(zone)));
+    PlanFiles first = new PlanFiles(new TreeMap<>());
+    Catalogue.FIRST.forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, chance)));
+    publish(first);
+  }
+
+  /// Most zones get the guards that the manual recommends, and a roll-out policy. The others lack
+  /// one protection, which would hide the faults of the rest.
+  void protectZones() {
+    for (DomainName zone : Catalogue.ZONES) {
+      int kind = chance.below(10);
+      setGuards(
+          zone,
+          kind == 0 ? OptionalInt.of(2) : OptionalInt.empty(),
+          kind == 1 ? OptionalInt.empty() : OptionalInt.of(20),
+          kind == 1 || kind == 2 ? Optional.empty() : Optional.of(HOUR));
+      if (kind != 3) {
+        send(new Command.SetRollOutPolicy(zone, Optional.of(POLICY)));
+      }
+    }
+  }
+
+  private void setGuards(
+      DomainName zone, OptionalInt minAddresses, OptionalInt share, Optional<Duration> window) {
+    send(
+        new Command.SetGuards(
+            zone,
+            Optional.empty(),
+            new GuardSettings(
+                minAddresses,
+                OptionalInt.of(50),
+                Optional.of(new VelocityLimit(60, HOUR)),
+                share,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                window)));
+  }
+
+  void act() {
+    chance.pick(actions).run();
+  }
+
+  private DomainName someName() {
+    return chance.pick(chance.happens(0.7) ? favourites : Catalogue.ALL);
+  }
+
+  private DomainName someZone() {
+    return chance.happens(0.75) ? Catalogue.SHOP : Catalogue.BRAND;
+  }
+
+  private void publish(PlanFiles files) {
+    for (DomainName owner : Catalogue.ALL) {
+      if (!versions.isEmpty()
+          && !Objects.equals(files.entries().get(owner), files().entries().get(owner))) {
+        story.log(
+            NAME,
+            () ->
+                "writes the entry %s: %s"
+                    .formatted(owner, files.entries().getOrDefault(owner, new TreeMap<>())));
+      }
+    }
+    versions.add(files);
+    agents.publish(files);
+  }
+
+  private void editFiles() {
+    PlanFiles next = new PlanFiles(new TreeMap<>(files().entries()));
+    List<DomainName> owners =
+        chance.happens(0.05)
+            ? Catalogue.BELOW_WILDCARD
+            : Stream.generate(this::someName)
+                .limit(chance.pick(List.of(1, 1, 1, 2, 3, 5, 16)))
+                .toList();
+    int kind = chance.below(10);
+    String path = chance.happens(0.4) ? Catalogue.MISSPELT_PATH : chance.pick(Catalogue.PATHS);
+    for (DomainName owner : owners) {
+      if (kind < 2 && next.entries().containsKey(owner)) {
+        SortedMap<RecordType, Stated> entry = new TreeMap<>(next.entries().get(owner));
+        entry.replaceAll(
+            (_, stated) -> stated instanceof Stated.Pooled pooled ? pooled.withPath(path) : stated);
+        next.entries().put(owner, entry);
+      } else if (kind == 2 && owners.size() == 1) {
+        next.entries().remove(owner);
+      } else {
+        next.entries().put(owner, Catalogue.entry(owner, chance));
+      }
+    }
+    publish(next);
+  }
+
+  private void revertFiles() {
+    publish(new PlanFiles(recent(versions.subList(0, Math.max(1, versions.size() - 1))).entries()));
+  }
+
+  private <T> T recent(List<T> all) {
+    return all.get(all.size() - 1 - (int) chance.skewed(0, all.size()));
+  }
+
+  private int someSite() {
+    return chance.happens(0.4) ? 1 : 1 + chance.below(Catalogue.SITES);
+  }
+
+  private void changeHealth() {
+    SortedSet<String> dead = world.dead();
+    int site = someSite();
+    int server = 1 + chance.below(Catalogue.SERVERS);
+    switch (chance.below(10)) {
+      case 0 -> dead.clear();
+      case 1, 2 -> dead.removeIf(_ -> chance.happens(0.5));
+      case 3 ->
+          Catalogue.FAMILIES.forEach(
+              family -> dead.addAll(Catalogue.servers(family, site, Catalogue.SERVERS)));
+      case 4 -> dead.add(chance.pick(Catalogue.HOSTS));
+      case 5 -> dead.add(Catalogue.address(chance.pick(Catalogue.FAMILIES), site, server));
+      case 6 -> {
+        world.moveCdn(site);
+        story.log("world", () -> "%s moves to site %d".formatted(Catalogue.CDN, site));
+      }
+      default ->
+          Catalogue.FAMILIES.forEach(family -> dead.add(Catalogue.address(family, site, server)));
+    }
+    story.log("world", () -> "dead: " + dead);
+  }
+
+  private Optional<RollOut> rollOut(DomainName zone) {
+    return store
+        .state()
+        .zones()
+        .find(zone)
+        .flatMap(Zone::rollOut)
+        .filter(it -> it.isRunning() || it.isAborted());
+  }
+
+  private void moveRollOut() {
+    DomainName zone = someZone();
+    rollOut(zone)
+        .ifPresent(rollOut -> {
+          switch (chance.below(6)) {
+            case 0 -> send(new Command.AbortRollOut(zone, rollOut.id()));
+            case 1 -> reportGate(zone, rollOut, GateAnswer.Verdict.FAILED);
+            default -> advance(zone, rollOut);
+          }
+        });
+  }
+
+  private void reportGate(DomainName zone, RollOut rollOut, GateAnswer.Verdict verdict) {
+    send(
+        new Command.ReportGate(
+            zone, rollOut.stage().step(), new GateAnswer(verdict, "", world.now())));
+  }
+
+  private void advance(DomainName zone, RollOut rollOut) {
+    if (rollOut.isAborted()) {
+      send(new Command.ResumeRollOut(zone, rollOut.id()));
+    } else {
+      world.pass(STAGE_TIME);
+      reportGate(zone, rollOut, GateAnswer.Verdict.PASSED);
+    }
+  }
+
+  /// Passes the gates and resumes aborted roll-outs; returns whether there was any roll-out.
+  boolean advanceRollOuts() {
+    List<DomainName> zones =
+        Catalogue.ZONES.stream().filter(zone -> rollOut(zone).isPresent()).toList();
+    zones.forEach(zone -> advance(zone, rollOut(zone).orElseThrow()));
+    return !zones.isEmpty();
+  }
+
+  private void editByHand() {
+    DomainName owner = someName();
+    if (store.view().at(owner).addresses().isEmpty()) {
+      return;
+    }
+    switch (chance.below(6)) {
+      case 0 ->
+          send(
+              new Command.DeleteRecordSets(
+                  List.of(new Command.Deletion(owner, Optional.of(RecordType.TXT))),
+                  List.of(),
+                  List.of()));
+      case 1 -> put(owner, RecordType.A, Catalogue.fixed(chance));
+      case 2 ->
+          put(
+              Catalogue.zoneOf(owner),
+              RecordType.NS,
+              Stated.Fixed.of(60, List.of("ns" + chance.below(3) + ".invalid.")));
+      default -> put(owner, RecordType.TXT, Catalogue.text(chance));
+    }
+  }
+
+  private void put(DomainName owner, RecordType type, Stated.Fixed fixed) {
+    RecordSet set =
+        new RecordSet(
+            type,
+            fixed.ttl(),
+            fixed.values().stream().map(value -> RdataText.parse(type, value)).toList());
+    send(new Command.PutRecordSets(List.of(new Command.Put(owner, set)), List.of(), List.of()));
+  }
+
+  private void rollBack() {
+    List<Long> plans = store.enacted();
+    Command.Selection selection =
+        plans.isEmpty() || chance.happens(0.3)
+            ? new Command.Selection.Endpoints(List.of(someName()))
+            : new Command.Selection.LiveFrom(recent(plans));
+    send(new Command.RollBack(selection, new Command.Destination.Previous(), List.of(), false));
+  }
+
+  private void giveBack() {
+    send(new Command.GiveBack(List.of(someName())));
+  }
+
+  /// Submits some of the files by hand, and leaves the plan to the enactors.
+  private void submit() {
+    PlanFiles files = recent(versions);
+    List<Command.Desired> desired =
+        files.entries().keySet().stream()
+            .filter(owner -> favourites.contains(owner) || Catalogue.ZONES.contains(owner))
+            .map(files.contents()::desired)
+            .toList();
+    PlanOrigin origin =
+        new PlanOrigin(PlanOrigin.OTHER.source(), "", FilesVersion.UNKNOWN, false, true);
+    if (!desired.isEmpty()
+        && send(new Command.OpenPlan(Optional.of(origin)))
+            instanceof Outcome.PlanOpened(long generation)) {
+      store.opened(generation, files, true, false);
+      SubmitterProgram.submit(store.calls(NAME, () -> {}, _ -> {}), generation, desired, chance);
+    }
+  }
+
+  private void abandon() {
+    store.state().plans().sealedNewestFirst().stream()
+        .skip(chance.below(2))
+        .findFirst()
+        .ifPresent(plan -> send(new Command.AbandonPlan(plan.generation())));
+  }
+
+  private void drainOrUndrain() {
+    List<Long> drains = world.drains();
+    send(chance.below(3) < drains.size() ? new Command.Undrain(chance.pick(drains)) : someDrain());
+  }
+
+  /// The drain of one server or of a whole site.
+  Command.Drain someDrain() {
+    int site = someSite();
+    int server = chance.below(Catalogue.SERVERS);
+    List<Network> networks =
+        Catalogue.FAMILIES.stream()
+            .map(family -> RdataText.parse(family, Catalogue.address(family, site, server)))
+            .map(base -> new Network(base, Byte.SIZE * (base.length() - (server == 0 ? 1 : 0))))
+            .toList();
+    return new Command.Drain(
+        networks,
+        List.of(chance.happens(0.7) ? new Scope.WholeStore() : new Scope.OneZone(someZone())),
+        chance.happens(0.3)
+            ? Optional.of(Duration.ofSeconds(chance.between(10, 600)))
+            : Optional.empty(),
+        chance.happens(0.2));
+  }
+
+  private void freezeOrUnfreeze() {
+    if (chance.below(2) < world.freezes().size()) {
+      send(new Command.Unfreeze(chance.pick(world.freezes())));
+    } else {
+      send(
+          new Command.Freeze(
+              chance.happens(0.2)
+                  ? new Command.Held.WholeZone(someZone())
+                  : new Command.Held.Endpoints(List.of(someName()))));
+    }
+  }
+
+  private void override() {
+    switch (chance.below(5)) {
+      case 0 -> grant(List.of(RollOutPolicy.RULE), List.of(someZone()), 1);
+      case 1 -> grant(GUARDS_OF_NAMES, favourites, 1);
+      default -> grant(List.of(MaxEndpointsChanged.RULE), List.of(someZone()), 1);
+    }
+  }
+
+  private void grant(List<String> rules, List<DomainName> names, int uses) {
+    send(
+        new Command.GrantOverride(rules, names, uses == 1 ? HOUR : Duration.ofDays(1), uses, true));
+  }
+
+  private void disturb() {
+    switch (chance.below(4)) {
+      case 0 -> {
+        story.log(NAME, () -> "breaks the files");
+        agents.breakFiles();
+      }
+      case 1 -> {
+        story.log(NAME, () -> "changes the leader");
+        store.changeLeader();
+      }
+      default -> {
+        story.log(NAME, () -> "restarts a planner");
+        agents.restartPlanner();
+      }
+    }
+  }
+
+  private void letTimePass() {
+    world.pass(Duration.ofMinutes(chance.pick(List.of(2, 30, 62))));
+  }
+
+  /// Does what the manual asks of an operator who wants the newest files everywhere. The roll-out
+  /// policies, the drains and the dead backends stay.
+  void clearTheWay() {
+    story.log(NAME, () -> "clears the way for the newest files");
+    agents.publish(files());
+    world.freezes().forEach(held -> send(new Command.Unfreeze(held)));
+    store.state().plans().sealedNewestFirst().stream()
+        .filter(plan -> !plan.origin().isPlanner())
+        .forEach(plan -> send(new Command.AbandonPlan(plan.generation())));
+    send(new Command.GiveBack(Catalogue.ALL));
+    grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
+    Catalogue.ZONES.forEach(zone -> grant(List.of(MaxEndpointsChanged.RULE), List.of(zone), 1));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.chaos.simulation.judge.BreachException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// The run of one seed: random actions with a few rests, and then the check of progress.
+final class Run {
+
+  private static final int PERIODS = 4;
+  private static final int MOST_ACTIONS = 14;
+  private static final int MOST_GATES = 20;
+  private static final double LATE_WRITES = 0.1;
+
+  private final SeededRandom chance;
+  private final EventLog story;
+  private final World world;
+  private final Store store;
+  private final Agents agents;
+  private final Operator operator;
+  private boolean isDisturbed;
+
+  /// @param isLogged whether to keep a log of events
+  Run(long seed, boolean isLogged) {
+    Timeline timeline = new Timeline();
+    this.chance = new SeededRandom(seed);
+    this.story = new EventLog(timeline, isLogged);
+    this.world = new World(timeline);
+    this.store = new Store(world, story);
+    this.agents = new Agents(world, store, chance.fork("agents"), this::beforeWrite);
+    this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
+  }
+
+  Map<Situation, Long> counts() {
+    return world.counts();
+  }
+
+  List<EventLog.Line> story() {
+    return story.lines();
+  }
+
+  /// @throws BreachException if a property does not hold
+  void play() {
+    operator.createZones();
+    agents.rest();
+    store.enacted().clear();
+    operator.protectZones();
+    for (int period = 0; period < PERIODS; period++) {
+      isDisturbed = true;
+      for (int left = chance.below(MOST_ACTIONS); left >= 0; left--) {
+        act();
+      }
+      isDisturbed = false;
+      agents.rest();
+      if (chance.happens(0.2)) {
+        store.drainWithPreview(operator.someDrain());
+      }
+    }
+    judgeProgress();
+  }
+
+  private void act() {
+    operator.act();
+    world.pass(Duration.ofSeconds(1));
+    if (chance.happens(0.4)) {
+      agents.round();
+    } else {
+      while (chance.happens(0.6)) {
+        agents.step();
+      }
+    }
+  }
+
+  private void beforeWrite() {
+    if (isDisturbed && chance.happens(LATE_WRITES)) {
+      act();
+    }
+  }
+
+  private void judgeProgress() {
+    operator.clearTheWay();
+    agents.rest();
+    for (int gates = 0; operator.advanceRollOuts(); gates++) {
+      if (gates > MOST_GATES) {
+        throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
+      }
+      agents.round();
+    }
+    agents.rest();
+    for (View.Name name : store.view().names().values()) {
+      if (!operator.files().differences(name).isEmpty()) {
+        throw Property.PROGRESS.broken(
+            "the newest files do not arrive",
+            store.drift().get(name.owner()),
+            name,
+            operator.files().entries().get(name.owner()));
+      }
+    }
+    world.count(Situation.ARRIVED);
+  }
+}

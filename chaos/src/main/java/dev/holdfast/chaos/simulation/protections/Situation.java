@@ -1,0 +1,36 @@
+package dev.holdfast.chaos.simulation.protections;
+
+/// What a series of runs must contain. Each excuse that a judge accepts is among these, so that the
+/// report shows how often it was needed.
+public enum Situation {
+  COMMAND("commands"),
+  REST("states at rest"),
+  FAILED_OVER("answers without a dead or drained member of their pools"),
+  NOTHING_HEALTHY("bad answers of records without a healthy value that is not drained"),
+  EXCUSED_BY_FREEZE("bad answers that a freeze excuses"),
+  EXCUSED_BY_POLICY("bad answers that the record's policy excuses"),
+  EXCUSED_BY_GUARD("bad answers that a guard on removals excuses"),
+  ALIAS_FOLLOWED("answers of an ALIAS that were compared with its target"),
+  EDIT_COUNTED("edits that count for guard, budget or stage"),
+  RETURNED("returns of plans to what a name wanted before"),
+  OVERRIDDEN("enactments that an override excuses"),
+  BUDGET_REFUSED("refusals by a budget"),
+  STAGE_PASSED("stages passed"),
+  ABORT_RESTORED("record sets that an abort restored"),
+  PLAN_ROLLED_BACK("plans rolled back"),
+  PLAN_PREVIEWED("previews of plans"),
+  DRAIN_PREVIEWED("previews of drains"),
+  DRIFT_LISTED("names listed as drift"),
+  ARRIVED("runs in which the newest files arrived everywhere");
+
+  private final String words;
+
+  Situation(String words) {
+    this.words = words;
+  }
+
+  /// A description in the plural.
+  public String words() {
+    return words;
+  }
+}

@@ -1,0 +1,74 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// One record set as a person has stated it, in a plan file or in a put. Values are texts.
+sealed interface Stated {
+
+  /// Values that depend on nothing.
+  record Fixed(int ttl, SortedSet<String> values) implements Stated {
+    static Fixed of(int ttl, Collection<String> values) {
+      return new Fixed(ttl, new TreeSet<>(values));
+    }
+  }
+
+  /// Values that depend on health checks.
+  ///
+  /// @param chain the pools of all clients outside the office, each followed by its fallback
+  /// @param office the only pool of the office's clients; empty if the record has no rule for them
+  /// @param own the record's own value
+  /// @param path of the check
+  record Pooled(
+      int ttl,
+      List<List<String>> chain,
+      List<String> office,
+      String own,
+      Policy policy,
+      String path)
+      implements Stated {
+
+    List<List<String>> poolsOf(Client client) {
+      return client == Client.OFFICE && !office.isEmpty() ? List.of(office) : chain;
+    }
+
+    List<List<String>> pools() {
+      List<List<String>> pools = new ArrayList<>(chain);
+      if (!office.isEmpty()) {
+        pools.add(office);
+      }
+      return pools;
+    }
+
+    List<String> members() {
+      List<String> members = new ArrayList<>(office);
+      chain.forEach(members::addAll);
+      return members;
+    }
+
+    Pooled withPath(String other) {
+      return new Pooled(ttl, chain, office, own, policy, other);
+    }
+  }
+
+  /// One address family of an ALIAS.
+  record Alias(String target) implements Stated {}
+
+  /// The file leaves the live record set of this type as it is.
+  record Kept() implements Stated {}
+
+  enum Policy {
+    FAIL_OPEN,
+    KEEP_LAST,
+    FALLBACK,
+    FAIL_CLOSED
+  }
+
+  enum Client {
+    ELSEWHERE,
+    OFFICE
+  }
+}

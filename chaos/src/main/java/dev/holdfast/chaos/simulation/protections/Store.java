@@ -1,0 +1,248 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.chaos.simulation.actor.StoreCalls;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.plans.PlanPreview;
+import dev.holdfast.protocol.refresh.AnswerIndex;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.DrainSurvey;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.UndrainedName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// The state machine with a single copy of the state. It passes every command to the judges.
+final class Store {
+
+  private final World world;
+  private final EventLog story;
+  private final EditJudge edits;
+  private final List<LimitJudge> limits;
+  private final FailOverJudge failOvers;
+  private final TruthJudge truth;
+  private final WaitingNames waiting = new WaitingNames();
+  private final Map<Long, Act.Submitted> plans = new HashMap<>();
+  private final List<Long> enacted = new ArrayList<>();
+  private State state = State.EMPTY;
+  private AnswerIndex index = new AnswerIndex();
+  private View view = View.EMPTY;
+
+  Store(World world, EventLog story) {
+    this.world = world;
+    this.story = story;
+    this.edits = new EditJudge(world);
+    this.limits = Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, zone)).toList();
+    this.failOvers = new FailOverJudge(world);
+    this.truth = new TruthJudge(world);
+  }
+
+  State state() {
+    return state;
+  }
+
+  View view() {
+    return view;
+  }
+
+  /// The generation of each enactment that has changed what a name wants.
+  List<Long> enacted() {
+    return enacted;
+  }
+
+  /// Records the files from which a plan is made.
+  void opened(long generation, PlanFiles files, boolean isManual, boolean isOfNewestFiles) {
+    plans.put(
+        generation,
+        new Act.Submitted(generation, files, isManual, isOfNewestFiles, world.now(), view));
+  }
+
+  /// The calls of one caller.
+  ///
+  /// @param beforeWrite lets others act between a read and the write that follows from it
+  StoreCalls calls(String caller, Runnable beforeWrite, Consumer<Outcome> afterWrite) {
+    return new StoreCalls() {
+      @Override
+      public State read() {
+        return state.at(now());
+      }
+
+      @Override
+      public Reply call(Command command, String reason) {
+        beforeWrite.run();
+        Reply reply = apply(caller, command);
+        afterWrite.accept(reply.outcome());
+        return reply;
+      }
+
+      @Override
+      public Instant now() {
+        return world.now();
+      }
+    };
+  }
+
+  Reply apply(String caller, Command command) {
+    State before = state;
+    Step step =
+        Protocol.apply(
+            before, new Request(Optional.empty(), caller, "simulated", command), world.now());
+    state = step.state();
+    View next = state.zones() == before.zones() ? view : view.next(state.zones());
+    Act act =
+        new Act(
+            command,
+            step.reply().outcome(),
+            view,
+            next,
+            planOf(command),
+            overridesOf(command.enactedPlan()));
+    view = next;
+    story.log(caller, () -> words(act));
+    world.count(Situation.COMMAND);
+    world.follow(command, act.outcome());
+    limits.forEach(judge -> judge.judge(act));
+    edits.judge(act);
+    failOvers.judge(act);
+    if (command instanceof Command.EnactPlan enact
+        && PlanPreview.refusalsOfRequest(before, enact, world.now()).isEmpty()) {
+      truth.judgePreview(
+          act,
+          PlanPreview.of(before, enact, world.now()),
+          ((Command.Scope.Named) enact.scope()).endpoints());
+      if (!act.edited().isEmpty()) {
+        enacted.add(enact.generation());
+      }
+    }
+    return step.reply();
+  }
+
+  private Optional<Act.Submitted> planOf(Command command) {
+    return Optional.ofNullable(
+        plans.get(
+            command instanceof Command.RollBack back
+                    && back.selection() instanceof Command.Selection.LiveFrom(long generation)
+                ? generation
+                : command.enactedPlan()));
+  }
+
+  private List<Long> overridesOf(long plan) {
+    return plan == 0
+        ? List.of()
+        : state.overrides().values().stream()
+            .filter(it ->
+                it.plans().stream()
+                    .anyMatch(user ->
+                        user == plan
+                            || plans.containsKey(user)
+                                && plans.get(user).isSameChangeAs(plans.get(plan))))
+            .map(GuardOverride::id)
+            .toList();
+  }
+
+  private static String words(Act act) {
+    StringBuilder words = new StringBuilder();
+    if (act.command() instanceof Command.StageRecordSets stage) {
+      words.append(stage.endpoints().stream().map(Command.Desired::owner).toList());
+    } else if (act.command() instanceof Command.ReportBackends report) {
+      words.append(report.backends().size()).append(" checks");
+    } else {
+      words.append(act.command());
+    }
+    words.append(": ").append(act.outcome().summary());
+    act.outcome().refusals().forEach(refusal -> words.append("\n      refused: ").append(refusal));
+    act.written().forEach(owner -> words.append("\n      ").append(act.after().at(owner)));
+    return words.toString();
+  }
+
+  /// Proposes one slice of refreshes, as the leader does; returns whether there was one.
+  boolean refresh(Runnable beforeWrite) {
+    index.moveTo(state, world.now());
+    Optional<Command.Refresh> refresh = index.nextRefresh();
+    refresh.ifPresent(command -> {
+      beforeWrite.run();
+      apply("leader", command);
+    });
+    return refresh.isPresent();
+  }
+
+  /// The new leader has only the state.
+  void changeLeader() {
+    index = new AnswerIndex();
+  }
+
+  /// Starts a drain in a state at rest, and compares the result with the preview.
+  void drainWithPreview(Command.Drain command) {
+    View before = view;
+    DrainSurvey survey =
+        survey(
+            new Drain(
+                0,
+                command.networks(),
+                command.scopes(),
+                Optional.empty(),
+                new Change("", "", world.now(), 0),
+                command.isForced()));
+    List<UndrainedName> preview =
+        survey.remaining(Optional.empty(), Integer.MAX_VALUE).stream()
+            .map(survey::message)
+            .toList();
+    long id = ((Outcome.Drained) apply("operator", command).outcome()).drain();
+    for (int round = 0; round < Agents.MOST_ROUNDS && refresh(() -> {}); round++) {}
+    DrainSurvey status = survey(state.drains().find(id).orElseThrow());
+    truth.judgeDrain(
+        command,
+        before,
+        view,
+        preview,
+        status.summary(status.remaining(Optional.empty(), Integer.MAX_VALUE), false));
+  }
+
+  private DrainSurvey survey(Drain drain) {
+    return new DrainSurvey(waiting, state, world.now(), drain, List.of(new Scope.WholeStore()));
+  }
+
+  /// Judges a state in which no agent has anything left to do.
+  ///
+  /// @param files that all planners have, unless they are broken
+  void judgeRest(Optional<PlanFiles> files) {
+    world.count(Situation.REST);
+    failOvers.judgeRest(view, index.abnormal());
+    files.ifPresent(it -> limits.forEach(judge -> judge.judgeRest(view, it)));
+    files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
+  }
+
+  Map<DomainName, DriftEntry> drift() {
+    DriftSurvey survey =
+        new DriftSurvey(
+            waiting,
+            NameConditions.NONE.next(index.abnormal(), world.now()),
+            state,
+            world.now(),
+            Optional.empty());
+    Map<DomainName, DriftEntry> drift = new TreeMap<>();
+    survey
+        .entries(Optional.empty())
+        .forEachRemaining(entry -> drift.put(entry.key().name(), survey.message(entry)));
+    return drift;
+  }
+}

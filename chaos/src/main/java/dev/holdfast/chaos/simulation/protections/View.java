@@ -1,0 +1,163 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.endpoint.Endpoint;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.Zones;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// What each name answers in one state, and what the store shows as wanted there. The judges trust
+/// neither: [EditJudge] checks each change of the second against the command that made it, and
+/// [FailOverJudge] checks the first against the second.
+record View(Map<DomainName, Name> names) {
+
+  static final View EMPTY = new View(Map.of()).next(Zones.NONE);
+
+  private static final Map<Rdata, String> TEXTS = new ConcurrentHashMap<>();
+
+  /// @param isUndone whether the history shows the last edit as an undo
+  /// @param answers by type, the values of each client
+  record Name(
+      DomainName owner,
+      Optional<Live> live,
+      boolean isUndone,
+      SortedMap<RecordType, Stated> wanted,
+      Map<RecordType, List<SortedSet<String>>> answers) {
+
+    SortedSet<String> answer(RecordType type, Stated.Client client) {
+      List<SortedSet<String>> byClient = answers.get(type);
+      return byClient == null ? Collections.emptySortedSet() : byClient.get(client.ordinal());
+    }
+
+    /// The values that any client gets.
+    SortedSet<String> answer(RecordType type) {
+      SortedSet<String> values = new TreeSet<>();
+      answers.getOrDefault(type, List.of()).forEach(values::addAll);
+      return values;
+    }
+
+    SortedSet<String> addresses() {
+      SortedSet<String> addresses = answer(RecordType.A);
+      addresses.addAll(answer(RecordType.AAAA));
+      return addresses;
+    }
+
+    @Override
+    public String toString() {
+      return "%s wants %s and answers %s".formatted(owner, wanted, answers);
+    }
+  }
+
+  /// The view of later zones. Names that nothing has written are the same objects as in this one.
+  View next(Zones zones) {
+    Map<DomainName, Name> next = new LinkedHashMap<>();
+    for (DomainName owner : Catalogue.ALL) {
+      Optional<Endpoint> endpoint =
+          zones.find(Catalogue.zoneOf(owner)).flatMap(zone -> zone.endpoint(owner));
+      Name known = names.get(owner);
+      next.put(
+          owner,
+          known != null && known.live.equals(endpoint.map(Endpoint::live))
+              ? known
+              : read(owner, endpoint));
+    }
+    return new View(next);
+  }
+
+  private static Name read(DomainName owner, Optional<Endpoint> endpoint) {
+    Optional<Live> live = endpoint.map(Endpoint::live);
+    Name name =
+        new Name(
+            owner,
+            live,
+            endpoint.filter(it -> it.lastEdit().change().isUndo()).isPresent(),
+            new TreeMap<>(),
+            new TreeMap<>());
+    for (RecordSet set : live.map(Live::contents).orElse(RecordSets.NONE)) {
+      SortedSet<String> values = new TreeSet<>(texts(set.type(), set.rdata()));
+      name.answers.put(
+          set.type(),
+          List.of(
+              values,
+              set.hasVariants()
+                  ? new TreeSet<>(texts(set.type(), set.variants().getFirst().rdata()))
+                  : values));
+      name.wanted.put(set.type(), new Stated.Fixed(set.ttlSeconds(), values));
+    }
+    Definition definition = live.map(Live::definition).orElse(Definition.NONE);
+    definition.pooled().forEach(set -> name.wanted.put(set.type(), stated(set)));
+    definition
+        .aliases()
+        .forEach(
+            alias -> name.wanted.put(alias.type(), new Stated.Alias(alias.target().toString())));
+    return name;
+  }
+
+  private static Stated stated(PooledSet set) {
+    return new Stated.Pooled(
+        set.lastResort().ttlSeconds(),
+        set.pools().stream().map(pool -> texts(set.type(), pool.values())).toList(),
+        set.rules().isEmpty() ? List.of() : texts(set.type(), set.poolsOf(1).getFirst().values()),
+        texts(set.type(), set.lastResort().rdata()).getFirst(),
+        Stated.Policy.valueOf(set.policy().action().name()),
+        set.check().path());
+  }
+
+  private static List<String> texts(RecordType type, List<Rdata> values) {
+    List<String> texts = new ArrayList<>(values.size());
+    values.forEach(
+        value -> texts.add(TEXTS.computeIfAbsent(value, _ -> RdataText.print(type, value))));
+    return texts;
+  }
+
+  static List<RecordType> differences(
+      SortedMap<RecordType, Stated> one, SortedMap<RecordType, Stated> other) {
+    SortedSet<RecordType> types = new TreeSet<>(one.keySet());
+    types.addAll(other.keySet());
+    types.removeIf(type -> Objects.equals(one.get(type), other.get(type)));
+    return new ArrayList<>(types);
+  }
+
+  Name at(DomainName owner) {
+    return names.get(owner);
+  }
+
+  /// The name whose records answer for `owner`: itself, or the wildcard.
+  Name source(DomainName owner) {
+    return at(
+        at(owner).answers.isEmpty() && Catalogue.BELOW_WILDCARD.contains(owner)
+            ? Catalogue.WILDCARD
+            : owner);
+  }
+
+  /// Whether anything is wanted for the clients of this name, at the name or at the wildcard.
+  boolean serves(DomainName owner) {
+    return !at(owner).wanted.isEmpty() || !source(owner).wanted.isEmpty();
+  }
+
+  /// How many names of a zone have records.
+  int size(DomainName zone) {
+    return (int)
+        names.values().stream()
+            .filter(name -> name.owner.isWithin(zone) && !name.answers.isEmpty())
+            .count();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.holdfast.chaos.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.protections.Protections;
+import dev.holdfast.chaos.simulation.protections.Situation;
+import dev.holdfast.testing.TestSize;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// With all protections switched on, fail-over, containment, truth and progress hold. [MutantsIT]
+/// shows that such runs find bugs.
+@ExtendWith(QuietAgents.class)
+class ProtectionsIT {
+
+  @Test
+  void theSameSeedsGiveTheSameRuns() {
+    assertThat(simulate(1, 5).counts()).isEqualTo(simulate(1, 5).counts());
+  }
+
+  @Test
+  @Tag("long")
+  void noPropertyIsBrokenAndEverySituationOccurs() {
+    Protections report = simulate(6, TestSize.choose(195, 1_995));
+
+    assertThat(report.counts())
+        .allSatisfy((situation, count) ->
+            assertThat(count).as(situation.words()).isGreaterThan(report.seeds() / 20));
+  }
+
+  private static Protections simulate(long first, long seeds) {
+    Protections report = Protections.run(SimulationOptions.of(first, seeds), _ -> {});
+    System.out.println(report.text());
+    assertThat(report.breach()).isEmpty();
+    assertThat(report.counts()).containsEntry(Situation.ARRIVED, seeds);
+    return report;
+  }
+}
