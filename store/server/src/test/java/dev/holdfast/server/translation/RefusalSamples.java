@@ -198,6 +198,7 @@ final class RefusalSamples {
           byZone(ZONE, new Violation.StageFull(1, 3, 10, 10)),
           byZone(ZONE, new Violation.LargerThanStage(1, 10, 500)),
           byZone(ZONE, new Violation.RollOutAborted(41)),
+          new Refusal.Unchecked(A, 2),
           new Refusal.NoSuchDrain(41),
           new Refusal.TooManyDrains(1_000, 1_001),
           byZone(
