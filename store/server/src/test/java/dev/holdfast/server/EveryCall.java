@@ -219,6 +219,11 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Role.PLANNER,
             Where.ANYWHERE,
             "names: 'api.eu.example.'"),
+        of(
+            "PlannerService/FollowDefinitions",
+            Role.PLANNER,
+            Where.ANYWHERE,
+            "planner: 'planner-1'"),
         of("PlannerService/ReportPlanner", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
         of("PlannerService/ForgetPlanner", Role.OPERATOR, Where.STORE, "planner: 'planner-1'"),
         of("BackendService/UpdateBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
@@ -256,6 +261,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           Map.entry(
               "ConditionService/ListConditions",
               "the zone or names asked for; otherwise any scope, whose names are returned"),
+          Map.entry("PlannerService/FollowDefinitions", OWN_SCOPES),
+          Map.entry("BackendService/ListBackends", "the zone asked for, otherwise the store"),
           Map.entry("DrainService/ListDrains", OWN_SCOPES),
           Map.entry("DrainService/WatchDrains", OWN_SCOPES),
           Map.entry("DrainService/SurveyDrain", OWN_SCOPES));
