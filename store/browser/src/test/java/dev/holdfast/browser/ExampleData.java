@@ -17,6 +17,8 @@ import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PoolMember;
+import dev.holdfast.v1.PooledRecordSet;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.ReportBackendsRequest;
@@ -165,7 +167,8 @@ record ExampleData(HoldfastClient client) {
             .setType("A")
             .setTtlSeconds(60)
             .addValues("192.0.2.1")
-            .setMinHealthyPercent(50);
+            .setMinHealthyPercent(50)
+            .setPolicy(PooledRecordSet.Policy.POLICY_FAIL_OPEN);
     pooled
         .getCheckBuilder()
         .setProtocol(BackendCheck.Protocol.PROTOCOL_HTTP)
@@ -178,7 +181,11 @@ record ExampleData(HoldfastClient client) {
     endpoint
         .getRecordSets(0)
         .getValuesList()
-        .forEach(value -> pool.addMembersBuilder().setValue(value).setWeight(1));
+        .forEach(value ->
+            pool.addMembersBuilder()
+                .setValue(value)
+                .setWeight(1)
+                .setStatus(PoolMember.Status.STATUS_OBEY));
     long plan =
         client
             .plans()
