@@ -63,7 +63,7 @@ final class SeededBugs {
                     "if (generation == name.generation()) {"),
                 edit(
                     PROTOCOL + "endpoint/Endpoint.java",
-                    "if (generation <= live.generation()) {",
+                    "if (generation <= replaced) {",
                     "if (generation < 0) {"))),
         new SeededBug(
             "request ids are ignored",

@@ -24,7 +24,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "if (state.has(Feature.CLEAN_UP_OF_LIVE_PLANS)) {",
                     "if (plan == null) {"))
-            .from(4),
+            .from(10),
         Mutation.of(
                 "the cost of a request is judged by its size in the log",
                 List.of("no node stops"),
@@ -40,7 +40,7 @@ final class FoundFaults {
                     SIMULATION + "disk/Disk.java",
                     "if (isFull()) {",
                     "if (isFull()) { term = 0; votedFor = NOBODY;"))
-            .from(20),
+            .from(28),
         Mutation.of(
                 "a leader that appears silences DNS",
                 List.of("answers outlive the quorum"),
@@ -48,7 +48,7 @@ final class FoundFaults {
                     SERVER + "NodeReadiness.java",
                     "    dnsHasBegun = true;\n    return true;",
                     "    return true;"))
-            .from(3),
+            .from(5),
         Mutation.of(
                 "a forgotten request is carried out again",
                 List.of("exactly once"),
@@ -69,14 +69,14 @@ final class FoundFaults {
                 "a change that changes nothing is an entry in the history",
                 List.of("a roll-back undoes"),
                 edit(
-                    PROTOCOL + "protocol/write/LiveWriter.java",
-                    "contents.equals(name.contents());",
-                    "contents.equals(name.contents()) && name.owner().isRoot();"),
+                    PROTOCOL + "protocol/write/Proposals.java",
+                    "wanted.isSameAs(name.wanted());",
+                    "name.owner().isRoot();"),
                 edit(
                     PROTOCOL + "protocol/plans/RollBackTransition.java",
                     "state.has(Feature.ONLY_REAL_CHANGES)",
                     "false"))
-            .from(19),
+            .from(32),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),
@@ -84,7 +84,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "if (!state.has(Feature.FLOORS_BY_ZONE)) {",
                     "if (last > 0) {"))
-            .from(20),
+            .from(26),
         Mutation.of(
                 "open plans are never given up",
                 List.of("no wedge"),
@@ -92,7 +92,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/plans/PlanRoom.java",
                     "return plan.isIdle(state.clock(), Limits.IDLE_PLAN);",
                     "return plan.generation() < 0;"))
-            .from(10),
+            .from(23),
         Mutation.of(
             "a name grows without a limit",
             List.of("limits hold"),

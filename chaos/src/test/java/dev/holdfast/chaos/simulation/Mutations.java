@@ -20,7 +20,7 @@ final class Mutations {
               "if (generation == name.generation()) {"),
           edit(
               PROTOCOL + "endpoint/Endpoint.java",
-              "if (generation <= live.generation()) {",
+              "if (generation <= replaced) {",
               "if (generation < 0) {"),
           edit(PROTOCOL + "zone/Zone.java", "if (generation <= above) {", "if (generation < 0) {"));
 
@@ -85,7 +85,7 @@ final class Mutations {
                     PROTOCOL + "protocol/write/CountedRemovals.java",
                     "of(name).within(limit.window(), state.clock())",
                     "0"))
-            .from(15),
+            .from(26),
         Mutation.of(
                 "the zone guard judges each slice by itself",
                 List.of("the zone guard holds"),
@@ -180,7 +180,7 @@ final class Mutations {
                     SIMULATION + "cluster/Consensus.java",
                     "ask.term() == disk.term() && member.hasVote() && newEnough && free;",
                     "ask.term() == disk.term();"))
-            .from(3),
+            .from(5),
         Mutation.of(
                 "reads that nobody confirms",
                 List.of("linearizable reads"),

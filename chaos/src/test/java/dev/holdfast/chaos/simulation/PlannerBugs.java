@@ -4,10 +4,12 @@ import static dev.holdfast.chaos.simulation.Mutation.edit;
 
 import java.util.List;
 
-/// Bugs of the planner that the simulation must find.
+/// Bugs of the planner, and of the merge of its files with changes by hand, that the simulation
+/// must find.
 final class PlannerBugs {
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
+  private static final String HAND_EDITS = Mutation.PROTOCOL + "endpoint/HandEdits.java";
   private static final List<String> DRIFTS = List.of("as wanted or listed");
 
   private PlannerBugs() {}
@@ -21,26 +23,20 @@ final class PlannerBugs {
                     PLANNER + "Findings.java",
                     "if (!verdict.isSettled()) {",
                     "if (verdict.drift().isPresent()) {"))
-            .from(3),
+            .from(10),
         Mutation.of(
                 "a plan for a name that has left the files stays",
                 DRIFTS,
                 edit(PLANNER + "Planner.java", "withdrawals.add(generation);", ""))
-            .from(17),
+            .from(22),
         Mutation.of(
                 "a change by hand outlasts a change of the files",
                 DRIFTS,
-                edit(
-                    PLANNER + "Reconciler.java",
-                    "isSame(name, wish.beside(edit.planned()), edit.planned())",
-                    "true"))
+                edit(HAND_EDITS, "files.isSameAs(edit.wanted())", "true"))
             .from(4),
         Mutation.of(
             "a planner undoes a change by hand",
             List.of("hand edits stay"),
-            edit(
-                PLANNER + "Reconciler.java",
-                "isSame(name, wish.beside(edit.planned()), edit.planned())",
-                "false")));
+            edit(HAND_EDITS, "intent.endsHandEdit() ||", "!intent.endsHandEdit() ||")));
   }
 }

@@ -32,12 +32,12 @@ final class ProtectionBugs {
                     WRITE + "Proposals.java",
                     "} else if (!definition.isEmpty()) {",
                     "} else if (!definition.isEmpty() && !writer.undoes()) {"))
-            .from(1),
+            .from(32),
         Mutation.of(
                 "an edit does not wait for its new checks",
                 FAIL_OVER,
                 edit(WRITE + "LiveWriter.java", ".or(() -> proposals.unchecked(proposal))", ""))
-            .from(1),
+            .from(10),
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
                 FAIL_OVER,
@@ -46,25 +46,24 @@ final class ProtectionBugs {
                     "!Collections.disjoint(",
                     "it >= 0 || Collections.disjoint("),
                 edit(WRITE + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
-            .from(1),
+            .from(86),
         Mutation.of(
                 "a drain takes the last working address without force",
                 FAIL_OVER,
                 edit(SELECTION, "drained.filter(this::works).isPresent()", "drained.isPresent()"))
-            .from(1),
+            .from(76),
         Mutation.of(
                 "the clients of a dead region get no healthy one",
                 FAIL_OVER,
                 edit(SELECTION, "mayBorrow && hasEnough(pool)", "areAllOut && hasEnough(pool)"))
-            .from(1),
+            .from(15),
         Mutation.of(
-                "an ALIAS follows its target only in a later step",
-                FAIL_OVER,
-                edit(
-                    PROTOCOL + "protocol/refresh/Refreshes.java",
-                    "zones.aliases().followers() == 0",
-                    "zones.aliases().followers() >= 0"))
-            .from(1),
+            "an ALIAS follows its target only in a later step",
+            FAIL_OVER,
+            edit(
+                PROTOCOL + "protocol/refresh/Refreshes.java",
+                "zones.aliases().followers() == 0",
+                "zones.aliases().followers() >= 0")),
         Mutation.of(
                 "the guards of an alias refuse the fail-over of its target",
                 FAIL_OVER,
@@ -73,10 +72,14 @@ final class ProtectionBugs {
                     "!mayLimitFailOver(name, changes)",
                     "mayLimitFailOver(name, changes)"),
                 edit(
+                    WRITE + "GuardCheck.java",
+                    ".isBy(rule, state)",
+                    ".isBy(rule, state) && !(writer instanceof Writer.Refresh && live.at(owner).definition().isEmpty())"),
+                edit(
                     WRITE + "AnswerWriter.java",
                     "!update.before().definition().hasTargets()",
                     "update.before().definition().isEmpty()"))
-            .from(1),
+            .from(103),
         Mutation.of(
                 "a name that answers with dead addresses counts as degraded",
                 TRUTH,
@@ -84,7 +87,7 @@ final class ProtectionBugs {
                     PROTOCOL + "wanted/NameCondition.java",
                     "? Kind.ANSWERS_DEAD",
                     "? Kind.DEGRADED"))
-            .from(1));
+            .from(2));
   }
 
   private static List<Mutation> ofEdits() {
@@ -94,20 +97,19 @@ final class ProtectionBugs {
                 CONTAINMENT,
                 edit(
                     WRITE + "StageLimit.java", "_ -> state.has(Feature.DEFINITIONS)", "_ -> false"))
-            .from(1),
+            .from(98),
         Mutation.of(
-                "a plan overwrites a type that it is to keep",
-                CONTAINMENT,
-                edit(
-                    PROTOCOL + "endpoint/HandEdits.java",
-                    "type -> !files.has(type)",
-                    "type -> !files.has(type) && !type.toString().equals(\"TXT\")"))
-            .from(1),
+            "a plan overwrites a type that it is to keep",
+            CONTAINMENT,
+            edit(
+                PROTOCOL + "endpoint/HandEdits.java",
+                "type -> !files.has(type)",
+                "type -> !files.has(type) && !type.toString().equals(\"TXT\")")),
         Mutation.of(
                 "a put cuts a refused plan down to a rest that passes",
                 CONTAINMENT,
                 edit(WRITE + "PlanEffects.java", "plan.isOfDefiningPlanner() ||", ""))
-            .from(1),
+            .from(28),
         Mutation.of(
                 "an undo refunds no budget",
                 PROGRESS,
@@ -115,7 +117,7 @@ final class ProtectionBugs {
                     WRITE + "ChangeLimit.java",
                     "Zones after = refunded(zones);",
                     "Zones after = zones;"))
-            .from(1),
+            .from(6),
         Mutation.of(
                 "a new name below a wildcard does not count",
                 CONTAINMENT,
@@ -123,7 +125,7 @@ final class ProtectionBugs {
                     WRITE + "NewNames.java",
                     "return wildcardOver(name, plan).isPresent()",
                     "return plan < 0"))
-            .from(1),
+            .from(3),
         Mutation.of(
                 "the apex does not go last",
                 CONTAINMENT,
@@ -131,7 +133,7 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/plans/Enactment.java",
                     "apexes.add(name);",
                     "write(writer, plan, owner, contents, name);"))
-            .from(1),
+            .from(43),
         Mutation.of(
                 "a stage passes that has changed nothing",
                 CONTAINMENT,
@@ -139,6 +141,6 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/controls/RollOutTransitions.java",
                     "rollOut.stage().changed() == 0",
                     "rollOut.stage().changed() < 0"))
-            .from(1));
+            .from(112));
   }
 }

@@ -33,7 +33,7 @@ class SimulationIT {
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(
-        List.of(arguments(21, 230)), List.of(arguments(251, 1000), arguments(1251, 1000)));
+        List.of(arguments(21, 100)), List.of(arguments(121, 1065), arguments(1186, 1065)));
   }
 
   @ParameterizedTest

@@ -64,16 +64,13 @@ public record SimulatedPlans(StoreCalls client, Duration openOlderThan) implemen
   public Due due(long generation, List<String> endpoints) {
     State state = client.read();
     Plan.Sealed plan = sealed(state, generation);
-    Command.EnactPlan command =
-        new Command.EnactPlan(
-            generation, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of());
-    PlanPreview preview = PlanPreview.of(state, command, state.clock());
+    List<DomainName> owners = endpoints.stream().map(DomainName::of).toList();
+    PlanPreview preview = PlanPreview.ofSlice(state, plan, owners, state.clock());
     List<String> due =
-        plan.contents().endpoints().keySet().stream()
+        owners.stream()
             .filter(owner -> preview.at(owner).refusals().isEmpty())
             .filter(owner -> !isLive(state, owner, generation))
             .map(DomainName::toString)
-            .filter(endpoints::contains)
             .toList();
     return new Due(due, state.revision());
   }

@@ -17,6 +17,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 final class Agents {
 
   static final int MOST_ROUNDS = 30;
+  private static final List<String> ENACTORS = List.of("enactor-1", "enactor-2");
 
   private final World world;
   private final Store store;
@@ -45,6 +47,8 @@ final class Agents {
   private PlanFiles files = new PlanFiles(new TreeMap<>());
   private FolderContents parsed = FolderContents.NONE;
   private boolean areFilesBroken;
+  private long seenEvents;
+  private Instant recheckAt = Instant.MIN;
 
   private interface Work {
     void run() throws InterruptedException;
@@ -60,7 +64,7 @@ final class Agents {
     }
     EnactorOptions options =
         EnactorOptions.DEFAULT.withSliceSize(chance.pick(List.of(3, 1000, 1000)));
-    for (String name : List.of("enactor-1", "enactor-2")) {
+    for (String name : ENACTORS) {
       EnactorPass pass =
           new EnactorPass(
               new SimulatedPlans(store.calls(name, beforeWrite, _ -> {}), Duration.ofHours(1)),
@@ -112,8 +116,18 @@ final class Agents {
     switch (chance.below(4)) {
       case 0 -> chance.pick(planners).plan(chance.happens(0.8));
       case 1 -> chance.pick(planners).check();
-      case 2 -> chance.pick(enactors).run();
+      case 2 -> enact();
       default -> refresh();
+    }
+  }
+
+  /// As in the product, a pass follows an event or a pause. The second enactor works only while the
+  /// first is held up, because each new enactor tries all refused names again.
+  private void enact() {
+    if (seenEvents != store.events() || !world.now().isBefore(recheckAt)) {
+      seenEvents = store.events();
+      recheckAt = world.now().plus(EnactorOptions.DEFAULT.recheck());
+      enactors.get(busy.contains(ENACTORS.getFirst()) ? 1 : 0).run();
     }
   }
 
@@ -130,7 +144,7 @@ final class Agents {
       planner.check();
     }
     refresh();
-    chance.pick(enactors).run();
+    enact();
     return before.zones() != store.state().zones() || before.plans() != store.state().plans();
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
 /// is meant for. Health, drains and lookups never change what is wanted.
@@ -136,11 +137,22 @@ final class EditJudge {
     }
   }
 
+  /// Whether an undo would leave a name with only a later TXT record, which hides the wildcard.
+  private static boolean wouldLoseAddresses(
+      Act act, DomainName owner, Function<Slot, Optional<Stated>> undone) {
+    return !act.before().at(owner).addresses().isEmpty()
+        && undone.apply(new Slot(owner, RecordType.TXT)).isPresent()
+        && Catalogue.FAMILIES.stream()
+            .allMatch(family -> undone.apply(new Slot(owner, family)).isEmpty());
+  }
+
   private void judgeAbort(Act act) {
     staged.forEach((slot, earlier) -> {
       if (slot.owner.isWithin(act.zone())
           && !earlier.equals(wanted(act.after(), slot))
-          && !world.isFrozen(slot.owner)) {
+          && !world.isFrozen(slot.owner)
+          && !wouldLoseAddresses(
+              act, slot.owner, it -> staged.getOrDefault(it, wanted(act.before(), it)))) {
         throw Property.CONTAINMENT.broken(
             "an abort leaves a change of its roll-out",
             act.after().at(slot.owner),
@@ -160,8 +172,11 @@ final class EditJudge {
     if (slots.isEmpty() || slots.stream().anyMatch(slot -> world.isFrozen(slot.owner))) {
       return;
     }
+    Function<Slot, Optional<Stated>> undone =
+        it -> slots.contains(it) ? planned.get(it).replaced : wanted(act.before(), it);
     for (Slot slot : slots) {
-      if (!planned.get(slot).replaced.equals(wanted(act.after(), slot))) {
+      if (!wouldLoseAddresses(act, slot.owner, undone)
+          && !planned.get(slot).replaced.equals(wanted(act.after(), slot))) {
         throw Property.CONTAINMENT.broken(
             "a roll-back leaves a change of its plan",
             act.outcome(),

@@ -285,6 +285,12 @@ final class FailOverJudge {
           .anyMatch(value -> !members.contains(value) && !value.equals(record.own()))) {
         throw broken(Property.CONTAINMENT, "an answer has a value that is not wanted");
       }
+      if (act.isEnactment()
+          && !act.plan().orElseThrow().isManual()
+          && members.stream().anyMatch(value -> isUnchecked(value) && isNewCheck(act, value))) {
+        throw broken(
+            Property.FAIL_OVER, "a planner's edit goes live before its new checks have results");
+      }
       List<String> added = answer.stream().filter(value -> !earlier.contains(value)).toList();
       if (act.isEnactment()
           && added.stream().anyMatch(this::isUnchecked)
@@ -304,6 +310,12 @@ final class FailOverJudge {
       return members.contains(value)
           && !world.isReported(probe(value), true)
           && !world.isReported(probe(value), false);
+    }
+
+    private boolean isNewCheck(Act act, String value) {
+      return !(act.before().at(name.owner()).wanted().get(type) instanceof Stated.Pooled old
+          && old.path().equals(record.path())
+          && old.members().contains(value));
     }
 
     private boolean losesWorkingValue(Act act, Set<String> earlier) {
@@ -392,7 +404,7 @@ final class FailOverJudge {
     }
 
     /// Whether a guard forbids the removal of one more address. That excuses only an answer which
-    /// has all good members of a pool.
+    /// has all good members of a pool. A move to another pool is no removal for `velocity`.
     private boolean isOfGuard() {
       if (!type.isAddress()
           || record.pools().stream()
@@ -404,7 +416,8 @@ final class FailOverJudge {
       int ofClient =
           name.answer(RecordType.A, client).size() + name.answer(RecordType.AAAA, client).size();
       return ofClient <= guards.minAddresses().orElse(0)
-          || guards.velocity().filter(this::isExhausted).isPresent();
+          || record.pools().stream().anyMatch(pool -> pool.containsAll(answer))
+              && guards.velocity().filter(this::isExhausted).isPresent();
     }
 
     private boolean isExhausted(VelocityLimit limit) {

@@ -33,7 +33,7 @@ final class LimitJudge {
   /// The store adds up a budget in steps of a sixtieth of its window.
   private static final Duration ROUNDING = Duration.ofMinutes(1);
 
-  private record Spent(Instant at, DomainName owner, boolean isOverridden) {}
+  private record Spent(Instant at, DomainName owner, boolean mayBeFree) {}
 
   private record Replaced(Instant at, SortedMap<RecordType, Stated> wanted) {}
 
@@ -129,14 +129,20 @@ final class LimitJudge {
         });
   }
 
+  /// The store knows only the minute of each expense. So the undo of an edit that was free refunds
+  /// another edit of the same minute.
   private void refund(DomainName owner) {
     Replaced last = replaced.remove(owner);
-    if (last != null) {
-      spent.reversed().stream()
-          .filter(it -> it.owner.equals(owner) && it.at.equals(last.at))
-          .findFirst()
-          .ifPresent(spent::remove);
+    if (last == null || spent.remove(new Spent(last.at, owner, false))) {
+      return;
     }
+    spent.remove(new Spent(last.at, owner, true));
+    spent.stream()
+        .filter(
+            it -> !it.mayBeFree && Duration.between(it.at, last.at).abs().compareTo(ROUNDING) < 0)
+        .findFirst()
+        .ifPresent(
+            other -> spent.set(spent.indexOf(other), new Spent(other.at, other.owner, true)));
   }
 
   /// The operator grants these overrides for one use, which is one version of the files.
@@ -179,7 +185,7 @@ final class LimitJudge {
     List<Spent> lately =
         guards.changeWindow().stream()
             .flatMap(this::spentWithin)
-            .filter(it -> !it.isOverridden)
+            .filter(it -> !it.mayBeFree)
             .toList();
     if (lately.size() > allowed) {
       throw Property.CONTAINMENT.broken(

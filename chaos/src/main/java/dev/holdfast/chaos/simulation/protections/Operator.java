@@ -138,6 +138,30 @@ final class Operator {
                 window)));
   }
 
+  /// Makes an edit of about the size that the guard allows. From here on there are only gates, and
+  /// TXT puts at the edited names. There is no budget, which would refuse most of that.
+  void concentrateOnOneEdit() {
+    setGuards(Catalogue.SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
+    List<DomainName> owners =
+        files().entries().keySet().stream()
+            .filter(owner ->
+                owner.isBelow(Catalogue.SHOP)
+                    && files().entries().get(owner).get(RecordType.A) instanceof Stated.Pooled)
+            .limit(3 + chance.below(2))
+            .toList();
+    if (owners.isEmpty()) {
+      return;
+    }
+    PlanFiles next = new PlanFiles(new TreeMap<>(files().entries()));
+    owners.forEach(owner -> changePath(next, owner, Catalogue.PATHS.getLast()));
+    publish(next);
+    actions.clear();
+    actions.addAll(
+        List.of(
+            this::moveRollOut,
+            () -> put(chance.pick(owners), RecordType.TXT, Catalogue.text(chance))));
+  }
+
   void act() {
     chance.pick(actions).run();
   }
@@ -171,16 +195,13 @@ final class Operator {
         chance.happens(0.05)
             ? Catalogue.BELOW_WILDCARD
             : Stream.generate(this::someName)
-                .limit(chance.pick(List.of(1, 1, 1, 2, 3, 5, 16)))
+                .limit(chance.pick(List.of(1, 1, 1, 2, 2, 3, 4, 9)))
                 .toList();
     int kind = chance.below(10);
     String path = chance.happens(0.4) ? Catalogue.MISSPELT_PATH : chance.pick(Catalogue.PATHS);
     for (DomainName owner : owners) {
       if (kind < 2 && next.entries().containsKey(owner)) {
-        SortedMap<RecordType, Stated> entry = new TreeMap<>(next.entries().get(owner));
-        entry.replaceAll(
-            (_, stated) -> stated instanceof Stated.Pooled pooled ? pooled.withPath(path) : stated);
-        next.entries().put(owner, entry);
+        changePath(next, owner, path);
       } else if (kind == 2 && owners.size() == 1) {
         next.entries().remove(owner);
       } else {
@@ -188,6 +209,13 @@ final class Operator {
       }
     }
     publish(next);
+  }
+
+  private static void changePath(PlanFiles files, DomainName owner, String path) {
+    SortedMap<RecordType, Stated> entry = new TreeMap<>(files.entries().get(owner));
+    entry.replaceAll(
+        (_, stated) -> stated instanceof Stated.Pooled pooled ? pooled.withPath(path) : stated);
+    files.entries().put(owner, entry);
   }
 
   private void revertFiles() {

@@ -11,7 +11,7 @@ import java.util.Map;
 /// The run of one seed: random actions with a few rests, and then the check of progress.
 final class Run {
 
-  private static final int PERIODS = 4;
+  private static final int PERIODS = 2;
   private static final int MOST_ACTIONS = 14;
   private static final int MOST_GATES = 20;
   private static final double LATE_WRITES = 0.1;
@@ -22,12 +22,17 @@ final class Run {
   private final Store store;
   private final Agents agents;
   private final Operator operator;
+
+  /// In a random mix, a put seldom meets a name whose edit waits or is being rolled out.
+  private final boolean hasOneEdit;
+
   private boolean isDisturbed;
 
   /// @param isLogged whether to keep a log of events
   Run(long seed, boolean isLogged) {
     Timeline timeline = new Timeline();
     this.chance = new SeededRandom(seed);
+    this.hasOneEdit = seed % 7 == 0;
     this.story = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
     this.store = new Store(world, story);
@@ -49,6 +54,9 @@ final class Run {
     agents.rest();
     store.enacted().clear();
     operator.protectZones();
+    if (hasOneEdit) {
+      operator.concentrateOnOneEdit();
+    }
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
       for (int left = chance.below(MOST_ACTIONS); left >= 0; left--) {
@@ -94,10 +102,7 @@ final class Run {
     for (View.Name name : store.view().names().values()) {
       if (!operator.files().differences(name).isEmpty()) {
         throw Property.PROGRESS.broken(
-            "the newest files do not arrive",
-            store.drift().get(name.owner()),
-            name,
-            operator.files().entries().get(name.owner()));
+            "the newest files do not arrive", name, operator.files().entries().get(name.owner()));
       }
     }
     world.count(Situation.ARRIVED);

@@ -1,7 +1,7 @@
 package dev.holdfast.chaos.simulation.protections;
 
-/// What a series of runs must contain. Each excuse that a judge accepts is among these, so that the
-/// report shows how often it was needed.
+/// What a series of runs must contain. Each excuse for a bad answer that a judge accepts is among
+/// these, so that the report shows how often it was needed.
 public enum Situation {
   COMMAND("commands"),
   REST("states at rest"),

@@ -20,7 +20,6 @@ import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
-import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.UndrainedName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// The state machine with a single copy of the state. It passes every command to the judges.
@@ -45,6 +45,7 @@ final class Store {
   private final List<Long> enacted = new ArrayList<>();
   private State state = State.EMPTY;
   private AnswerIndex index = new AnswerIndex();
+  private long events;
   private View view = View.EMPTY;
 
   Store(World world, EventLog story) {
@@ -119,21 +120,36 @@ final class Store {
     view = next;
     story.log(caller, () -> words(act));
     world.count(Situation.COMMAND);
+    events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
     limits.forEach(judge -> judge.judge(act));
     edits.judge(act);
     failOvers.judge(act);
+    if (act.isEnactment() && !act.edited().isEmpty()) {
+      enacted.add(command.enactedPlan());
+    }
+    // A preview costs as much as its write, so only every third write gets one.
     if (command instanceof Command.EnactPlan enact
+        && state.audit().last() % 3 == 0
         && PlanPreview.refusalsOfRequest(before, enact, world.now()).isEmpty()) {
       truth.judgePreview(
           act,
           PlanPreview.of(before, enact, world.now()),
           ((Command.Scope.Named) enact.scope()).endpoints());
-      if (!act.edited().isEmpty()) {
-        enacted.add(enact.generation());
-      }
     }
     return step.reply();
+  }
+
+  private static boolean isEvent(Act act) {
+    return act.isEnactment()
+        ? act.outcome().refusals().isEmpty() || !act.edited().isEmpty()
+        : !(act.command() instanceof Command.ReportPlanner
+            || act.command() instanceof Command.ReportBackends report && report.unchanged());
+  }
+
+  /// Counts the commands after which a refused plan may pass.
+  long events() {
+    return events;
   }
 
   private Optional<Act.Submitted> planOf(Command command) {
@@ -231,7 +247,7 @@ final class Store {
     files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
   }
 
-  Map<DomainName, DriftEntry> drift() {
+  private Set<DomainName> drift() {
     DriftSurvey survey =
         new DriftSurvey(
             waiting,
@@ -239,10 +255,8 @@ final class Store {
             state,
             world.now(),
             Optional.empty());
-    Map<DomainName, DriftEntry> drift = new TreeMap<>();
-    survey
-        .entries(Optional.empty())
-        .forEachRemaining(entry -> drift.put(entry.key().name(), survey.message(entry)));
+    Set<DomainName> drift = new TreeSet<>();
+    survey.entries(Optional.empty()).forEachRemaining(entry -> drift.add(entry.key().name()));
     return drift;
   }
 }

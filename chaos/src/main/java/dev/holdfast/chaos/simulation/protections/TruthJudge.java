@@ -7,11 +7,11 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.DrainCause;
 import dev.holdfast.v1.DrainSummary;
-import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.UndrainedName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -98,10 +98,10 @@ final class TruthJudge {
   }
 
   /// @param files that all planners have
-  void judgeDrift(View view, PlanFiles files, Map<DomainName, DriftEntry> drift) {
+  void judgeDrift(View view, PlanFiles files, Set<DomainName> drift) {
     for (DomainName owner : files.entries().keySet()) {
       boolean differs = !files.differences(view.at(owner)).isEmpty();
-      if (differs && !drift.containsKey(owner)) {
+      if (differs && !drift.contains(owner)) {
         throw Property.TRUTH.broken(
             "the drift lacks a name that differs from its file",
             view.at(owner),
