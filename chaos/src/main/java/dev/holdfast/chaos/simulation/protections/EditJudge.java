@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.guard.Guard;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Each command changes only the record sets that it is meant for, and an undo restores all that it
 /// is meant for. Health, drains and lookups never change what is wanted.
@@ -135,6 +137,11 @@ final class EditJudge {
     } else {
       byHand.add(slot);
     }
+    if (act.command() instanceof Command.RollBack) {
+      // A roll-back takes the whole name from its planner.
+      Stream.of(RecordType.A, RecordType.AAAA, RecordType.TXT)
+          .forEach(type -> byHand.add(new Slot(slot.owner, type)));
+    }
   }
 
   /// Whether an undo would leave a name with only a later TXT record, which hides the wildcard.
@@ -163,13 +170,22 @@ final class EditJudge {
     act.edited().forEach(_ -> world.count(Situation.ABORT_RESTORED));
   }
 
+  /// The judge checks the setting, and takes the number of addresses from the refusal.
+  private boolean isBelowMinimum(Refusal refusal) {
+    return refusal instanceof Refusal.GuardBroken broken
+        && broken.violation() instanceof Guard.Violation.TooFewAddresses few
+        && few.left() < world.guards(broken.name()).minAddresses().orElse(0);
+  }
+
   /// A roll-back changes all its names or none, so one frozen name excuses it.
   private void judgeRollBack(Act act, long generation) {
     List<Slot> slots =
         planned.keySet().stream()
             .filter(slot -> planned.get(slot).generation == generation)
             .toList();
-    if (slots.isEmpty() || slots.stream().anyMatch(slot -> world.isFrozen(slot.owner))) {
+    if (slots.isEmpty()
+        || act.outcome().refusals().stream().anyMatch(this::isBelowMinimum)
+        || slots.stream().anyMatch(slot -> world.isFrozen(slot.owner))) {
       return;
     }
     Function<Slot, Optional<Stated>> undone =

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+
 /// No client gets a dead or drained value while its record has a healthy one that is not drained.
 ///
 /// A value is dead if the check of its record fails, and good if it is neither dead nor drained.
@@ -96,6 +97,8 @@ final class FailOverJudge {
           return earlier.equals(name.answer(family, client))
               || earlier.containsAll(name.answer(family, client))
                   && name.wanted().get(family) instanceof Stated.Pooled record
+                  && !(record.policy() == Stated.Policy.FALLBACK
+                      && name.answer(family, client).equals(Set.of(record.own())))
                   && record.pools().stream().anyMatch(pool -> pool.containsAll(earlier));
         });
   }
@@ -407,7 +410,7 @@ final class FailOverJudge {
     /// has all good members of a pool. A move to another pool is no removal for `velocity`.
     private boolean isOfGuard() {
       if (!type.isAddress()
-          || record.pools().stream()
+          || Stream.concat(record.pools().stream(), Stream.of(List.of(record.own())))
               .map(pool -> pool.stream().filter(this::isGood).toList())
               .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
         return false;

@@ -121,6 +121,9 @@ final class LimitJudge {
         .entries()
         .forEach((owner, entry) -> {
           if (isReturn(world.now(), owner, entry)
+              && files
+                  .differences(view.at(owner))
+                  .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
               && !edits.isByHand(owner)
               && !world.isFrozen(owner)
               && !files.differences(view.at(owner)).isEmpty()) {

@@ -445,6 +445,10 @@ final class Operator {
         .forEach(plan -> send(new Command.AbandonPlan(plan.generation())));
     send(new Command.GiveBack(Catalogue.ALL));
     grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
+    allowOneLargeChange();
+  }
+
+  void allowOneLargeChange() {
     Catalogue.ZONES.forEach(zone -> grant(List.of(MaxEndpointsChanged.RULE), List.of(zone), 1));
   }
 }

@@ -92,6 +92,9 @@ final class Run {
   private void judgeProgress() {
     operator.clearTheWay();
     agents.rest();
+    // A plan from older files may have used up the first override.
+    operator.allowOneLargeChange();
+    agents.round();
     for (int gates = 0; operator.advanceRollOuts(); gates++) {
       if (gates > MOST_GATES) {
         throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
