@@ -85,10 +85,10 @@ RollBackAllAndFreeze(es, to) ==
 (* The store can find what a plan has changed even after the plan was      *)
 (* deleted.                                                                *)
 RollBackPlan(g, to, override) ==
-    WhyNotFrom(g) = {} /\ RollBackAll(LiveFrom(g), to, override)
+    WhyNotFrom(g) = {} /\ RollBackAll(Restored(g, to), to, override)
 
 RollBackPlanAndFreeze(g, to) ==
-    WhyNotFrom(g) = {} /\ RollBackAllAndFreeze(LiveFrom(g), to)
+    WhyNotFrom(g) = {} /\ RollBackAllAndFreeze(Restored(g, to), to)
 
 PutAll(es) ==
     /\ WhyNotPutAll(es) = {}

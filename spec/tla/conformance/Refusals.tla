@@ -115,6 +115,18 @@ LiveFrom(g) ==
     {e \in DOMAIN endpoints :
         endpoints[e].changedBy = g \/ (~RestatedStay /\ LiveGeneration(e) = g)}
 
+(* Whether e had no address before its last change, as far as its history  *)
+(* shows.                                                                  *)
+IsAdded(e) ==
+    IF endpoints[e].history = <<>> THEN historyLimit > 0 ELSE endpoints[e].history[1].content = NoAddress
+
+(* The endpoints that the roll-back of plan g writes.  The names that the  *)
+(* plan has added stay, because never-empty would refuse the whole command *)
+(* for them.                                                               *)
+Restored(g, to) ==
+    LET old == {e \in LiveFrom(g) : ~IsAdded(e)}
+    IN  IF AddedNamesStay /\ to = Previous /\ old # {} THEN old ELSE LiveFrom(g)
+
 WhyNotRollBackAll(es, to, override) ==
     IF es = {} THEN Because("not-live")
     ELSE UNION {WhyNotBack(e, to, Lifted(override)) : e \in es}
@@ -129,7 +141,7 @@ WhyNotFrom(g) ==
 
 WhyNotRollBackPlan(g, to, override) ==
     IF WhyNotFrom(g) # {} THEN WhyNotFrom(g)
-    ELSE WhyNotRollBackAll(LiveFrom(g), to, override)
+    ELSE WhyNotRollBackAll(Restored(g, to), to, override)
 
 WhyNotRollBackPlanAndFreeze(g, to) == WhyNotRollBackPlan(g, to, FALSE)
 

@@ -309,12 +309,7 @@ Misfits(row) ==
 (* count of such rows is told.  Even then nothing goes backwards, nothing  *)
 (* frozen changes, and what was live is remembered.                        *)
 
-AsLogged(row) ==
-    /\ zone.exists
-    /\ row.gen = Drawn \/ HasStatus(row.gen, "sealed")
-    /\ \A e \in DOMAIN row.becomes : row.gen > LiveGeneration(e) /\ ~IsFrozen(e)
-    /\ MakeLive(DOMAIN row.becomes, row.gen, LAMBDA e : row.becomes[e])
-    /\ lastGeneration' = IF row.gen = Drawn THEN Drawn ELSE lastGeneration
+RestAsLogged(row) ==
     /\ frozen' = frozen \cup row.freezes
     /\ overrides' = [o \in DOMAIN overrides |->
           IF o \in DOMAIN row.left
@@ -324,6 +319,54 @@ AsLogged(row) ==
                               THEN @ \cup {row.gen} ELSE @]
           ELSE overrides[o]]
     /\ UNCHANGED <<plans, zone, limitVars, lastOverride, outerVars>>
+
+AsLogged(row) ==
+    /\ zone.exists
+    /\ row.gen = Drawn \/ HasStatus(row.gen, "sealed")
+    /\ \A e \in DOMAIN row.becomes : row.gen > LiveGeneration(e) /\ ~IsFrozen(e)
+    /\ MakeLive(DOMAIN row.becomes, row.gen, LAMBDA e : row.becomes[e])
+    /\ lastGeneration' = IF row.gen = Drawn THEN Drawn ELSE lastGeneration
+    /\ RestAsLogged(row)
+
+(* The live generation of Store is the fence of Wanted.  A refresh raises  *)
+(* only the generation of the answer, which is kept in the field           *)
+(* `answered`.                                                             *)
+Answered(e) ==
+    IF e \in DOMAIN endpoints /\ Has(endpoints[e], "answered") THEN endpoints[e].answered
+    ELSE LiveGeneration(e)
+
+(* The rules of Wanted that need no records.  Only the command's own       *)
+(* generation can become a fence, an answer changes only under a newer     *)
+(* generation, nothing frozen changes, and no refresh empties a name       *)
+(* without an override.                                                    *)
+MayBecome(e, told, row) ==
+    /\ told.fence = LiveGeneration(e) \/ (told.fence = row.gen /\ row.gen > LiveGeneration(e))
+    /\ told.g >= told.fence
+    /\ IF told.g = Answered(e) THEN Holds(e, told.c)
+       ELSE told.g > Answered(e) /\ told.g \in {row.gen} \cup Drawn..row.last
+    /\ IsFrozen(e) => told.fence = LiveGeneration(e) /\ told.g = Answered(e)
+    /\ told.fence = LiveGeneration(e) /\ DOMAIN overrides = {} => KeepsAnswering(e, told.c)
+
+(* The entry of e's history for generation g.  The trace lacks the         *)
+(* contents of an ALIAS that has changed twice in one command.             *)
+PastEntry(e, g) ==
+    IF g = Answered(e) THEN [generation |-> g, content |-> Answer(e)]
+    ELSE IF KeptOf(e, g) = {} THEN [generation |-> g, content |-> NoAddress]
+    ELSE CHOOSE entry \in KeptOf(e, g) : TRUE
+
+(* The store has selected the records from definitions, or merged them.    *)
+Derived(row) ==
+    /\ row.gen \in {0, Drawn} \/ HasStatus(row.gen, "sealed")
+    /\ \A e \in DOMAIN row.becomes : MayBecome(e, row.becomes[e], row) = TRUE
+    /\ endpoints' = [e \in DOMAIN row.becomes |->
+          LET told == row.becomes[e] IN
+          [live      |-> [generation |-> told.fence, content |-> told.c],
+           answered  |-> told.g,
+           history   |-> [i \in DOMAIN told.h |-> PastEntry(e, told.h[i])],
+           changedBy |-> IF told.fence = LiveGeneration(e) THEN endpoints[e].changedBy ELSE told.by]]
+          @@ endpoints
+    /\ row.last >= lastGeneration /\ lastGeneration' = row.last
+    /\ RestAsLogged(row)
 
 (* CreateZone has drawn a generation: its apex goes live with it.          *)
 ApexGoesLive(row) ==
@@ -353,6 +396,7 @@ Beginnings == {"KnownStore", "KnownPlan", "KnownZone", "KnownOverride", "KnownTa
 Explained(row) ==
     CASE row.do = "Focus"        -> Focus(row.zones)
       [] row.do = "AsLogged"     -> AsLogged(row) /\ Misfits(row) = {} /\ UNCHANGED <<focus, views>>
+      [] row.do = "Derived"      -> Derived(row) /\ Misfits(row) = {} /\ UNCHANGED <<focus, views>>
       [] row.do = "ApexGoesLive" -> ApexGoesLive(row) /\ Misfits(row) = {} /\ UNCHANGED <<focus, views>>
       [] row.do = "CleanedAsLogged" ->
              /\ Deleted(row.cleaned)
@@ -375,7 +419,7 @@ Explained(row) ==
 (* For the person who asks why a row is not explained.                     *)
 Evaluated(what, value) == PrintT("evaluated " \o what \o " " \o ToString(value))
 
-Bridges == {"Focus", "AsLogged", "ApexGoesLive", "ZoneIsMade", "Nothing",
+Bridges == {"Focus", "AsLogged", "Derived", "ApexGoesLive", "ZoneIsMade", "Nothing",
              "CleanedAsLogged", "UsedAsLogged"}
 
 Tell(row) ==

@@ -1,7 +1,8 @@
 ------------------------------ MODULE FailBack -------------------------------
 (***************************************************************************)
-(* The guard velocity at a name with pools, or at an alias of that name.   *)
-(*                                                                         *)
+(* The guard velocity for the fail-overs that planners of earlier releases *)
+(* plan, at a name with pools or at a CNAME to that name.  Selection.tla   *)
+(* has the rule for names with definitions.                                *)
 (* A name fails over from its primary addresses to spare ones, and returns *)
 (* later.  The guard must not hold up that return, and must not count the  *)
 (* first failure against a second one.  So in a fail-over, giving up a     *)

@@ -7,8 +7,9 @@
 (* removals within a window of the store's time, whoever made them.        *)
 (*                                                                         *)
 (* A roll-back is exempt, because an operator must be able to remove a     *)
-(* wrong address at once.  The replacement of an endpoint's only address   *)
-(* is exempt too, because a single address is not a pool of which a part   *)
+(* wrong address at once.  Each address that it restores takes back one of *)
+(* the latest removals.  The replacement of an endpoint's only address is  *)
+(* exempt too, because a single address is not a pool of which a part      *)
 (* could stay.                                                             *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Rules
@@ -44,6 +45,20 @@ Allowed(before, removed, has) ==
 
 ReplacesOnlyAddress(before, added) == before = 1 /\ added > 0
 
+(* The entries without the latest `number` removals.                       *)
+TakenBack(entries, number) ==
+    [i \in DOMAIN entries |->
+        LET left == RemovedWithin(SubSeq(entries, i, Len(entries)), 0) - number
+        IN  [entries[i] EXCEPT !.removed = IF left < 0 THEN 0 ELSE IF left < @ THEN left ELSE @]]
+
+(* The first i changes of the past, without what roll-backs have taken     *)
+(* back.                                                                   *)
+RECURSIVE NetPast(_)
+NetPast(i) ==
+    IF i = 0 THEN <<>>
+    ELSE IF past[i].undoes THEN TakenBack(NetPast(i - 1), past[i].added)
+    ELSE Append(NetPast(i - 1), past[i])
+
 StillCount(entry) == entry.at > now - Window
 
 -----------------------------------------------------------------------------
@@ -56,7 +71,8 @@ Write(removed, added, undoes) ==
        \/ Allowed(IF WindowAddsUp THEN RemovedWithin(removals, now) ELSE 0, removed, count)
     /\ count' = count - removed + added
     /\ removals' = LET known == SelectSeq(removals, StillCount) IN
-          IF removed = 0 THEN known ELSE Append(known, [at |-> now, removed |-> removed])
+          IF undoes THEN TakenBack(known, added)
+          ELSE IF removed = 0 THEN known ELSE Append(known, [at |-> now, removed |-> removed])
     /\ past' = Append(past,
           [at |-> now, before |-> count, removed |-> removed, added |-> added,
            undoes |-> undoes])
@@ -109,7 +125,7 @@ TypeOK ==
 NoFasterThanAllowed ==
     \A i \in DOMAIN past :
         ~past[i].undoes /\ ~ReplacesOnlyAddress(past[i].before, past[i].added) =>
-        Allowed(RemovedWithin(SubSeq(past, 1, i - 1), past[i].at), past[i].removed, past[i].before)
+        Allowed(RemovedWithin(NetPast(i - 1), past[i].at), past[i].removed, past[i].before)
 
 (* An endpoint that gains no address within a window must keep the         *)
 (* required share of its addresses throughout that window.                 *)

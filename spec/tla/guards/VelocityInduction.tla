@@ -11,8 +11,9 @@ SomeOf(entries, most) == UNION {[1..n -> entries] : n \in 0..most}
 (* Now and at any later time, the removals that the store remembers add up *)
 (* to those that happened within the window.                               *)
 RemembersTheWindow ==
-    \A time \in now..MaxTime + Window :
-        RemovedWithin(removals, time) = RemovedWithin(past, time)
+    /\ \A i \in 2..Len(removals) : removals[i - 1].at <= removals[i].at
+    /\ \A time \in now..MaxTime + Window :
+        RemovedWithin(removals, time) = RemovedWithin(NetPast(Len(past)), time)
 
 PastFits ==
     /\ \A i \in DOMAIN past : past[i].at <= now

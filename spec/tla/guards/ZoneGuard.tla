@@ -8,11 +8,12 @@
 (* It adds the names that the plan has changed to those that the plan      *)
 (* would still change.                                                     *)
 (*                                                                         *)
-(* A fail-over is exempt.  The store does not trust a plan that claims to  *)
-(* be one: it stores the pool of each name, and checks that the name stays *)
-(* within that pool.  A plan that adds to a pool therefore changes the     *)
-(* name.                                                                   *)
-(*                                                                         *)
+(* The names here have no definitions, as with planners of earlier         *)
+(* releases, for which a fail-over is a plan.  Such a plan is exempt, but  *)
+(* the store does not trust it: it stores the pool of each name, and       *)
+(* checks that the name stays within that pool.  A plan that adds to a     *)
+(* pool therefore changes the name.  Wanted.tla has the guard for names    *)
+(* with definitions.                                                       *)
 (* A name has a single address here, and a plan brings the same wish to    *)
 (* all its names.                                                          *)
 (***************************************************************************)
@@ -33,7 +34,7 @@ CONSTANTS
 
 VARIABLES
     lastGeneration,
-    live,            \* name -> [generation, address, before, pool]
+    live,            \* name -> [generation, address, before, pool, tick]
     plans,           \* generation -> [wish, names, changed, overtaken, added]
     frozen,
     spent,           \* the names changed in each tick of the window, newest first
@@ -67,6 +68,7 @@ Wish(wish) ==
 RECURSIVE Sum(_)
 Sum(numbers) == IF numbers = <<>> THEN 0 ELSE Head(numbers) + Sum(Tail(numbers))
 
+Now                == IF Window = 0 THEN 0 ELSE 1
 Plus(ticks, names) == IF Window = 0 THEN ticks ELSE [ticks EXCEPT ![1] = @ + names]
 Aged(ticks)        == SubSeq(<<0>> \o ticks, 1, Window)
 
@@ -142,11 +144,14 @@ Accepted(g, slice, override) ==
 -----------------------------------------------------------------------------
 (* The commands *)
 
-Written(n, g, address, pool) ==
+(* `tick` is the place in `spent` of the name's last change, or 0 if a     *)
+(* roll-back refunds nothing for it.                                       *)
+Written(n, g, address, pool, tick) ==
     [generation |-> g,
      address    |-> address,
      before     |-> IF address = live[n].address THEN live[n].before ELSE live[n].address,
-     pool       |-> pool]
+     pool       |-> pool,
+     tick       |-> IF address = live[n].address THEN live[n].tick ELSE tick]
 
 (* The true effect of a wish, for the witnesses.  No switch applies to it. *)
 Alters(w, n) ==
@@ -186,7 +191,7 @@ Enact(g, slice, mode, override) ==
            /\ mode = "atomic" => \A n \in slice \ names : live[n].generation = g
            /\ live' = [n \in Names |->
                  IF n \notin names THEN live[n]
-                 ELSE Written(n, g, w.address, IF w.from = "files" THEN w.pool ELSE live[n].pool)]
+                 ELSE Written(n, g, w.address, IF w.from = "files" THEN w.pool ELSE live[n].pool, Now)]
            /\ plans' = [h \in DOMAIN plans |->
                  IF h = g THEN [plans[h] EXCEPT !.changed = @ \cup counted, !.added = @ + added]
                  ELSE IF h < g
@@ -203,12 +208,12 @@ Enact(g, slice, mode, override) ==
                          ELSE VerdictsExcept(g)
     /\ UNCHANGED <<lastGeneration, frozen>>
 
-WriteDirectly(names, AddressAt(_)) ==
+WriteDirectly(names, AddressAt(_), tick) ==
     /\ CanDraw
     /\ names \cap frozen = {}
     /\ lastGeneration' = Drawn
     /\ live' = [n \in Names |->
-          IF n \in names THEN Written(n, Drawn, AddressAt(n), live[n].pool) ELSE live[n]]
+          IF n \in names THEN Written(n, Drawn, AddressAt(n), live[n].pool, tick) ELSE live[n]]
     /\ verdict' = VerdictsExcept(0)
     /\ UNCHANGED <<plans, frozen>>
 
@@ -218,19 +223,25 @@ Put(names) ==
     LET counted == Cardinality({n \in names \cap Guarded : live[n].address \notin {None, Wrong}})
     IN  /\ \A n \in names : live[n].address # Wrong
         /\ counted = 0 \/ Fits(counted, Share(Answering))
-        /\ WriteDirectly(names, LAMBDA n : Wrong)
+        /\ WriteDirectly(names, LAMBDA n : Wrong, Now)
         /\ spent'  = IF PutsSpend THEN Plus(spent, counted) ELSE spent
         /\ recent' = Plus(recent, counted)
 
 HaveAPast(names) == \A n \in names : live[n].before # None
 
+Refunded(ticks, names) ==
+    [tick \in DOMAIN ticks |->
+        LET undone == Cardinality({n \in names \cap Guarded : live[n].tick = tick})
+        IN  IF undone < ticks[tick] THEN ticks[tick] - undone ELSE 0]
+
 (* An operator rolls some names back.  The guard does not judge a          *)
-(* roll-back.                                                              *)
+(* roll-back, and the budget gets the undone changes back.                 *)
 RollBack(names) ==
     /\ HaveAPast(names)
     /\ RollBackIsFree \/ Fits(Cardinality(names \cap Guarded), Share(Answering))
-    /\ WriteDirectly(names, LAMBDA n : live[n].before)
-    /\ UNCHANGED <<spent, recent>>
+    /\ WriteDirectly(names, LAMBDA n : live[n].before, 0)
+    /\ spent'  = Refunded(spent, names)
+    /\ recent' = Refunded(recent, names)
 
 (* An operator freezes a name.                                             *)
 Freeze(n) ==
@@ -249,7 +260,8 @@ TimePasses ==
     /\ Sum(recent) > 0
     /\ spent'  = Aged(spent)
     /\ recent' = Aged(recent)
-    /\ UNCHANGED <<lastGeneration, live, plans, frozen, verdict>>
+    /\ live'   = [n \in Names |-> [live[n] EXCEPT !.tick = IF @ \in {0, Window} THEN 0 ELSE @ + 1]]
+    /\ UNCHANGED <<lastGeneration, plans, frozen, verdict>>
 
 Init ==
     /\ lastGeneration = 0
@@ -257,6 +269,7 @@ Init ==
           [generation |-> 0,
            address    |-> IF n \in New THEN None ELSE Primary,
            before     |-> None,
+           tick       |-> 0,
            pool       |-> IF n \in New THEN {} ELSE {Primary, Spare}]]
     /\ plans = <<>>
     /\ frozen = {}

@@ -1,9 +1,9 @@
 ------------------------------ MODULE Reconcile -------------------------------
 (***************************************************************************)
-(* The planner that reconciles.  It compares what its files and the health *)
-(* checks ask for with what the store has, and proposes the differences.   *)
-(* It does not remember what it has proposed.                              *)
-(*                                                                         *)
+(* Planners compare their files with what the store wants, and propose the *)
+(* differences.  They do not remember what they have proposed.  This       *)
+(* module has what Wanted.tla leaves out: several planners, restarts,      *)
+(* names that leave the files, and the end of a hand edit.                 *)
 (* The store is reduced to what matters here: the fence, sealed plans that *)
 (* wait, and the origin of what is live.  A freeze also stands for a guard *)
 (* that refuses a plan for some time.  A plan that waits at no name is     *)
@@ -21,12 +21,11 @@ CONSTANTS
     MaxDisturbances  \* how many of them happen in one run
 
 ASSUME Disturbances \subseteq
-    { "edit", "remove", "health", "put", "roll back", "abandon", "freeze",
+    { "edit", "remove", "put", "roll back", "abandon", "freeze",
       "alarm", "restart" }
 
 VARIABLES
     files,        \* name -> its entry in the files, as their author has them
-    down,         \* the names at which a backend is down
     generation,   \* the last generation that was drawn
     plans,        \* generation -> a sealed plan that waits at some name
     live,         \* name -> [generation, contents, origin, planned, types]
@@ -36,21 +35,20 @@ VARIABLES
     disturbed,    \* the number of disturbances so far
     edits         \* name -> what people can expect of their edits: a witness
 
-worldVars == <<files, down, frozen, alarm, disturbed>>
+worldVars == <<files, frozen, alarm, disturbed>>
 storeVars == <<generation, plans, live>>
 vars      == <<worldVars, storeVars, planners, edits>>
 
 -----------------------------------------------------------------------------
 (* Contents are a value for each of two record types.  The files give A    *)
-(* the value 1 or 2, and it is 3 while a backend is down.  People write 1  *)
-(* or 2 at either type.                                                    *)
+(* the value 1 or 2, and people write 1 or 2 at either type.               *)
 
 Types  == {"A", "TXT"}
 First  == [type \in Types |-> 1]
 Absent == 0    \* the entry of a name that is not in the files
 
 Named(version)   == {n \in Names : version[n] # Absent}
-Wish(version, n) == [First EXCEPT !["A"] = IF n \in down THEN 3 ELSE version[n]]
+Wish(version, n) == [First EXCEPT !["A"] = version[n]]
 
 Overlay(contents, types, other) ==
     [type \in Types |-> IF type \in types THEN other[type] ELSE contents[type]]
@@ -70,7 +68,6 @@ Restrict(f, keys) == [key \in keys |-> f[key]]
 NoOrigin == [version |-> <<>>, since |-> 0]
 
 IsMarked(n) == live[n].types # {}
-Merged(n)   == Overlay(live[n].planned, live[n].types, live[n].contents)
 
 WaitsAt(all, state, g, n) == n \in DOMAIN all[g].contents /\ g > state[n].generation
 Waiting(n) == {g \in DOMAIN plans : WaitsAt(plans, live, g, n)}
@@ -80,27 +77,29 @@ Newest(n)  == plans[Max(Waiting(n))]
 CleanedUp(all, state) ==
     Restrict(all, {g \in DOMAIN all : \E n \in Names : WaitsAt(all, state, g, n)})
 
-(* A completion brings the rest of a plan that a hand edit has overtaken,  *)
-(* and keeps the mark.  Every other plan brings a new wish.                *)
-Completes(plan, n) ==
-    /\ IsMarked(n)
-    /\ IF CompletionsDeclared THEN plan.completion
-       ELSE plan.contents[n] = Merged(n) /\ Merged(n) # live[n].contents
+(* A plan states what the files want.  A hand edit outlasts it if they     *)
+(* want what they wanted before, unless the plan `ends` the hand edit.     *)
+Outlasts(wish, ends, n) ==
+    /\ HandEditsStay /\ IsMarked(n) /\ ~ends
+    /\ HandEditsEnd => wish = live[n].planned
 
-NewWishWaits(n) == Waits(n) /\ ~Completes(Newest(n), n)
+Completes(plan, n) == Outlasts(plan.contents[n], n \in plan.ends, n)
+NewWishWaits(n)    == Waits(n) /\ ~Completes(Newest(n), n)
 
+(* The store merges the hand edit with the plan in the step that writes.   *)
 AfterPlan(g, n) ==
-    IF Completes(plans[g], n)
-    THEN [live[n] EXCEPT !.generation = g, !.contents = plans[g].contents[n]]
-    ELSE [generation |-> g, contents |-> plans[g].contents[n], origin |-> plans[g].origin,
-          planned |-> plans[g].contents[n], types |-> {}]
+    LET wish     == plans[g].contents[n]
+        types    == IF Completes(plans[g], n) THEN live[n].types ELSE {}
+        contents == Overlay(wish, types, live[n].contents)
+    IN  [generation |-> g, contents |-> contents, origin |-> plans[g].origin,
+         planned |-> wish, types |-> IF contents = wish THEN {} ELSE types]
 
 (* A hand edit draws a generation, so it overtakes the plans that wait.    *)
 AfterHandEdit(n, types, contents) ==
-    LET overtakes == OvertakenPlanCounts /\ NewWishWaits(n)
+    LET overtakes == OvertakenPlanCounts /\ Waits(n)
         planned   == IF overtakes THEN Newest(n).contents[n] ELSE live[n].planned
         origin    == IF overtakes THEN Newest(n).origin ELSE live[n].origin
-        earlier   == IF overtakes /\ MarkStartsAgain THEN {} ELSE live[n].types
+        earlier   == IF overtakes /\ NewWishWaits(n) /\ MarkStartsAgain THEN {} ELSE live[n].types
         touched   == IF ~TypesApart THEN Types
                      ELSE IF TypesAddUp THEN earlier \cup types ELSE types
     IN  [generation |-> generation + 1, contents |-> contents, planned |-> planned,
@@ -114,26 +113,21 @@ Version(p)   == planners[p].origin.version
 Since(p)     == planners[p].origin.since
 Wanted(p, n) == Wish(Version(p), n)
 
-KeepsHandEdit(p, n) ==
-    /\ HandEditsStay /\ IsMarked(n)
-    /\ HandEditsEnd => Wanted(p, n) = live[n].planned
-    /\ WaitingWishCounts => ~NewWishWaits(n)
-    /\ ReturnEndsMark => live[n].generation >= planners[p].entered[n]
+HasReturned(p, n)   == ReturnEndsMark /\ IsMarked(n) /\ live[n].generation < planners[p].entered[n]
+KeepsHandEdit(p, n) == Outlasts(Wanted(p, n), HasReturned(p, n), n)
 
-Target(p, n) == IF KeepsHandEdit(p, n) THEN Merged(n) ELSE Wanted(p, n)
-
-(* What the name will have if the planner does nothing.                    *)
-Expected(p, n) ==
-    IF ~StoreIsCompared /\ n \in DOMAIN planners[p].proposed THEN planners[p].proposed[n]
-    ELSE IF WaitingPlansCount /\ Waits(n) THEN Newest(n).contents[n]
-    ELSE live[n].contents
+Target(p, n) ==
+    Overlay(Wanted(p, n), IF KeepsHandEdit(p, n) THEN live[n].types ELSE {}, live[n].contents)
 
 (* The wish has become what a person wrote.  If the mark stayed, a later   *)
 (* return of the wish to `planned` would be taken for no change.           *)
-MustEndMark(p, n) ==
-    EqualPlanEndsMark /\ IsMarked(n) /\ ~KeepsHandEdit(p, n) /\ ~NewWishWaits(n)
+MustEndMark(p, n) == EqualPlanEndsMark /\ IsMarked(n) /\ ~KeepsHandEdit(p, n)
 
-Differs(p, n) == Expected(p, n) # Target(p, n) \/ MustEndMark(p, n)
+Differs(p, n) ==
+    IF ~StoreIsCompared /\ n \in DOMAIN planners[p].proposed THEN planners[p].proposed[n] # Wanted(p, n)
+    ELSE IF WaitingPlansCount /\ Waits(n)
+    THEN Newest(n).contents[n] # Wanted(p, n) \/ (HasReturned(p, n) /\ n \notin Newest(n).ends)
+    ELSE live[n].contents # Target(p, n) \/ MustEndMark(p, n)
 
 IsNewer(p, origin, g) ==
     /\ origin # NoOrigin
@@ -181,15 +175,14 @@ AllAtRest   == \A p \in Planners : IsAtRest(p)
 (*           the planners were at rest, and the wish is the same since     *)
 (*   may     the edited types that may stay                                *)
 (*   values  what people last wrote                                        *)
-(*   wish    the wish when the planners were last at rest                  *)
+(*   wish    the wish when the planners were last at rest with no plan     *)
 (*   recent  the types that were edited since then                         *)
-(*   ended   the types that left `may` for a plan that still waits         *)
 
 (* The planner that took in its files last.                                *)
 Latest == CHOOSE p \in Planners : \A q \in Planners : Since(q) <= Since(p)
 
 Unedited(wish) ==
-    [must |-> {}, may |-> {}, values |-> First, wish |-> wish, recent |-> {}, ended |-> {}]
+    [must |-> {}, may |-> {}, values |-> First, wish |-> wish, recent |-> {}]
 
 (* The witness with what the present state adds to it.                     *)
 Noted ==
@@ -197,19 +190,11 @@ Noted ==
     ELSE [n \in Names |->
         LET e == edits[n]
             gone == IF Wanted(Latest, n) = e.wish THEN {} ELSE e.may \ e.recent
-        IN  IF n \notin Named(Version(Latest)) THEN e
-            ELSE [e EXCEPT !.wish = Wanted(Latest, n), !.may = @ \ gone, !.recent = {},
-                           !.ended = IF Waits(n) THEN @ \cup gone ELSE {}]]
+        IN  IF n \notin Named(Version(Latest)) \/ Waits(n) THEN e
+             ELSE [e EXCEPT !.wish = Wanted(Latest, n), !.may = @ \ gone, !.recent = {}]]
 
 WishChanges(names) ==
     edits' = [n \in Names |-> [Noted[n] EXCEPT !.must = IF n \in names THEN {} ELSE @]]
-
-(* The store forgets the wish of a plan that is given up.                  *)
-WishIsLost(g) ==
-    edits' = [n \in Names |->
-        LET e == Noted[n]
-            types == e.may \cup e.ended
-        IN  IF g \in Waiting(n) THEN [e EXCEPT !.may = types, !.recent = types] ELSE e]
 
 Edited(n, types, contents) ==
     LET e == Noted[n]
@@ -228,11 +213,11 @@ Edited(n, types, contents) ==
 Started(version, since, had, entered) ==
     [origin |-> [version |-> version, since |-> since], had |-> had,
      entered |-> entered, open |-> 0,
-     contents |-> <<>>, completion |-> FALSE, refused |-> FALSE, proposed |-> <<>>]
+     contents |-> <<>>, ends |-> {}, refused |-> FALSE, proposed |-> <<>>]
 
 NoneEntered == [n \in Names |-> 0]
 
-Closed(p) == [planners[p] EXCEPT !.open = 0, !.contents = <<>>, !.completion = FALSE]
+Closed(p) == [planners[p] EXCEPT !.open = 0, !.contents = <<>>, !.ends = {}]
 
 (* In the code, `since` is a revision of the store.  Here one counter      *)
 (* stands for both revisions and generations.                              *)
@@ -259,23 +244,19 @@ OpenPlan(p) ==
     /\ UNCHANGED <<worldVars, plans, live, edits>>
 
 (* The planner compares again, and writes the differences into its plan.   *)
-(* Completions get a plan of their own.                                    *)
 Compare(p) ==
-    LET completions == {n \in ToPropose(p) : KeepsHandEdit(p, n)}
-        wishes      == ToPropose(p) \ completions
-        names       == IF wishes = {} THEN completions ELSE wishes
-    IN  /\ planners[p].open # 0 /\ planners[p].contents = <<>>
-        /\ planners' = [planners EXCEPT ![p] =
-              IF names = {} THEN Closed(p)
-              ELSE [@ EXCEPT !.contents = [n \in names |-> Target(p, n)],
-                             !.completion = (wishes = {})]]
-        /\ UNCHANGED <<worldVars, storeVars, edits>>
+    /\ planners[p].open # 0 /\ planners[p].contents = <<>>
+    /\ planners' = [planners EXCEPT ![p] =
+          IF ToPropose(p) = {} THEN Closed(p)
+          ELSE [@ EXCEPT !.contents = [n \in ToPropose(p) |-> Wanted(p, n)],
+                         !.ends = {n \in ToPropose(p) : HasReturned(p, n)}]]
+    /\ UNCHANGED <<worldVars, storeVars, edits>>
 
 (* The planner seals its plan.                                             *)
 SealPlan(p) ==
     LET own  == planners[p]
         plan == [planner |-> p, origin |-> own.origin, contents |-> own.contents,
-                 completion |-> own.completion]
+                 ends |-> own.ends]
     IN  /\ own.contents # <<>> /\ ~alarm
         /\ plans' = CleanedUp((own.open :> plan) @@ plans, live)
         /\ planners' = [planners EXCEPT ![p] = [Closed(p) EXCEPT
@@ -291,7 +272,7 @@ BeRefused(p) ==
 
 Delete(g) ==
     /\ plans' = Restrict(plans, DOMAIN plans \ {g})
-    /\ WishIsLost(g)
+    /\ edits' = Noted
     /\ UNCHANGED <<generation, live, planners>>
 
 (* A planner withdraws a plan that waits at a name which has left its      *)
@@ -330,14 +311,7 @@ EditFiles(n, entry) ==
     /\ Disturb(IF entry = Absent THEN "remove" ELSE "edit")
     /\ files[n] # entry
     /\ files' = [files EXCEPT ![n] = entry]
-    /\ UNCHANGED <<down, frozen, alarm, storeVars, planners, edits>>
-
-(* A backend fails or recovers.                                            *)
-ChangeHealth(n) ==
-    /\ Disturb("health")
-    /\ down' = IF n \in down THEN down \ {n} ELSE down \cup {n}
-    /\ WishChanges({n})
-    /\ UNCHANGED <<files, frozen, alarm, storeVars, planners>>
+    /\ UNCHANGED <<frozen, alarm, storeVars, planners, edits>>
 
 ByHand(n, types, contents) ==
     /\ n \notin frozen /\ contents # live[n].contents
@@ -345,7 +319,7 @@ ByHand(n, types, contents) ==
     /\ live' = [live EXCEPT ![n] = AfterHandEdit(n, types, contents)]
     /\ plans' = CleanedUp(plans, live')
     /\ Edited(n, types, contents)
-    /\ UNCHANGED <<files, down, frozen, alarm, planners>>
+    /\ UNCHANGED <<files, frozen, alarm, planners>>
 
 (* An operator changes one record type by hand.                            *)
 Put(n, type, value) ==
@@ -359,44 +333,44 @@ RollBack(n) == Disturb("roll back") /\ ByHand(n, Types, First)
 Abandon ==
     /\ Disturb("abandon")
     /\ \E g \in DOMAIN plans : Delete(g)
-    /\ UNCHANGED <<files, down, frozen, alarm>>
+    /\ UNCHANGED <<files, frozen, alarm>>
 
 (* An operator freezes a name.                                             *)
 Freeze(n) ==
     /\ Disturb("freeze") /\ n \notin frozen
     /\ frozen' = frozen \cup {n}
-    /\ UNCHANGED <<files, down, alarm, storeVars, planners, edits>>
+    /\ UNCHANGED <<files, alarm, storeVars, planners, edits>>
 
 (* An operator ends a freeze.                                              *)
 Unfreeze(n) ==
     /\ n \in frozen
     /\ frozen' = frozen \ {n}
-    /\ UNCHANGED <<files, down, alarm, disturbed, storeVars, planners, edits>>
+    /\ UNCHANGED <<files, alarm, disturbed, storeVars, planners, edits>>
 
 (* The store raises an alarm, and refuses proposals from now on.           *)
 RaiseAlarm ==
     /\ Disturb("alarm") /\ ~alarm
     /\ alarm' = TRUE
-    /\ UNCHANGED <<files, down, frozen, storeVars, planners, edits>>
+    /\ UNCHANGED <<files, frozen, storeVars, planners, edits>>
 
 (* The alarm ends.                                                         *)
 EndAlarm ==
     /\ alarm
     /\ alarm' = FALSE
-    /\ UNCHANGED <<files, down, frozen, disturbed, storeVars, planners, edits>>
+    /\ UNCHANGED <<files, frozen, disturbed, storeVars, planners, edits>>
 
 (* A planner restarts, and keeps only its name.  Its folder may still have *)
 (* old files.                                                              *)
 Restart(p) ==
     /\ Disturb("restart")
     /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
-    /\ UNCHANGED <<files, down, frozen, alarm>>
+    /\ UNCHANGED <<files, frozen, alarm>>
 
 -----------------------------------------------------------------------------
 (* All planners begin with the same files, and these are live.             *)
 Init ==
     /\ files = [n \in Names |-> 1]
-    /\ down = {} /\ frozen = {} /\ alarm = FALSE /\ disturbed = 0
+    /\ frozen = {} /\ alarm = FALSE /\ disturbed = 0
     /\ generation = 1
     /\ plans = <<>>
     /\ planners = [p \in Planners |-> Started(files, 1, {}, NoneEntered)]
@@ -415,7 +389,6 @@ Next ==
     \/ \E n \in Names : EnactNewest(n)
     \/ \E n \in Names : EnactOlder(n)
     \/ \E n \in Names, entry \in {Absent, 1, 2} : EditFiles(n, entry)
-    \/ \E n \in Names : ChangeHealth(n)
     \/ \E n \in Names, type \in Types, value \in {1, 2} : Put(n, type, value)
     \/ \E n \in Names : RollBack(n)
     \/ Abandon
@@ -471,8 +444,7 @@ NothingUnwantedWaits ==
     AllAtRest /\ (\A p \in Planners : Version(p) = files) =>
         \A n \in {n \in Names : Waits(n)} :
             /\ n \in Named(files)
-            /\ \A type \in Types \ Noted[n].may :
-                  Newest(n).contents[n][type] = Wish(files, n)[type]
+            /\ Newest(n).contents[n] = Wish(files, n)
 
 (* A planner must not leave a name to a planner with the same files,       *)
 (* because that planner may have stopped.                                  *)
@@ -515,13 +487,13 @@ NoneIsRefused  == ~IsListed("refused")
 NoneIsLeft     == ~IsListed("newer files")
 
 (* A plan completes a change of the files that a put has overtaken.        *)
-NoneCompletes == \A g \in DOMAIN plans : ~plans[g].completion
+NoneCompletes == \A n \in Names : Waits(n) => NewWishWaits(n)
 
 (* One planner finds a name as wanted while another writes a plan with     *)
 (* other contents, which will go live late.                                *)
 NoneIsLate ==
     ~\E p, q \in Planners, n \in Names :
-        /\ IsAtRest(p) /\ Version(p) = Version(q) /\ ~Waits(n)
+        /\ IsAtRest(p) /\ ~Waits(n)
         /\ n \in DOMAIN planners[q].contents /\ planners[q].open > live[n].generation
         /\ planners[q].contents[n] # live[n].contents
 =============================================================================

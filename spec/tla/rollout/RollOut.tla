@@ -8,6 +8,10 @@
 (* written.  Enactors write any plan at any time, and deliver a verdict    *)
 (* late and repeatedly.  Edits, fail-overs, changes by hand, aborts and    *)
 (* new gates are the disturbances, of which a model has a limited number.  *)
+(*                                                                         *)
+(* The names here have pools but no definitions, and a fail-over is a      *)
+(* plan, as with planners of earlier releases.  Wanted.tla has the stages  *)
+(* for names with definitions, but no late verdicts.                       *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC, Rules
 
@@ -21,6 +25,7 @@ VARIABLES
     lastGeneration,
     live,            \* name -> [generation, address, pool]; a pool is a version
     plans,           \* generation -> the version that it gives all names
+    newest,          \* version -> its newest plan; 0 if that is a fail-over
     gate,            \* "url" or "approval"
     phase,           \* "idle", "running" or "aborted"
     stage,           \* [index, source, mixed, changed, opened, step, waited]
@@ -34,7 +39,7 @@ VARIABLES
 
 rollOutVars == <<phase, stage, copies>>
 witnessVars == <<sinceGate, proven, before>>
-vars == <<gate, lastGeneration, live, plans, rollOutVars, files, asked, disturbances, witnessVars>>
+vars == <<gate, lastGeneration, live, plans, newest, rollOutVars, files, asked, disturbances, witnessVars>>
 
 Versions  == 1..(2 + MaxDisturbances)
 LastStage == 3
@@ -104,7 +109,7 @@ Write(n, g, v, address, pool, isHealth) ==
 EnactPlan(g, n) ==
     /\ g \in DOMAIN plans
     /\ Write(n, g, plans[g], Primary(plans[g]), plans[g], FALSE)
-    /\ UNCHANGED <<gate, lastGeneration, plans, files, asked, disturbances>>
+    /\ UNCHANGED <<gate, lastGeneration, plans, newest, files, asked, disturbances>>
 
 Target(n, fromFiles) == IF fromFiles THEN Primary(files) ELSE Other(n)
 
@@ -114,6 +119,7 @@ FailOver(n, fromFiles) ==
     /\ Disturb
     /\ Write(n, lastGeneration + 1, files, Target(n, fromFiles), live[n].pool, TRUE)
     /\ lastGeneration' = lastGeneration + 1
+    /\ newest' = [newest EXCEPT ![files] = 0]
     /\ UNCHANGED <<gate, plans, files, asked>>
 
 Except(f, n) == [m \in DOMAIN f \ {n} |-> f[m]]
@@ -125,13 +131,13 @@ Put(n) ==
     /\ live' = [live EXCEPT ![n].generation = lastGeneration', ![n].address = ByHand]
     /\ copies' = IF HandEditsDropCopies THEN Except(copies, n) ELSE copies
     /\ before' = Except(before, n)
-    /\ UNCHANGED <<gate, plans, phase, stage, files, asked, sinceGate, proven>>
+    /\ UNCHANGED <<gate, plans, newest, phase, stage, files, asked, sinceGate, proven>>
 
 (* The waiting time of the stage ends.                                     *)
 TimePasses ==
     /\ phase = "running" /\ ~stage.waited
     /\ stage' = [stage EXCEPT !.waited = TRUE]
-    /\ UNCHANGED <<gate, lastGeneration, live, plans, phase, copies, files, asked, disturbances,
+    /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, phase, copies, files, asked, disturbances,
                    witnessVars>>
 
 (* The stage after the end of a roll-out.  Only its step matters.          *)
@@ -140,12 +146,17 @@ Ended == [index |-> 1, source |-> 0, mixed |-> FALSE, changed |-> 0, opened |-> 
 
 Forget == copies' = <<>> /\ before' = <<>> /\ sinceGate' = Zeros /\ proven' = Zeros
 
+(* Whether the newest plan of version v would still change a name.         *)
+HasMore(v) ==
+    \E n \in Names : newest[v] > live[n].generation /\ IsStaged(n, Primary(v), v, FALSE)
+
 (* A stage passes.  That opens the next one, or ends the roll-out if the   *)
 (* stage is the last or is not full.                                       *)
 Pass ==
     /\ phase = "running" /\ asked # Never
     /\ PassNamesStep => asked.step = stage.step
     /\ stage.waited
+    /\ EmptyStageWaits /\ stage.changed = 0 => ~HasMore(stage.source)
     /\ IF stage.index = LastStage \/ stage.changed < Room(stage.index)
        THEN phase' = "idle" /\ stage' = Ended /\ Forget
        ELSE /\ stage' = [index   |-> IF stage.mixed /\ MixedStageRepeats THEN 1 ELSE stage.index + 1,
@@ -160,7 +171,7 @@ Pass ==
                              THEN proven[v] + 1 ELSE 0]
             /\ sinceGate' = Zeros
             /\ UNCHANGED <<phase, copies, before>>
-    /\ UNCHANGED <<gate, lastGeneration, live, plans, files, asked, disturbances>>
+    /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, files, asked, disturbances>>
 
 (* An operator aborts the roll-out.  The store restores the copies under a *)
 (* new generation, and holds all plans.                                    *)
@@ -174,7 +185,7 @@ AbortRollOut ==
                @@ copies[n]
           ELSE IF AbortLeavesOthers THEN live[n] ELSE [live[n] EXCEPT !.address = NoAddress]]
     /\ phase' = "aborted" /\ stage' = Ended /\ Forget
-    /\ UNCHANGED <<gate, plans, files, asked>>
+    /\ UNCHANGED <<gate, plans, newest, files, asked>>
 
 (* An enactor reports that the gate has passed or failed.                  *)
 ReportGate(passed) ==
@@ -191,13 +202,13 @@ SetRollOutPolicy ==
     /\ Disturb /\ phase = "running"
     /\ gate' = IF gate = "url" THEN "approval" ELSE "url"
     /\ stage' = [stage EXCEPT !.index = 1, !.opened = stage.step + 1, !.step = stage.step + 1]
-    /\ UNCHANGED <<lastGeneration, live, plans, phase, copies, files, asked, witnessVars>>
+    /\ UNCHANGED <<lastGeneration, live, plans, newest, phase, copies, files, asked, witnessVars>>
 
 (* An operator lets plans go on.                                           *)
 ResumeRollOut ==
     /\ phase = "aborted"
     /\ phase' = "idle"
-    /\ UNCHANGED <<gate, lastGeneration, live, plans, stage, copies, files, asked, disturbances,
+    /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, stage, copies, files, asked, disturbances,
                    witnessVars>>
 
 -----------------------------------------------------------------------------
@@ -207,18 +218,17 @@ ResumeRollOut ==
 Ask ==
     /\ phase = "running"
     /\ asked' = [step |-> stage.step, waited |-> stage.waited]
-    /\ UNCHANGED <<gate, lastGeneration, live, plans, rollOutVars, files, disturbances, witnessVars>>
+    /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, rollOutVars, files, disturbances, witnessVars>>
 
 (* Somebody edits the plan files.                                          *)
 Edit ==
     /\ Disturb
     /\ files' = files + 1
-    /\ UNCHANGED <<gate, lastGeneration, live, plans, rollOutVars, asked, witnessVars>>
+    /\ UNCHANGED <<gate, lastGeneration, live, plans, newest, rollOutVars, asked, witnessVars>>
 
 HasFiles(n) == live[n].pool = files /\ live[n].address \in Pool(files)
 
-IsComing(n) == \E g \in DOMAIN plans :
-    plans[g] = files /\ (g > live[n].generation \/ ~FencedNamesReplanned)
+IsComing(n) == \E g \in DOMAIN plans : plans[g] = files /\ g > live[n].generation
 
 (* The planner seals a plan, because some name neither has the newest      *)
 (* files nor waits for them.  A fail-over or an abort may have fenced the  *)
@@ -227,13 +237,14 @@ Plan ==
     /\ \E n \in Names : ~HasFiles(n) /\ ~IsComing(n)
     /\ lastGeneration' = lastGeneration + 1
     /\ plans' = plans @@ (lastGeneration' :> files)
+    /\ newest' = [newest EXCEPT ![files] = lastGeneration']
     /\ UNCHANGED <<gate, live, rollOutVars, files, asked, disturbances, witnessVars>>
 
 Init ==
     /\ gate = "url"
     /\ lastGeneration = 0
     /\ live = [n \in Names |-> [generation |-> 0, address |-> Primary(1), pool |-> 1]]
-    /\ plans = <<>>
+    /\ plans = <<>> /\ newest = Zeros
     /\ phase = "idle"
     /\ stage = [index |-> 1, source |-> 0, mixed |-> FALSE, changed |-> 0, opened |-> 0,
                 step |-> 0, waited |-> FALSE]
@@ -258,13 +269,6 @@ Next ==
     \/ Plan
 
 Spec == Init /\ [][Next]_vars
-
-(* The planner, the enactors, the clock and the operator all go on.        *)
-FairSpec ==
-    /\ Spec
-    /\ WF_vars(\E g \in 1..MaxGeneration, n \in Names : EnactPlan(g, n))
-    /\ WF_vars(Plan) /\ WF_vars(TimePasses) /\ WF_vars(Ask) /\ WF_vars(ReportGate(TRUE))
-    /\ WF_vars(ApproveStage) /\ WF_vars(ResumeRollOut)
 
 -----------------------------------------------------------------------------
 TypeOK == lastGeneration <= MaxGeneration
@@ -309,9 +313,6 @@ FailOversNeverWait ==
 AbortRestores ==
     [][phase = "running" /\ phase' = "aborted" =>
           \A n \in Names : Held(n)' = IF n \in DOMAIN before THEN before[n] ELSE Held(n)]_vars
-
-(* Once the disturbances are over, every name gets the newest files.       *)
-NewestFilesArrive == <>[](\A n \in Names : HasFiles(n))
 
 (* A name changes only under a newer generation.                           *)
 ForwardOnly ==

@@ -59,17 +59,19 @@ Step ==
 RollBackSpec == Init /\ [][Step]_vars
 
 -----------------------------------------------------------------------------
-Authored(g) == {e \in Endpoints : author[e] = g}
+(* The endpoints at which plan g has replaced earlier addresses.           *)
+Authored(g) ==
+    {e \in Endpoints : author[e] = g /\ Places(e, Previous) # {} /\ Before(e, Previous) # NoAddress}
 
 (* The roll-back of a plan must restore and freeze exactly the endpoints   *)
-(* whose answers that plan has changed.                                    *)
+(* whose addresses that plan has replaced.                                 *)
 RestoresWhatChanged ==
     [][\A g \in Generations : Undo(g) =>
           /\ {e \in Endpoints : Answer(e)' # Answer(e)} = Authored(g)
           /\ frozen' = frozen \cup Authored(g)]_vars
 
-(* Neither later plans nor clean-up may prevent the roll-back of a plan    *)
-(* whose changes are still live.                                           *)
+(* Neither later plans, nor clean-up, nor the names that a plan has added  *)
+(* may prevent the roll-back of its changes that are still live.           *)
 CanBeRolledBack ==
     \A g \in DOMAIN plans :
         (/\ CanDraw /\ Settled

@@ -21,7 +21,7 @@ ASSUME Without \subseteq
       "override consumed", "override uses", "override expires", "override scope",
       "only needed uses",
       "enactments bring", "only marked", "one use a plan",
-      "restated stay", "change outlives restating",
+      "restated stay", "change outlives restating", "added names stay",
       "min addresses", "nearer wins", "history limit" }
     \cup
     { "marker orders", "whole marker", "target compares", "whole update",
@@ -34,15 +34,25 @@ ASSUME Without \subseteq
       "fail-over is free", "pools verified", "widening counts",
       "alias remembers", "spares go freely", "returns take back" }
     \cup
+    { "writes select", "previews select", "refresh is free",
+      "refresh keeps fence", "fresh generation", "definitions count",
+      "unchecked waits", "waiting plans checked", "undo by record set",
+      "roll-back outlives refresh", "kept in write", "version is one plan",
+      "overtaken names replanned", "return is free", "undo refunds",
+      "give-back ends mark", "replacement is free", "drain spares working",
+      "drain leaves one", "drain is no failure", "regions borrow",
+      "new names count", "apex goes last", "empty stage waits",
+      "alias follows at once", "alias has variants", "alias refuses nothing",
+      "drift has conditions" }
+    \cup
     { "drain needs role", "undrain needs role", "drain scope heeded",
-      "drain leaves one",
-    "at once leaves one", "at once spares plans", "drain is no failure", "drains read again" }
+      "at once leaves one", "at once spares plans" }
     \cup
     { "stage limits", "others start again", "count is kept",
       "pass names step", "pass after wait", "failure names stage",
       "abort holds", "fail-overs stay in pools", "fail-overs skip stages",
       "first copy stays", "hand edits drop copies", "abort draws",
-      "abort leaves others", "fenced names replanned", "mixed stage repeats" }
+      "abort leaves others", "mixed stage repeats" }
     \cup
     { "sealed plans remember", "open plans remember", "targets remember" }
     \cup
@@ -50,9 +60,9 @@ ASSUME Without \subseteq
     \cup
     { "store is compared", "waiting plans count", "refusals retried",
       "plans withdrawn", "only older withdrawn", "hand edits stay",
-      "hand edits end", "waiting wish counts", "equal plan ends mark",
+      "hand edits end", "equal plan ends mark",
       "overtaken plan counts", "mark starts again", "types apart",
-      "types add up", "completions declared", "newer files win",
+      "types add up", "newer files win",
       "same files share", "files ordered by intake", "mark keeps origin",
       "return ends mark", "silent reports stay" }
     \cup
@@ -144,6 +154,9 @@ RollBackFreezes == "roll-back freezes" \notin Without
 RestatedStay            == "restated stay"             \notin Without
 ChangeOutlivesRestating == "change outlives restating" \notin Without
 
+\* It leaves the names that the plan has added.
+AddedNamesStay == "added names stay" \notin Without
+
 \* An override loses a use in the step that needs it, lifts nothing without one
 \* or once it has run out, and only at the endpoints it names.
 OverrideConsumed == "override consumed" \notin Without
@@ -228,9 +241,6 @@ HandEditsStay == "hand edits stay" \notin Without
 \* A hand edit ends when the wish changes.
 HandEditsEnd == "hand edits end" \notin Without
 
-\* It also ends if the wish changes back while the plan for the change waits.
-WaitingWishCounts == "waiting wish counts" \notin Without
-
 \* A new wish is planned even if a hand edit has already made it live.
 EqualPlanEndsMark == "equal plan ends mark" \notin Without
 
@@ -245,10 +255,6 @@ TypesApart == "types apart" \notin Without
 
 \* A second hand edit keeps the record types of the first.
 TypesAddUp == "types add up" \notin Without
-
-\* A plan states that it completes an overtaken one. The store does not guess
-\* that from the contents.
-CompletionsDeclared == "completions declared" \notin Without
 
 \* A planner leaves a name to a planner with newer files.
 NewerFilesWin == "newer files win" \notin Without
@@ -350,6 +356,93 @@ BudgetAddsUp == "budget adds up" \notin Without
 PutsSpend    == "puts spend"     \notin Without
 
 -----------------------------------------------------------------------------
+(* Definitions, facts and answers *)
+
+\* An edit and an undo select the answer from the present facts.
+WritesSelect == "writes select" \notin Without
+
+\* A preview runs the same selection as a refresh.
+PreviewsSelect == "previews select" \notin Without
+
+\* Neither the budget nor a stage holds up a refresh.
+RefreshIsFree == "refresh is free" \notin Without
+
+\* A refresh raises the generation of a name, but not its fence.
+RefreshKeepsFence == "refresh keeps fence" \notin Without
+
+\* A plan that is older than a refresh gives the answer a fresh generation.
+FreshGeneration == "fresh generation" \notin Without
+
+\* A changed definition counts as a change, even if the answer stays.
+DefinitionsCount == "definitions count" \notin Without
+
+\* A plan waits at a name until its new checks have results.
+UncheckedWaits == "unchecked waits" \notin Without
+
+\* Planners also check the backends of plans that wait.
+WaitingPlansChecked == "waiting plans checked" \notin Without
+
+\* A change by hand keeps only its own record sets from an abort.
+UndoByRecordSet == "undo by record set" \notin Without
+
+\* The roll-back of a plan includes the names that have failed over since.
+RollBackOutlivesRefresh == "roll-back outlives refresh" \notin Without
+
+\* The store fills in the types that a plan keeps, in the step that writes.
+KeptInWrite == "kept in write" \notin Without
+
+\* Each plan has all names that differ from the files.
+VersionIsOnePlan == "version is one plan" \notin Without
+
+\* A planner repeats a change that a put or an abort has overtaken.
+OvertakenNamesReplanned == "overtaken names replanned" \notin Without
+
+\* No guard or stage holds up files that take the last edit back.
+ReturnIsFree == "return is free" \notin Without
+
+\* An undo returns what the edit took from the budget and from velocity.
+UndoRefunds == "undo refunds" \notin Without
+
+\* A name that is given back is no longer marked as changed by hand.
+GiveBackEndsMark == "give-back ends mark" \notin Without
+
+\* A dead address that has a healthy replacement is no removal.
+ReplacementIsFree == "replacement is free" \notin Without
+
+\* A drain keeps the last working address, unless it is forced.
+DrainSparesWorking == "drain spares working" \notin Without
+
+\* No drain removes the last address.
+DrainLeavesOne == "drain leaves one" \notin Without
+
+\* A drain is not a failed check, so fail-open does not publish its addresses.
+DrainIsNoFailure == "drain is no failure" \notin Without
+
+\* The clients of a dead region get a healthy one.
+RegionsBorrow == "regions borrow" \notin Without
+
+\* A new name counts as a change if a wildcard has answered for it.
+NewNamesCount == "new names count" \notin Without
+
+\* A roll-out changes the apex after the other names.
+ApexGoesLast == "apex goes last" \notin Without
+
+\* A stage that has changed nothing does not pass while its plan waits.
+EmptyStageWaits == "empty stage waits" \notin Without
+
+\* An ALIAS follows a target in the store in the same step.
+AliasFollowsAtOnce == "alias follows at once" \notin Without
+
+\* An ALIAS gives each client what its target gives that client.
+AliasHasVariants == "alias has variants" \notin Without
+
+\* The guards of an alias do not hold up the fail-over of its target.
+AliasRefusesNothing == "alias refuses nothing" \notin Without
+
+\* A name that answers with dead or drained addresses is listed as drift.
+DriftHasConditions == "drift has conditions" \notin Without
+
+-----------------------------------------------------------------------------
 (* Drains *)
 
 \* Only an operator of all names in its scope can begin or end a drain.
@@ -361,17 +454,8 @@ UndrainNeedsRole == "undrain needs role" \notin Without
 AtOnceLeavesOne   == "at once leaves one"   \notin Without
 AtOnceSparesPlans == "at once spares plans" \notin Without
 
-\* A planner applies a drain only within its scope.
+\* A drain applies only within its scope.
 DrainScopeHeeded == "drain scope heeded" \notin Without
-
-\* A planner ignores drains that would leave a name without an address.
-DrainLeavesOne == "drain leaves one" \notin Without
-
-\* A drain is not a failed check, so fail-open does not publish its addresses.
-DrainIsNoFailure == "drain is no failure" \notin Without
-
-\* A planner reads the drains again after it has allocated a generation.
-DrainsReadAgain == "drains read again" \notin Without
 
 -----------------------------------------------------------------------------
 (* Roll-outs *)
@@ -414,9 +498,6 @@ AbortDraws == "abort draws" \notin Without
 
 \* An abort writes only the names that have a copy.
 AbortLeavesOthers == "abort leaves others" \notin Without
-
-\* A planner repeats a change that a fail-over or an abort has fenced out.
-FencedNamesReplanned == "fenced names replanned" \notin Without
 
 \* A stage that several versions have shared is followed by the first stage.
 MixedStageRepeats == "mixed stage repeats" \notin Without

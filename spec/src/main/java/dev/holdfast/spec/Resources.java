@@ -14,6 +14,7 @@ public final class Resources {
       List.of(
           "core",
           "store",
+          "wanted",
           "guards",
           "planner",
           "variants",

@@ -102,6 +102,7 @@ class ChecksTest {
             "LateRequests",
             "Planning",
             "Reconcile",
+            "Wanted",
             "Planners",
             "Limits",
             "OutsideTargets",

@@ -103,6 +103,14 @@ final class Endpoints {
     return generation;
   }
 
+  /// As [#putForward], for contents that may differ from those in the plan of their generation.
+  /// They get a negative name if they do.
+  long derived(int endpoint, long generation, Fields content) {
+    String planned = digests.get(new Content(endpoint, generation));
+    boolean differs = planned != null && !planned.equals(content.text("digest"));
+    return putForward(endpoint, differs ? UNHEARD_OF - generation : generation, content);
+  }
+
   /// The names of the contents of `endpoint` that are equal to this one.
   Set<Long> called(int endpoint, Fields content) {
     if (content.number("record_sets") == 0) {

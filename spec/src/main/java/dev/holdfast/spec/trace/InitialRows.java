@@ -124,20 +124,24 @@ final class InitialRows {
       int number = endpoints.number(endpoint.text("owner"));
       live.put(
           number,
-          "[live |-> %s, history |-> %s, changedBy |-> %d]"
+          "[live |-> %s, answered |-> %d, history |-> %s, changedBy |-> %d]"
               .formatted(
-                  entry(number, endpoint),
+                  entry(number, endpoint, Rows.fence(endpoint)),
+                  endpoint.number("generation"),
                   Tla.sequence(
-                      endpoint.list("history").stream().map(past -> entry(number, past)).toList()),
+                      endpoint.list("history").stream()
+                          .map(past -> entry(number, past, past.number("generation")))
+                          .toList()),
                   endpoint.number("changed_by", endpoint.number("generation"))));
     }
     row.withValues("guards", guards).withValues("endpoints", live);
   }
 
-  private String entry(int endpoint, Fields live) {
-    long generation = live.number("generation");
+  private String entry(int endpoint, Fields live, long generation) {
     return "[generation |-> %d, content |-> %d]"
-        .formatted(generation, endpoints.putForward(endpoint, generation, live.fields("content")));
+        .formatted(
+            generation,
+            endpoints.derived(endpoint, live.number("generation"), live.fields("content")));
   }
 
   private void override(Fields object) {

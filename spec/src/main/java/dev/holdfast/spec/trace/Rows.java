@@ -122,6 +122,40 @@ final class Rows {
     made.add(row);
   }
 
+  /// Takes the records from the trace, and leaves their fences and generations to be checked.
+  ///
+  /// @param fence the one that the command may give to names; 0 if it may change no fence
+  void addDerived(Event event, long fence, String why) {
+    Map<Integer, String> becomes = new TreeMap<>();
+    for (Fields endpoint : event.after().list("endpoints")) {
+      int number = endpoints.number(endpoint.text("owner"));
+      long generation = endpoint.number("generation");
+      becomes.put(
+          number,
+          "[fence |-> %d, g |-> %d, c |-> %d, h |-> %s, by |-> %d]"
+              .formatted(
+                  fence(endpoint),
+                  generation,
+                  endpoints.derived(number, generation, endpoint.fields("content")),
+                  Tla.sequence(endpoint.numbers("history")),
+                  endpoint.number("changed_by", 0)));
+    }
+    focusOn(event, becomes.keySet());
+    List<String> frozen = event.after().has("frozen") ? event.after().texts("frozen") : List.of();
+    made.add(
+        new Row(event.number(), "Derived")
+            .with("last", event.lastGeneration())
+            .with("gen", fence)
+            .withValues("becomes", becomes)
+            .withSet("freezes", numbers(frozen))
+            .with("left", left(event))
+            .beyond(why));
+  }
+
+  static long fence(Fields endpoint) {
+    return endpoint.number("fence", endpoint.number("generation"));
+  }
+
   private void addChanges(Row row, Event event) {
     addEndpoints(row, event);
     if (!event.usesLeft().isEmpty()) {

@@ -145,6 +145,18 @@ final class Translation {
   }
 
   private void addFirst(Event event) {
+    if (event.action().equals("Refresh") || event.action().equals("GiveBack")) {
+      rows.addDerived(event, 0, "refreshes and marks, which Wanted.tla is about");
+      return;
+    }
+    if (event.after().flag("derived", false)) {
+      long fence = event.arguments().number("generation", rows.known.lastGeneration + 1);
+      rows.addDerived(
+          event,
+          event.accepted() ? fence : 0,
+          "selected or merged records, which Wanted.tla is about");
+      return;
+    }
     // This comes first, because OperationRows takes every command whose name begins with "Set".
     if (OF_ROLL_OUTS.contains(event.action())) {
       rollOut(event);

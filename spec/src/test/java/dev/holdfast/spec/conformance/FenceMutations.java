@@ -15,10 +15,7 @@ final class FenceMutations {
               "protocol/write/LiveWriter.java",
               "if (!Fence.admits(generation, name)) {",
               "if (generation == name.generation()) {"),
-          edit(
-              "endpoint/Endpoint.java",
-              "if (generation <= live.generation()) {",
-              "if (generation < 0) {"),
+          edit("endpoint/Endpoint.java", "if (generation <= replaced) {", "if (generation < 0) {"),
           edit("zone/Zone.java", "if (generation <= above) {", "if (generation < 0) {"));
 
   private FenceMutations() {}
@@ -43,8 +40,8 @@ final class FenceMutations {
             edit("protocol/write/LiveWriter.java", "Fence.isAlreadyLive(generation, name) || ", ""),
             edit(
                 "endpoint/Endpoint.java",
-                "if (generation <= live.generation()) {",
-                "if (generation < live.generation()) {")),
+                "if (generation <= replaced) {",
+                "if (generation < replaced) {")),
         Mutation.of(
             "a retired endpoint forgotten, and its generation with it",
             "DeleteRecordSets",

@@ -23,27 +23,27 @@ final class HistoryMutations {
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
-                "if (author(state, endpoint) == generation) {",
-                "if (author(state, endpoint) == generation || endpoint.live().generation() == generation) {")),
+                "if (author(state, endpoint) == generation",
+                "if (author(state, endpoint) == generation || endpoint.live().generation() == generation")),
         Mutation.ofHistory(
             "a roll-back of a plan that misses what was restated later",
             "RollBackPlan",
             edit(
                 "protocol/plans/PlanChanges.java",
-                "if (author(state, endpoint) == generation) {",
-                "if (author(state, endpoint) == generation && endpoint.live().generation() == generation) {")),
+                "found.current.add(owner);",
+                "if (endpoint.live().generation() == generation) { found.current.add(owner); }")),
         Mutation.of(
             "what was live is not remembered",
             "PutRecordSets",
-            edit("endpoint/Endpoint.java", "return List.of(past);", "return history;")),
+            edit("endpoint/Endpoint.java", "return past;", "return history;")),
         ONE_CONTENT_REMEMBERED,
         Mutation.of(
             "a change that changes nothing remembered",
             "",
             edit(
-                "protocol/write/LiveWriter.java",
-                "contents.equals(name.contents());",
-                "contents == null;")),
+                "protocol/write/Proposals.java",
+                "wanted.isSameAs(name.wanted());",
+                "wanted == null;")),
         Mutation.of(
             "a transaction that takes the other branch",
             "Transact",
@@ -63,8 +63,8 @@ final class HistoryMutations {
             "RollBackAll",
             edit(
                 "endpoint/Endpoint.java",
-                "equals(live.contents())).findFirst();",
-                "equals(live.contents())).reduce((newer, older) -> older);")),
+                "isSameAs(live.wanted())).findFirst();",
+                "isSameAs(live.wanted())).reduce((newer, older) -> older);")),
         Mutation.of(
             "a roll-back that cannot find what is live",
             "RollBack",
@@ -93,7 +93,7 @@ final class HistoryMutations {
             "Commands_history",
             "one content more than the limit",
             "",
-            edit("endpoint/Endpoint.java", "+ 1, limit)", "+ 1, limit + 1)")),
+            edit("endpoint/Endpoint.java", "past.size() > limit)", "past.size() > limit + 1)")),
         Mutation.in(
             Mutation.LIMITS,
             "a limit that is never set",

@@ -1,6 +1,5 @@
 package dev.holdfast.spec.conformance;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -8,10 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
@@ -38,7 +40,10 @@ final class ModuleComparison {
 
   private record Call(Action action, String name, List<IValue> values, List<Object> arguments) {}
 
-  private record Visit<S>(TLCState spec, S machine, String path) {}
+  /// @param compared the value of `Compared` in `spec`
+  private record Visit<S>(TLCState spec, Object compared, S machine, PVector<Call> path) {}
+
+  static final int ALL_STATES = Integer.MAX_VALUE;
 
   private final Tool tool;
   private final List<Call> calls;
@@ -56,6 +61,13 @@ final class ModuleComparison {
 
   /// @param machine makes the counterpart from the constants of the configuration
   static Result of(String configuration, Function<Map<String, Object>, Counterpart<?>> machine) {
+    return of(configuration, machine, ALL_STATES);
+  }
+
+  /// @param width from how many states the search goes on at each distance from the start. The
+  ///   sample is the same in every run
+  static Result of(
+      String configuration, Function<Map<String, Object>, Counterpart<?>> machine, int width) {
     ToolIO.setMode(ToolIO.TOOL);
     ToolIO.reset();
     FP64.Init();
@@ -63,7 +75,7 @@ final class ModuleComparison {
     try (SpecFolder folder = SpecFolder.of(configuration)) {
       ModuleComparison comparison =
           new ModuleComparison(new FastTool(module(configuration), configuration, folder));
-      Optional<String> difference = comparison.search(machine.apply(comparison.constants()));
+      Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
       return new Result(comparison.seen.size(), comparison.taken, comparison.refused, difference);
     } finally {
       forgetSymbols();
@@ -80,12 +92,30 @@ final class ModuleComparison {
     return configuration.split("_", 2)[0];
   }
 
-  private <S> Optional<String> search(Counterpart<S> machine) {
-    Queue<Visit<S>> open = new ArrayDeque<>();
-    open.add(new Visit<>(tool.getInitStates().elementAt(0), machine.start(), ""));
-    seen.add(open.element().spec().fingerPrint());
-    while (!open.isEmpty()) {
-      Visit<S> visit = open.remove();
+  private <S> Optional<String> search(Counterpart<S> machine, int width) {
+    TLCState start = tool.getInitStates().elementAt(0);
+    seen.add(start.fingerPrint());
+    List<Visit<S>> level =
+        List.of(new Visit<>(start, compared(start), machine.start(), TreePVector.empty()));
+    Random random = new Random(1);
+    while (!level.isEmpty()) {
+      List<Visit<S>> open = new ArrayList<>();
+      Optional<String> difference = compareSteps(machine, level, open);
+      if (difference.isPresent()) {
+        return difference;
+      }
+      while (open.size() > width) {
+        open.remove(random.nextInt(open.size()));
+      }
+      level = open;
+    }
+    return Optional.empty();
+  }
+
+  /// Compares all steps from the states of `level`, and adds the new states to `open`.
+  private <S> Optional<String> compareSteps(
+      Counterpart<S> machine, List<Visit<S>> level, List<Visit<S>> open) {
+    for (Visit<S> visit : level) {
       for (Call call : calls) {
         StateVec steps = tool.getNextStates(call.action(), visit.spec());
         if (steps.isEmpty() && !isSent(call, visit.spec())) {
@@ -95,19 +125,28 @@ final class ModuleComparison {
         TLCState spec = steps.isEmpty() ? visit.spec() : steps.elementAt(0);
         spec.deepNormalize();
         S next = machine.after(visit.machine(), call.name(), call.arguments());
-        String path = "%s%s%s%n".formatted(visit.path(), call.name(), call.arguments());
-        Object expected =
-            TlcValues.plain(tool.eval(definition("Compared").getBody(), Context.Empty, spec));
+        PVector<Call> path = visit.path().plus(call);
+        Object expected = steps.isEmpty() ? visit.compared() : compared(spec);
         Object found = machine.compared(next);
         if (!expected.equals(found)) {
-          return Optional.of("%sspec:    %s%nmachine: %s".formatted(path, expected, found));
+          return Optional.of("%sspec:    %s%nmachine: %s".formatted(text(path), expected, found));
         }
-        if (seen.add(spec.fingerPrint())) {
-          open.add(new Visit<>(spec, next, path));
+        if (!steps.isEmpty() && seen.add(spec.fingerPrint())) {
+          open.add(new Visit<>(spec, expected, next, path));
         }
       }
     }
     return Optional.empty();
+  }
+
+  private Object compared(TLCState state) {
+    return TlcValues.plain(tool.eval(definition("Compared").getBody(), Context.Empty, state));
+  }
+
+  private static String text(List<Call> path) {
+    return path.stream()
+        .map(call -> "%s%s%n".formatted(call.name(), call.arguments()))
+        .collect(Collectors.joining());
   }
 
   private boolean isSent(Call call, TLCState state) {

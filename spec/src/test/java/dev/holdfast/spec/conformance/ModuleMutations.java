@@ -45,15 +45,15 @@ final class ModuleMutations {
             "Enact",
             edit(
                 "protocol/write/ChangeKind.java",
-                "isHealthPlan && endpoint.pools().allows(live, next)",
-                "isHealthPlan")),
+                "&& name.pools().allows(live.contents(), next.contents())",
+                "")),
         Mutation.in(
             "ZoneGuard_pools",
             "wider pools not counted",
             "Enact",
             edit(
                 "protocol/write/ChangeKind.java",
-                "live.isEmpty() || !widens(endpoint, pools) ? RESTATED : COUNTED;",
+                "live.isEmpty() || !widens(name, edit.pools()) ? RESTATED : COUNTED;",
                 "RESTATED;")),
         Mutation.in(
             "ZoneGuard_budget",
@@ -96,7 +96,7 @@ final class ModuleMutations {
                 "return rankedOnlyIn(next, live, true);",
                 "return List.of();")),
         Mutation.in(
-            "Drains_commands",
+            "Drains",
             "a drain allowed by a role over only one of its scopes",
             "Drain",
             edit(
@@ -104,15 +104,15 @@ final class ModuleMutations {
                 "drain.scopes().stream().map(Area.All::new)",
                 "drain.scopes().stream().limit(1).map(Area.All::new)")),
         Mutation.in(
-            "Drains_commands",
+            "Drains",
             "a drain that leaves only the address of an earlier drain",
             "Drain",
             edit(
                 "protocol/controls/DrainedNames.java",
-                "for (Drain any : inForce) {",
-                "for (Drain any : List.of(drain)) {")),
+                "address -> isDrained(name.owner(), address)",
+                "drain::holds")),
         Mutation.in(
-            "Drains_commands",
+            "Drains",
             "a drain that overtakes a sealed plan",
             "Drain",
             edit(

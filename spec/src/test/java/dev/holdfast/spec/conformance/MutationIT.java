@@ -90,6 +90,12 @@ class MutationIT {
         .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
   }
 
+  @TestFactory
+  Stream<DynamicTest> findsEveryMutationOfDefinitionsAndAnswers() {
+    return WantedMutations.all().stream()
+        .map(mutation -> DynamicTest.dynamicTest(mutation.name(), () -> findsInModule(mutation)));
+  }
+
   private void findsInModule(Mutation mutation) throws IOException {
     String module = ModuleComparison.module(mutation.model());
     try (Mutant mutant = Mutant.of(mutation, Files.createTempDirectory(folder, "mutant"))) {
@@ -121,9 +127,9 @@ class MutationIT {
               The machine says:
                 accepted
                 in the state
-                last generation 2; the zone exists, floor 0
+                last generation 3; the zone exists, floor 0
                 plan 1: sealed, e1 to hold addresses of 1
-                e1: live generation 1 (addresses of 1), changed by 1; before that [generation 2 (addresses of 2)]
+                e1: live generation 3 (addresses of 1), changed by 1; before that [generation 2 (addresses of 2)]
               The way to that state:
                  1 OpenPlan
                  2 StageRecordSets(1, (e1 :> 1))

@@ -8,9 +8,11 @@ final class Mutations {
 
   private Mutations() {}
 
-  /// These bugs and those of [ModuleMutations].
+  /// These bugs and those of [ModuleMutations] and [WantedMutations].
   static List<Mutation> ofAllModules() {
-    return Stream.concat(all().stream(), ModuleMutations.all().stream()).toList();
+    return Stream.of(all(), ModuleMutations.all(), WantedMutations.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   static List<Mutation> all() {

@@ -41,6 +41,8 @@ final class RulesInReach {
           // Drains are in Drains.tla, which ModuleComparisonIT compares.
           Rule.NO_SUCH_DRAIN,
           Rule.TOO_MANY_DRAINS,
+          // So are plans that wait for checks, in Wanted.tla.
+          Rule.UNCHECKED,
           // So are roll-outs, in RollOut.tla.
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,

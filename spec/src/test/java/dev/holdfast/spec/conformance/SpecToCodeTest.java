@@ -39,7 +39,8 @@ class SpecToCodeTest {
   void everyActionIsOneCommandOrTimePassing() throws IOException {
     List<String> actions = new ArrayList<>(SpecToCode.commands());
     assertThat(map.modules())
-        .containsOnlyKeys("Access", "Backends", "Drains", "Planners", "RollOut", "SigningSteps");
+        .containsOnlyKeys(
+            "Access", "Backends", "Drains", "Planners", "RollOut", "SigningSteps", "Wanted");
     for (String module : map.modules().keySet()) {
       String spec = Resources.module(module).orElseThrow();
       assertThat(map.modules().get(module))

@@ -1,9 +1,12 @@
 package dev.holdfast.spec.trace;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Request;
@@ -17,6 +20,13 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.trace.Recorder;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
@@ -48,6 +58,12 @@ final class RandomRun {
 
   private static final RecordSet NAME_SERVER =
       RecordSet.of(RecordType.NS, 60, Rdata.of(DomainName.of("ns.invalid.").toWire()));
+
+  private static final List<Rdata> BACKENDS =
+      List.of(
+          Rdata.of(new byte[] {(byte) 192, 0, 2, 10}), Rdata.of(new byte[] {(byte) 192, 0, 2, 11}));
+  private static final HealthCheck.Options CHECK =
+      new HealthCheck.Options(HealthCheck.Protocol.TCP, 443, "", "");
 
   private final Random random;
   private State state =
@@ -110,6 +126,72 @@ final class RandomRun {
               List.of(state.lastOverride())));
     }
     record(recorder, new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
+  }
+
+  /// Records commands at names with pools and aliases, among those of [#record].
+  void recordWithDefinitions(Recorder recorder, int commands) {
+    recorder.begin(index, state);
+    ZONES.forEach(zone ->
+        record(
+            recorder, new Command.CreateZone(zone, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER))));
+    for (int i = 0; i < commands; i++) {
+      switch (random.nextInt(10)) {
+        case 0, 1 -> recordPlanOfDefinitions(recorder);
+        case 2, 3 -> recordFailOver(recorder);
+        case 4 -> record(recorder, new Command.GiveBack(NAMES));
+        case 5 -> record(recorder, rollBack());
+        case 6 ->
+            record(
+                recorder,
+                new Command.PutRecordSets(
+                    List.of(new Command.Put(name(), address())), List.of(), List.of()));
+        default -> record(recorder, next());
+      }
+    }
+  }
+
+  /// A fail-over comes between the plan and its enactment, which then needs a fresh generation.
+  private void recordPlanOfDefinitions(Recorder recorder) {
+    PlanOrigin origin =
+        new PlanOrigin(PlanOrigin.Source.FILES, "planner", FilesVersion.UNKNOWN, false, true);
+    record(recorder, new Command.OpenPlan(Optional.of(origin)));
+    long plan = state.lastGeneration();
+    Pool pool =
+        new Pool(
+            "main", BACKENDS.stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
+    PooledSet pooled =
+        new PooledSet(address(), List.of(pool), FailurePolicy.STANDARD, List.of(), CHECK);
+    Alias alias = new Alias(RecordType.A, 60 + random.nextInt(2), NAMES.get(1));
+    List<Command.Desired> endpoints =
+        List.of(
+            new Command.Desired(
+                NAMES.get(1),
+                RecordSets.of(pooled.whole()),
+                Intent.of(new Definition(List.of(pooled), List.of()))),
+            new Command.Desired(NAMES.get(2), RecordSets.of(address())),
+            new Command.Desired(
+                NAMES.get(4),
+                RecordSets.NONE,
+                Intent.of(new Definition(List.of(), List.of(alias)))));
+    record(recorder, new Command.StageRecordSets(plan, 0, endpoints));
+    state
+        .plans()
+        .find(plan)
+        .ifPresent(open -> record(recorder, new Command.SealPlan(plan, open.digest(), 3, 2)));
+    recordFailOver(recorder);
+    record(
+        recorder,
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+
+  private void recordFailOver(Recorder recorder) {
+    List<Backend> backends =
+        BACKENDS.stream()
+            .map(it ->
+                new Backend(CHECK.at(it).key(), random.nextBoolean() ? "" : "timeout", List.of()))
+            .toList();
+    record(recorder, new Command.ReportBackends("planner", backends, false, false, List.of()));
+    record(recorder, new Command.Refresh(NAMES));
   }
 
   private Command next() {

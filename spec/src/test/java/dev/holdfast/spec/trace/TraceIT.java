@@ -127,6 +127,28 @@ class TraceIT {
   }
 
   @Test
+  void explainsDefinitionsButNoRefreshThatMovesTheFence() throws Exception {
+    Path trace = folder.resolve("definitions");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
+      RandomRun run = new RandomRun(SEED);
+      run.recordWithDefinitions(recorder, 60);
+      run.recordWithDefinitions(recorder, 40);
+    }
+    TraceReport report = check(trace);
+    assertThat(report.accepted()).as(report.text()).isTrue();
+
+    String text = Files.readString(trace);
+    assertThat(text)
+        .containsPattern("\"start\".*\"fence\"")
+        .containsPattern("\"EnactPlan\".*\"fence\"")
+        .containsPattern("\"RollBack\".*\"derived\"")
+        .containsPattern("\"GiveBack\".*\"owner\"");
+    Files.writeString(trace, text.replaceFirst("(\"Refresh\".*?)\"fence\":\\d+,", "$1"));
+    assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("Refresh");
+  }
+
+  @Test
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = folder.resolve("large");
     try (Recorder recorder =

@@ -9,6 +9,7 @@ public final class Counterparts {
 
   public static Counterpart<?> of(String module, Map<String, Object> constants) {
     return switch (module) {
+      case "Wanted" -> new WantedMachine(constants);
       case "ZoneGuard" -> new ZoneGuardMachine(constants);
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);

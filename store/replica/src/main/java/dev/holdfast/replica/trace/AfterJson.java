@@ -5,6 +5,8 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.GuardOverride;
+import dev.holdfast.protocol.plans.PlanChanges;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
@@ -39,11 +41,16 @@ final class AfterJson {
   }
 
   /// @return the endpoints that changed
-  static Set<DomainName> write(JsonWriter json, State before, Step step) throws IOException {
+  static Set<DomainName> write(JsonWriter json, State before, Command command, Step step)
+      throws IOException {
     AfterJson writer = new AfterJson(json, before, step);
     json.name("revision").value(step.state().revision());
     json.name("last_generation").value(step.state().lastGeneration());
-    writer.endpoints();
+    boolean isDerived = DerivedWrites.occurIn(before, command, writer.changed);
+    if (isDerived) {
+      json.name("derived").value(true);
+    }
+    writer.endpoints(isDerived);
     if (!writer.forgotten.isEmpty()) {
       CommandJson.names(json.name("forgotten"), writer.forgotten);
     }
@@ -65,18 +72,21 @@ final class AfterJson {
             });
   }
 
-  private void endpoints() throws IOException {
+  private void endpoints(boolean isDerived) throws IOException {
     json.name("endpoints").beginArray();
     for (Map.Entry<DomainName, Endpoint> entry : changed.entrySet()) {
-      endpoint(entry.getKey(), entry.getValue());
+      endpoint(entry.getKey(), entry.getValue(), isDerived);
     }
     json.endArray();
   }
 
-  private void endpoint(DomainName owner, Endpoint endpoint) throws IOException {
+  private void endpoint(DomainName owner, Endpoint endpoint, boolean isDerived) throws IOException {
     json.beginObject();
     json.name("owner").value(owner.toString());
     ContentJson.live(json, owner, endpoint.live());
+    if (isDerived) {
+      json.name("changed_by").value(PlanChanges.author(after, endpoint));
+    }
     json.name("history").beginArray();
     for (Live past : endpoint.history()) {
       json.value(past.generation());

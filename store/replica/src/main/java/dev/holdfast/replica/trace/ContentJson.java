@@ -22,6 +22,9 @@ final class ContentJson {
   /// Live or former contents, as members of an open object.
   static void live(JsonWriter json, DomainName owner, Live live) throws IOException {
     json.name("generation").value(live.generation());
+    if (live.fence() != live.generation()) {
+      json.name("fence").value(live.fence());
+    }
     json.name("content");
     write(json, owner, live.contents());
   }

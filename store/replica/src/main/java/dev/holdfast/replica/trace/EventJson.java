@@ -30,7 +30,7 @@ final class EventJson {
           json.endObject();
           outcome(json, before, step);
           json.name("after").beginObject();
-          command.after(AfterJson.write(json, before, step));
+          command.after(AfterJson.write(json, before, request.command(), step));
           json.endObject();
         });
   }

@@ -19,6 +19,8 @@
 /// - `after` has `revision`, `last_generation`; changed `endpoints` with `generation`, `content`
 ///   and `history`; changed `overrides`; deleted names that were `forgotten`, if any; by command
 ///   `plan`, `contents`, `cleaned`, `zone`, `frozen`, `held`, `claimed_until`.
+/// - `after` has `derived` if the store has selected or merged the records, and each endpoint then
+///   has `changed_by`. An endpoint has `fence` if that differs from its generation.
 /// - `end` has `reason` (`closed`, `full`, `fell-behind`) and `events`.
 ///
 /// Record sets are not recorded. A content has a `digest` (32 hexadecimal digits) and what guards
