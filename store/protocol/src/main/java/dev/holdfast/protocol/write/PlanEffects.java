@@ -111,7 +111,7 @@ public final class PlanEffects {
     Optional<PlanEffect> known = plans.effect(plan.generation(), zone.name());
     Optional<PlanEffect> counted = count(after, plan, zone);
     if (known.isPresent() || counted.isPresent()) {
-      PlanEffect past = known.orElse(PlanEffect.NONE);
+      PlanEffect past = known.orElseGet(counted::get);
       int waiting = counted.map(PlanEffect::waiting).orElse(0);
       plans =
           plans.with(
@@ -126,6 +126,7 @@ public final class PlanEffects {
     NameLookup names = new NameLookup(zones);
     boolean hasName = false;
     int waiting = 0;
+    int overtaken = 0;
     for (DomainName owner : plan.contents().endpoints().tailMap(zone.name(), true).keySet()) {
       if (!owner.isWithin(zone.name())) {
         break;
@@ -134,9 +135,15 @@ public final class PlanEffects {
       if (isIn(zone, name)) {
         hasName = true;
         waiting += waits(plan, owner, name) ? 1 : 0;
+        // A put while the plan was open must not cut it down either.
+        if (plan.isOfDefiningPlanner()
+            && name.generation() > plan.generation()
+            && counts(plan, owner, name)) {
+          overtaken++;
+        }
       }
     }
-    return hasName ? Optional.of(new PlanEffect(0, waiting, 0)) : Optional.empty();
+    return hasName ? Optional.of(new PlanEffect(overtaken, waiting, 0)) : Optional.empty();
   }
 
   private void correct(Zone was, Zone is) {
@@ -211,8 +218,11 @@ public final class PlanEffects {
 
   /// Whether the plan can still go live at the name, and would make a change that counts.
   private static boolean waits(Plan.Sealed plan, DomainName owner, NameState name) {
-    if (name.wanted().isEmpty() && !plan.statesDefinitions()
-        || !Fence.admits(plan.generation(), name)) {
+    return Fence.admits(plan.generation(), name) && counts(plan, owner, name);
+  }
+
+  private static boolean counts(Plan.Sealed plan, DomainName owner, NameState name) {
+    if (name.wanted().isEmpty() && !plan.statesDefinitions()) {
       return false;
     }
     return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
