@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.refresh;
 
 import dev.holdfast.drain.Drain;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
@@ -41,7 +42,7 @@ public final class Refreshes {
               .toList();
       return Transition.of(
           expired.isEmpty() ? state : state.with(state.drains().withoutExpired(state.clock())),
-          new Outcome.Refreshed(0, List.of(), expired));
+          new Outcome.Refreshed(0, List.of(), expired, List.of(Change.Cause.DRAIN_EXPIRY)));
     }
     LiveWriter.Result written = write(state, command.names());
     List<String> reasons =
@@ -50,9 +51,14 @@ public final class Refreshes {
             .distinct()
             .limit(AuditEntry.SPELLED_OUT)
             .toList();
+    List<Change.Cause> causes =
+        changes(written.events())
+            .flatMap(it -> it.endpoint().live().change().cause().stream())
+            .distinct()
+            .toList();
     return new Transition(
         written.state(),
-        new Outcome.Refreshed(written.enacted(), reasons, List.of()),
+        new Outcome.Refreshed(written.enacted(), reasons, List.of(), causes),
         written.events());
   }
 

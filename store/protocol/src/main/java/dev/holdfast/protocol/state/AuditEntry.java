@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import java.time.Instant;
@@ -53,7 +54,17 @@ public record AuditEntry(
   /// @param refusalCount the number of all refusals
   /// @param changed whether the command changed the store
   /// @param enactedPlan the plan that an enactment or an import was to make live; otherwise 0
-  public record Facts(List<Refusal> refusals, int refusalCount, boolean changed, long enactedPlan) {
+  /// @param causes of the changes that a refresh has made
+  public record Facts(
+      List<Refusal> refusals,
+      int refusalCount,
+      boolean changed,
+      long enactedPlan,
+      @Since(Feature.DEFINITIONS) List<Change.Cause> causes) {
+
+    public Facts(List<Refusal> refusals, int refusalCount, boolean changed, long enactedPlan) {
+      this(refusals, refusalCount, changed, enactedPlan, List.of());
+    }
 
     public Facts {
       refusals = List.copyOf(refusals);
@@ -65,7 +76,8 @@ public record AuditEntry(
           all.subList(0, Math.min(all.size(), SPELLED_OUT)),
           all.size(),
           changed,
-          command.enactedPlan());
+          command.enactedPlan(),
+          outcome instanceof Outcome.Refreshed refreshed ? refreshed.causes() : List.of());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.protocol.state;
 
 import dev.holdfast.access.Grant;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.guard.DurationText;
@@ -214,7 +215,8 @@ public sealed interface Outcome {
   /// @param expired the drains that were removed
   @Stored(38)
   @Since(Feature.DEFINITIONS)
-  record Refreshed(int changed, List<String> reasons, List<Long> expired) implements Outcome {
+  record Refreshed(int changed, List<String> reasons, List<Long> expired, List<Change.Cause> causes)
+      implements Outcome {
     private String text() {
       return expired.isEmpty()
           ? changed

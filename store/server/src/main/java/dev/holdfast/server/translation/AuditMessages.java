@@ -70,6 +70,7 @@ public final class AuditMessages {
     if (more > 0) {
       message.addRefusals("and %d more".formatted(more));
     }
+    facts.causes().forEach(cause -> message.addCauses(EndpointMessages.cause(cause)));
     message.setUnchanged(!facts.changed()).setEnactedPlan(facts.enactedPlan());
   }
 
