@@ -65,6 +65,7 @@
     <awssdk.version>2.59.7</awssdk.version>
     <axe-core.version>4.6.3</axe-core.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.50.0</errorprone.version>
     <gson.version>2.14.0</gson.version>
@@ -251,6 +252,13 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <!-- For fast ECDSA where signatures need not be deterministic. -->
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>${corretto-crypto.version}</version>
+        <classifier>linux-x86_64</classifier>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

@@ -340,7 +340,25 @@ tests:
       - {series: 'holdfast_dns_places_built_timestamp_seconds{instance="n2"}', values: '1000x1500'}
       - {series: 'holdfast_dns_places_missed_total{instance="n1"}', values: '0+1x20'}
       - {series: 'holdfast_dns_places_missed_total{instance="n2"}', values: '0+1x5 5x15'}
+      - {series: 'holdfast_dns_places_provinces_missing{instance="n1"}', values: '0x20'}
+      - {series: 'holdfast_dns_places_provinces_missing{instance="n2"}', values: '1x20'}
+      - {series: 'holdfast_signing_queries_dropped_total{instance="n1", names="other"}', values: '0x12 900x8'}
+      - {series: 'holdfast_signing_queries_dropped_total{instance="n2", names="other"}', values: '0+900x20'}
     alert_rule_test:
+      - eval_time: 15m
+        alertname: HoldfastProvincesMissing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'n2 has rules for provinces, but a file of places without provinces'
+              runbook: runbook.md#HoldfastProvincesMissing
+      - eval_time: 15m
+        alertname: HoldfastSigningOverloaded
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n2}
+            exp_annotations:
+              summary: 'n2 gets more queries than it can sign'
+              runbook: runbook.md#HoldfastSigningOverloaded
       - eval_time: 10m
         alertname: HoldfastPlacesUnusable
         exp_alerts:

@@ -258,6 +258,21 @@ groups:
           summary: 'The nodes have different files of places'
           runbook: runbook.md#HoldfastPlacesDiffer
 
+      - alert: HoldfastProvincesMissing
+        expr: holdfast_dns_places_provinces_missing == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has rules for provinces, but a file of places without provinces'
+          runbook: runbook.md#HoldfastProvincesMissing
+
+      - alert: HoldfastSigningOverloaded
+        expr: sum without (names) (rate(holdfast_signing_queries_dropped_total[5m])) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} gets more queries than it can sign'
+          runbook: runbook.md#HoldfastSigningOverloaded
+
       - alert: HoldfastBug
         expr: >-
           increase(holdfast_dns_failed_total[1h]) > 0

@@ -10,6 +10,9 @@ import java.util.zip.ZipOutputStream;
 
 /// Removes from the jars of a folder what Holdfast never reads on this kind of machine: native
 /// libraries for others, and texts and tables of ICU, of which it uses only the host name rules.
+///
+/// It also removes the registrations of security providers. A runtime that lacks one of the JDK's
+/// own providers searches the jars for it, and would start each provider that it finds there.
 final class TrimJars {
 
   private static final String ARCHITECTURE =
@@ -17,7 +20,10 @@ final class TrimJars {
 
   private static final Pattern UNUSED =
       Pattern.compile(
-          "META-INF/native/(?!.*_" + ARCHITECTURE + "\\.so$).+"
+          "META-INF/native/(?!.*_"
+              + ARCHITECTURE
+              + "\\.so$).+"
+              + "|META-INF/services/java\\.security\\.Provider"
               + "|com/ibm/icu/impl/data/icudata/(.+/.*|.*\\.res)");
 
   private TrimJars() {}

@@ -2,10 +2,12 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.dns.PlaceDatabaseFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,5 +147,20 @@ class ConfigCommandsTest {
         .anyMatch(line -> line.matches("cluster +required +1 to 63 letters.*"))
         .anyMatch(line -> line.matches("trace\\.file +none +path +.*\\(see docs/traces\\.md\\).*"));
     assertThat(run.out()).doesNotContain("`", "](");
+  }
+
+  @Test
+  void checkReadsTheFileOfPlaces() throws IOException {
+    String config = file(FILE + "dns: {places: places.mmdb}\n");
+
+    Cli missing = Cli.run("config", "check", "--config", config);
+    assertThat(missing.exitCode()).isEqualTo(2);
+    assertThat(missing.err()).contains("dns.places", "does not exist");
+
+    Path places = Files.writeString(folder.resolve("places.mmdb"), "an error page");
+    assertThat(Cli.run("config", "check", "--config", config).err()).contains("damaged");
+
+    PlaceDatabaseFile.write(places, 1, Map.of("10.0.0.0/8", "EU"));
+    assertThat(Cli.run("config", "check", "--config", config).exitCode()).isZero();
   }
 }

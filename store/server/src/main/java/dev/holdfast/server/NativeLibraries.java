@@ -12,21 +12,24 @@ import java.util.List;
 /// Raft over TLS cannot start without them.
 final class NativeLibraries {
 
-  /// Netty, and its copies within gRPC and Ratis.
-  private static final List<String> COPIES =
-      List.of("", "io.grpc.netty.shaded.", "org.apache.ratis.thirdparty.");
+  /// The settings of Netty, of its copies within gRPC and Ratis, and of the library for ECDSA.
+  private static final List<String> PROPERTIES =
+      List.of(
+          "io.netty.native.workdir",
+          "io.grpc.netty.shaded.io.netty.native.workdir",
+          "org.apache.ratis.thirdparty.io.netty.native.workdir",
+          "com.amazon.corretto.crypto.provider.tmpdir");
 
   private NativeLibraries() {}
 
-  /// Makes Netty use the folder `native` in `data` if programs cannot run from the temporary
-  /// folder, unless the user has set a folder.
+  /// Makes the libraries use the folder `native` in `data` if programs cannot run from the
+  /// temporary folder, unless the user has set a folder.
   static void prepare(Path data) {
     if (holdsPrograms(Path.of(System.getProperty("java.io.tmpdir")))) {
       return;
     }
     String folder = data.resolve("native").toAbsolutePath().toString();
-    for (String copy : COPIES) {
-      String property = copy + "io.netty.native.workdir";
+    for (String property : PROPERTIES) {
       if (System.getProperty(property) == null) {
         System.setProperty(property, folder);
       }

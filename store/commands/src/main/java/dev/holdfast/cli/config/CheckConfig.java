@@ -2,6 +2,7 @@ package dev.holdfast.cli.config;
 
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.dns.subnet.PlaceFile;
 import dev.holdfast.server.Node;
 import dev.holdfast.server.config.NodeConfig;
 import java.util.concurrent.Callable;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Checks a node's configuration, and lists every error with its place.",
       "The exit code is 2 if there are errors. If there are none, the command also"
-          + " checks the certificates that the configuration names. It starts no node and"
+          + " checks the certificates and the file of places that the configuration names. It starts no node and"
           + " changes no folder.",
       "If you run it as root, it repeats the check as the owner of the data folder,"
           + " because the node runs as that user."
@@ -40,6 +41,13 @@ final class CheckConfig implements Callable<Integer> {
     } catch (IllegalArgumentException unusable) {
       throw CommandException.usage("secret_file: " + unusable.getMessage());
     }
+    config
+        .dns()
+        .places()
+        .flatMap(PlaceFile::check)
+        .ifPresent(problem -> {
+          throw CommandException.usage("dns.places: " + problem);
+        });
     ServiceUser user = ServiceUser.of(config.dataFolder());
     if (user.seesLess()) {
       user.run(spec.root().commandLine().getParseResult().originalArgs());

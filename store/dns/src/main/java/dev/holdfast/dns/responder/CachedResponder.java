@@ -84,7 +84,9 @@ public final class CachedResponder {
         variants
             .selector()
             .choose(
-                hasSubnet ? query.subnet(request) : ClientSubnet.ofSender(sender), places.get());
+                hasSubnet ? query.subnet(request) : ClientSubnet.ofSender(sender),
+                sender,
+                places.get());
     scopeBits = hasSubnet ? choice.scopeBits() : 0;
     CompiledAnswer answer = variants.find(choice.variant());
     return answer != null ? answer : compiler.compileVariant(version, query, all, choice.variant());

@@ -39,12 +39,12 @@ final class ClientChoice implements UnaryOperator<RecordSet> {
 
   private int choose(RecordSet set) {
     VariantSelector selector = new VariantSelector(set);
+    byte[] resolver = sender.address().getAddress();
     if (option.isEmpty() || !ClientSubnet.hasAddress(option.get(), 0)) {
-      return selector
-          .choose(ClientSubnet.ofSender(sender.address().getAddress()), places)
-          .variant();
+      return selector.choose(ClientSubnet.ofSender(resolver), resolver, places).variant();
     }
-    VariantSelector.Choice choice = selector.choose(ClientSubnet.ofOption(option.get(), 0), places);
+    VariantSelector.Choice choice =
+        selector.choose(ClientSubnet.ofOption(option.get(), 0), resolver, places);
     scopeBits = Math.max(scopeBits, choice.scopeBits());
     return choice.variant();
   }

@@ -21,6 +21,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.zone.Zones;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -130,12 +131,11 @@ public final class Responder {
       return message.apply(answer(zones, query, choice));
     }
     Optional<Answer> ready = signed.cachedAnswer(dnssecQuery.get(), draw);
-    return ready.isPresent()
-        ? message.apply(ready.get())
-        : signed
-            .later(() -> message.apply(signed.answer(dnssecQuery.get(), draw)))
-            .<Reply>map(Reply.Later::new)
-            .orElseGet(() -> message.apply(SignedAnswers.BUSY));
+    if (ready.isPresent()) {
+      return message.apply(ready.get());
+    }
+    CompletableFuture<Reply.Message> later = signed.later(dnssecQuery.get(), draw, message);
+    return later.isDone() ? later.join() : new Reply.Later(later);
   }
 
   /// Answers a query that has a TSIG signature. The rate limit does not apply to such queries.

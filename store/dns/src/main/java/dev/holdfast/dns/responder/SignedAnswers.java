@@ -15,25 +15,20 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Answers queries with the DO bit. A zone may be unsigned, signed elsewhere and imported with its
 /// signatures, or signed by the nodes. Safe for use by several threads.
 public final class SignedAnswers {
 
-  /// How many queries may wait for signatures. That many take about a tenth of a second to sign.
-  private static final int MOST_WAITING = 1024;
-
-  static final Answer BUSY =
+  private static final Answer BUSY =
       Answer.error(
           Rcode.SERVFAIL,
           new ExtendedError(ExtendedError.OTHER, "too many queries wait for signatures"));
 
   private final Signer signer;
   private final SignedZones signedElsewhere = new SignedZones();
-  private final Semaphore waitingQueries = new Semaphore(MOST_WAITING);
 
   public SignedAnswers(Signer signer) {
     this.signer = signer;
@@ -93,13 +88,16 @@ public final class SignedAnswers {
                 .orElse(answer));
   }
 
-  /// Runs `work` on the signer's threads, so that it does not delay answers that are ready. Returns
-  /// empty if too many queries are waiting there already.
-  <T> Optional<CompletableFuture<T>> later(Supplier<T> work) {
-    return waitingQueries.tryAcquire()
-        ? Optional.of(
-            CompletableFuture.supplyAsync(work, signer.threads())
-                .whenComplete((_, _) -> waitingQueries.release()))
-        : Optional.empty();
+  /// Answers on the signer's threads, so that answers that are ready are not delayed. The answer is
+  /// an error if too many queries wait there.
+  <T> CompletableFuture<T> later(Query query, WeightedDraw draw, Function<Answer, T> message) {
+    Zone zone = Lookup.authority(query.zones(), query.name(), query.type()).orElseThrow();
+    return signer
+        .queue()
+        .submit(
+            zone.name(),
+            zone.exists(query.name()),
+            () -> message.apply(answer(query, draw)),
+            () -> message.apply(BUSY));
   }
 }

@@ -17,9 +17,7 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.util.BigIntegers;
 
-/// A private key that always gives the same signature for the same data, so that all nodes send
-/// equal signatures. The JDK's ECDSA is randomized, so Bouncy Castle signs instead (RFC 6979). Safe
-/// for use by several threads.
+/// A private key for DNSSEC. Safe for use by several threads.
 public final class PrivateKey {
 
   static final int OCTETS = 32;
@@ -30,6 +28,7 @@ public final class PrivateKey {
   private final byte[] octets;
   private final byte[] publicKey;
   private final Optional<RSAPrivateCrtKey> rsa;
+  private volatile Optional<NativeEcdsa> nativeKey = Optional.empty();
 
   /// A holder class, so that the curve is loaded only when an ECDSA key is used.
   private static final class P256 {
@@ -105,6 +104,17 @@ public final class PrivateKey {
     return rsa;
   }
 
+  /// Like [#sign], but the signature may differ each time. It must not get into a zone transfer: an
+  /// incremental transfer deletes a signature by its value, which any node must be able to compute.
+  byte[] signFast(byte[] data) {
+    if (algorithm == Algorithm.ECDSAP256SHA256 && nativeKey.isEmpty()) {
+      nativeKey = NativeEcdsa.of(octets);
+    }
+    return nativeKey.map(key -> key.sign(data)).orElseGet(() -> sign(data));
+  }
+
+  /// Always gives the same signature for the same data, so that all nodes send equal signatures.
+  /// The JDK's ECDSA is randomized, so Bouncy Castle signs instead (RFC 6979).
   byte[] sign(byte[] data) {
     if (rsa.isPresent()) {
       return RsaKeys.sign(rsa.get(), data);

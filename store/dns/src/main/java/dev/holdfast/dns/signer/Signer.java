@@ -44,6 +44,7 @@ public final class Signer {
   /// Its threads end by themselves when they have no work.
   private final Executor threads = new ForkJoinPool(Runtime.getRuntime().availableProcessors());
 
+  private final SigningQueue queue = new SigningQueue(threads);
   private volatile Optional<String> warning = Optional.empty();
   private volatile boolean troubled = true;
   private volatile long checkedNanos;
@@ -131,6 +132,10 @@ public final class Signer {
     return threads;
   }
 
+  public SigningQueue queue() {
+    return queue;
+  }
+
   /// How many signatures this node has computed since it started.
   public long made() {
     return made.sum();
@@ -154,7 +159,7 @@ public final class Signer {
   /// Returns the signature of `data`, or null if it is not cached and `mayCompute` is false.
   ///
   /// @param nameExists whether the signed name exists in the zone, so that the signature will
-  ///   probably be needed again
+  ///   probably be needed again, and may be part of a zone transfer
   byte[] signature(SigningKey key, byte[] data, boolean nameExists, boolean mayCompute) {
     MessageDigest sha256 = Digest.sha256();
     sha256.update(key.dnskey().rdata().toBytes());
@@ -163,7 +168,8 @@ public final class Signer {
     SignatureCache cache = nameExists ? zoneCache : otherNamesCache;
     byte[] signature = cache.find(hash);
     if (signature == null && mayCompute) {
-      signature = key(key).orElseThrow().sign(data);
+      PrivateKey plain = key(key).orElseThrow();
+      signature = nameExists ? plain.sign(data) : plain.signFast(data);
       made.increment();
       cache.add(hash, signature);
     }

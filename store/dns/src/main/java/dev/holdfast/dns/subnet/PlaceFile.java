@@ -1,6 +1,7 @@
 package dev.holdfast.dns.subnet;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,6 +23,9 @@ public final class PlaceFile implements Supplier<Places> {
   private volatile Optional<String> problem = Optional.empty();
   private Optional<Stamp> lastRead = Optional.empty();
 
+  /// Queries that are under way may still use the replaced table, so the next replacement frees it.
+  private Places previous = none;
+
   /// @param key differs for a file that has replaced another one by a rename
   private record Stamp(long size, FileTime modified, String key, boolean isReadable) {}
 
@@ -36,6 +40,26 @@ public final class PlaceFile implements Supplier<Places> {
     PlaceFile places = new PlaceFile(file);
     places.reload();
     return places;
+  }
+
+  /// Returns why a node could not use `file`, or empty if it could.
+  public static Optional<String> check(Path file) {
+    try {
+      PlaceDatabase.read(file).free();
+      return Optional.empty();
+    } catch (IOException unusable) {
+      return Optional.of(describe(file, unusable));
+    }
+  }
+
+  private static String describe(Path file, IOException unusable) {
+    String reason =
+        switch (unusable) {
+          case NoSuchFileException _ -> "it does not exist";
+          case AccessDeniedException _ -> "this user may not read it";
+          default -> unusable.getMessage();
+        };
+    return "Cannot use the places in %s: %s".formatted(file, reason);
   }
 
   @Override
@@ -69,17 +93,19 @@ public final class PlaceFile implements Supplier<Places> {
       // A file that changed while it was read may be a mixture of two, so the next call reads it
       // again.
       if (stamp.get().equals(stamp(path))) {
+        previous.free();
+        previous = places;
         places = next;
         problem = Optional.empty();
         LOG.info("Loaded the places in {}, built at {}", path, next.builtAt().orElseThrow());
+      } else {
+        next.free();
       }
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException missing) {
       lastRead = Optional.empty();
-      failed(path, "it does not exist");
+      failed(path, missing);
     } catch (IOException unusable) {
-      failed(path, unusable.getMessage());
-    } catch (OutOfMemoryError _) {
-      failed(path, "the heap has no space for it");
+      failed(path, unusable);
     }
   }
 
@@ -92,8 +118,8 @@ public final class PlaceFile implements Supplier<Places> {
         Files.isReadable(path));
   }
 
-  private void failed(Path path, String reason) {
-    Optional<String> now = Optional.of("Cannot use the places in %s: %s".formatted(path, reason));
+  private void failed(Path path, IOException cause) {
+    Optional<String> now = Optional.of(describe(path, cause));
     if (!now.equals(problem)) {
       LOG.warn(
           "{}. {}",

@@ -1,6 +1,11 @@
 package dev.holdfast.dns.subnet;
 
 import dev.holdfast.record.Place;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,12 +16,29 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// The places of all addresses, as sorted ranges. Only the first 64 bits of an IPv6 address count.
+/// The places of all addresses, as a binary tree over their bits that lies outside the heap. Only
+/// the first 64 bits of an IPv6 address count.
+///
+/// A node is two links, one for each half of its network. The lowest bits of a link are its level:
+/// 1 if the network lies in one continent, 2 if in one country, 3 if in one province, and otherwise
+/// 0. A link of level 3 is a leaf, and its other bits are the index of its place. In other links
+/// they are the index of a node.
 ///
 /// A place is packed into a long, with an octet for each character: two for the continent, two for
 /// the country and three for the province. Unknown parts are 0.
 public final class Places {
+  private static final Logger LOG = LoggerFactory.getLogger(Places.class);
+
+  private static final int LEVEL_BITS = 2;
+  private static final int LEAF = 3;
+
+  /// The link to a network whose place is unknown.
+  static final int UNKNOWN = LEAF;
+
+  private static final List<Detail> DETAILS = List.of(Detail.values());
   private static final long CONTINENT_BITS = 0xffffL << 40;
   private static final long COUNTRY_BITS = 0xffffL << 24;
   private static final long PROVINCE_BITS = 0xffffffL;
@@ -52,24 +74,55 @@ public final class Places {
   ///   this place
   record Found(long code, int scopeBits) {}
 
-  /// The tables of IPv4 for each [Detail], and then those of IPv6. Empty if there is no table.
-  private final Ranges[] ranges;
+  private final Arena memory;
+  private final IntBuffer tree;
 
-  /// The places to which the ranges refer.
+  /// The links to all IPv4 and to all IPv6 addresses.
+  private final int[] roots;
+
+  /// The places to which the leaves refer.
   private final long[] codes;
 
+  private final boolean hasProvinces;
   private final Optional<Instant> builtAt;
   private final LongAdder misses = new LongAdder();
+  private volatile boolean hasMissedProvince;
 
-  private Places(Ranges[] ranges, long[] codes, Optional<Instant> builtAt) {
-    this.ranges = ranges;
+  private Places(
+      Arena memory, IntBuffer tree, int[] roots, long[] codes, Optional<Instant> builtAt) {
+    this.memory = memory;
+    this.tree = tree;
+    this.roots = roots;
     this.codes = codes;
+    this.hasProvinces = Arrays.stream(codes).anyMatch(code -> (code & PROVINCE_BITS) != 0);
     this.builtAt = builtAt;
+  }
+
+  /// Frees the tree. Later lookups throw [IllegalStateException].
+  void free() {
+    if (builtAt.isPresent()) {
+      memory.close();
+    }
+  }
+
+  /// Whether the node has a table in which no network has a province.
+  public boolean lacksProvinces() {
+    return builtAt.isPresent() && !hasProvinces;
+  }
+
+  /// Whether a rule has asked for a province although this table [#lacksProvinces].
+  public boolean hasMissedProvince() {
+    return hasMissedProvince;
   }
 
   /// The places of a node that has no table: every place is unknown.
   public static Places none() {
-    return new Places(new Ranges[0], new long[0], Optional.empty());
+    return new Places(
+        Arena.global(),
+        IntBuffer.allocate(0),
+        new int[] {UNKNOWN, UNKNOWN},
+        new long[] {0},
+        Optional.empty());
   }
 
   /// When the database was built; empty if there is none.
@@ -85,25 +138,45 @@ public final class Places {
   /// Without a table, the scope is the client's own prefix: other nodes may have a table, and this
   /// node's answer must not replace theirs for a wider network.
   Found find(ClientSubnet client, Detail detail) {
-    if (ranges.length == 0) {
+    if (builtAt.isEmpty()) {
       misses.increment();
       return new Found(0, client.bits());
     }
-    Ranges table = ranges[slot(client.isV6(), detail)];
-    long[] starts = table.starts();
-    long address = ordered(client.high());
-    int found = Arrays.binarySearch(starts, address);
-    int at = found >= 0 ? found : -found - 2;
-    int below = at == 0 ? 0 : Long.numberOfLeadingZeros(address ^ starts[at] - 1) + 1;
-    int above =
-        at + 1 == starts.length ? 0 : Long.numberOfLeadingZeros(address ^ starts[at + 1]) + 1;
-    return new Found(codes[table.places()[at]], Math.max(below, above));
+    if (detail == Detail.PROVINCE && !hasProvinces && !hasMissedProvince) {
+      hasMissedProvince = true;
+      LOG.warn(
+          "A rule names a province and matches no client, because the file in dns.places has no provinces. Use a City database");
+    }
+    return search(client, detail);
+  }
+
+  private Found search(ClientSubnet client, Detail detail) {
+    int link = roots[client.isV6() ? 1 : 0];
+    int bits = 0;
+    while (level(link) <= detail.ordinal()) {
+      link = tree.get((link >>> LEVEL_BITS) + (int) (client.high() << bits >>> 63));
+      bits++;
+    }
+    return new Found(codes[firstPlace(tree, link)] & detail.kept, bits);
+  }
+
+  private static int level(int link) {
+    return link & LEAF;
+  }
+
+  /// The index of the place at the start of a network.
+  private static int firstPlace(IntBuffer tree, int network) {
+    int link = network;
+    while (level(link) != LEAF) {
+      link = tree.get(link >>> LEVEL_BITS);
+    }
+    return link >>> LEVEL_BITS;
   }
 
   /// The place of `client` as far as it is known, such as `NA-US-KY` or `EU`; empty if it is
   /// unknown.
   public String describe(ClientSubnet client) {
-    long code = ranges.length == 0 ? 0 : find(client, Detail.PROVINCE).code();
+    long code = search(client, Detail.PROVINCE).code();
     return Stream.of(code & CONTINENT_BITS, code & COUNTRY_BITS, code & PROVINCE_BITS)
         .filter(part -> part != 0)
         .map(Places::text)
@@ -137,94 +210,63 @@ public final class Places {
     return text.length() > most ? 0 : packed;
   }
 
-  private static int slot(boolean isV6, Detail detail) {
-    return (isV6 ? Builder.DETAILS.size() : 0) + detail.ordinal();
-  }
-
-  /// Flips the first bit, so that signed comparison orders addresses.
-  private static long ordered(long address) {
-    return address ^ Long.MIN_VALUE;
-  }
-
-  /// @param starts the first address of each range, see [#ordered]; a range ends where the next
-  ///   begins
-  /// @param places for each range, an index into [#codes]; neighbours differ
-  private record Ranges(long[] starts, char[] places) {}
-
-  /// Collects networks, which must come in ascending order within each family.
+  /// Builds the tree from its leaves upwards, and joins neighbours that have the same place.
   static final class Builder {
-    private static final List<Detail> DETAILS = List.of(Detail.values());
+    private static final int MOST_PLACES = 65_535;
 
-    private final List<GrowingRanges> tables =
-        Stream.generate(GrowingRanges::new).limit(2L * DETAILS.size()).toList();
+    private final MemorySegment tree;
+    private final IntBuffer words;
     private final List<Long> codes = new ArrayList<>(List.of(0L));
-    private final Map<Long, Character> indexes = new HashMap<>(Map.of(0L, (char) 0));
+    private final Map<Long, Integer> leaves = new HashMap<>(Map.of(0L, UNKNOWN));
 
-    /// Of several networks within one /64, the one at its start decides.
-    void add(ClientSubnet network, long code) {
-      if (network.low() != 0) {
-        return;
-      }
-      long size = network.bits() >= Long.SIZE ? 0 : -1L >>> network.bits();
-      for (Detail detail : DETAILS) {
-        GrowingRanges table = tables.get(slot(network.isV6(), detail));
-        table.begin(ordered(network.high()), index(code & detail.kept));
-        if ((network.high() | size) != -1) {
-          table.begin(ordered(network.high() | size) + 1, (char) 0);
-        }
-      }
+    Builder(int mostNodes, Arena scratch) {
+      this.tree = scratch.allocate(ValueLayout.JAVA_INT, 2L * mostNodes);
+      this.words = words(tree);
     }
 
-    private char index(long code) {
-      return indexes.computeIfAbsent(
+    int leaf(long code) {
+      return leaves.computeIfAbsent(
           code,
           _ -> {
-            if (codes.size() > Character.MAX_VALUE) {
-              throw new IllegalArgumentException("it has more than 65535 different places");
+            if (codes.size() > MOST_PLACES) {
+              throw new IllegalArgumentException(
+                  "it has more than %d different places".formatted(MOST_PLACES));
             }
             codes.add(code);
-            return (char) (codes.size() - 1);
+            return (codes.size() - 1) << LEVEL_BITS | LEAF;
           });
     }
 
-    boolean isEmpty() {
-      return codes.size() == 1;
+    /// Returns the link to a network with these two halves.
+    int node(int lower, int upper) {
+      if (lower == upper) {
+        return lower;
+      }
+      int level = Math.min(level(lower), level(upper));
+      if (level > 0) {
+        long differing = codes.get(firstPlace(words, lower)) ^ codes.get(firstPlace(words, upper));
+        while (level > 0 && (differing & DETAILS.get(level - 1).kept) != 0) {
+          level--;
+        }
+      }
+      int link = words.position() << LEVEL_BITS | level;
+      words.put(lower).put(upper);
+      return link;
     }
 
-    Places build(Instant builtAt) {
+    Places build(int v4, int v6, Instant builtAt) {
+      long bytes = (long) Integer.BYTES * words.position();
+      Arena memory = Arena.ofShared();
       return new Places(
-          tables.stream().map(GrowingRanges::finish).toArray(Ranges[]::new),
+          memory,
+          words(memory.allocate(bytes, Integer.BYTES).copyFrom(tree.asSlice(0, bytes))),
+          new int[] {v4, v6},
           codes.stream().mapToLong(code -> code).toArray(),
           Optional.of(builtAt));
     }
-  }
 
-  private static final class GrowingRanges {
-    private long[] starts = {Long.MIN_VALUE};
-    private char[] places = {0};
-    private int count = 1;
-
-    /// Gives `place` to all addresses from `start` on.
-    void begin(long start, char place) {
-      if (start < starts[count - 1]) {
-        throw new IllegalArgumentException("its networks overlap");
-      }
-      if (start == starts[count - 1]) {
-        count--;
-      }
-      if (count > 0 && places[count - 1] == place) {
-        return;
-      }
-      if (count == starts.length) {
-        starts = Arrays.copyOf(starts, 2 * count);
-        places = Arrays.copyOf(places, 2 * count);
-      }
-      starts[count] = start;
-      places[count++] = place;
-    }
-
-    Ranges finish() {
-      return new Ranges(Arrays.copyOf(starts, count), Arrays.copyOf(places, count));
+    private static IntBuffer words(MemorySegment segment) {
+      return segment.asByteBuffer().order(ByteOrder.nativeOrder()).asIntBuffer();
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.holdfast.record.Place;
 import dev.holdfast.record.RecordSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The conditions of one record set, packed for a quick search. A client gets the first variant
 /// that has its subnet, or else the first that has its place, or else the catch-all.
@@ -17,6 +18,20 @@ public final class VariantSelector {
 
   /// The heap for this object and the headers of its arrays.
   private static final int OVERHEAD_OCTETS = 80;
+
+  /// Networks whose addresses show nothing about a client's place. None is longer than 64 bits.
+  private static final List<ClientSubnet> UNROUTABLE =
+      Stream.of(
+              "10.0.0.0/8",
+              "100.64.0.0/10",
+              "127.0.0.0/8",
+              "169.254.0.0/16",
+              "172.16.0.0/12",
+              "192.168.0.0/16",
+              "fc00::/7",
+              "fe80::/10")
+          .map(text -> ClientSubnet.of(Network.of(text)))
+          .toList();
 
   private final RecordSet set;
   private final long[] v4;
@@ -75,7 +90,9 @@ public final class VariantSelector {
   /// The scope excludes each subnet that is passed over: it reaches to the first bit in which the
   /// client differs from that subnet. It is at least 1, because resolvers may use an answer with
   /// scope 0 for the other address family too.
-  public Choice choose(ClientSubnet client, Places table) {
+  ///
+  /// @param resolver the sender of the query, in 4 or 16 octets
+  public Choice choose(ClientSubnet client, byte[] resolver, Places table) {
     long[] subnets = client.isV6() ? v6 : v4;
     int scope = 1;
     for (int at = 0; at < subnets.length; at += SUBNET_WORDS) {
@@ -93,7 +110,32 @@ public final class VariantSelector {
       return new Choice(0, scope);
     }
     Places.Found found = table.find(client, detail);
-    return new Choice(variantAt(found.code()), Math.max(scope, found.scopeBits()));
+    scope = Math.max(scope, found.scopeBits());
+    return found.code() == 0 && table.builtAt().isPresent()
+        ? withoutPlace(client, resolver, table, scope)
+        : new Choice(variantAt(found.code()), scope);
+  }
+
+  /// The choice for a client that asks without a resolver.
+  public Choice choose(Network client, Places table) {
+    return choose(ClientSubnet.of(client), client.base().toBytes(), table);
+  }
+
+  /// An unroutable client has the place of its resolver (RFC 7871, section 11.3). Any other client
+  /// gets the catch-all, with a scope that excludes the unroutable networks.
+  private Choice withoutPlace(ClientSubnet client, byte[] resolver, Places table, int leastScope) {
+    int scope = leastScope;
+    for (ClientSubnet network : UNROUTABLE) {
+      if (network.isV6() == client.isV6()) {
+        int common = Long.numberOfLeadingZeros(client.high() ^ network.high());
+        if (common >= network.bits()) {
+          long place = table.find(ClientSubnet.ofSender(resolver), detail).code();
+          return new Choice(variantAt(place), Math.max(scope, network.bits()));
+        }
+        scope = Math.max(scope, common + 1);
+      }
+    }
+    return new Choice(0, scope);
   }
 
   private int variantAt(long code) {

@@ -2,6 +2,7 @@ package dev.holdfast.dns.signer;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
@@ -11,11 +12,17 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.zone.Zone;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +35,8 @@ import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.NSECRecord;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.RRSIGRecord;
 import org.xbill.DNS.RRset;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
@@ -46,6 +55,7 @@ class SignedHereTest {
   private final Zone zone = SigningServer.signed(SampleZone.zone(), signing);
 
   SignedHereTest() {
+    NativeEcdsa.PROVIDER.join();
     server.publish(zone);
   }
 
@@ -80,7 +90,7 @@ class SignedHereTest {
       other.publish(zone);
       for (String question : SampleZone.QUESTIONS) {
         if (!question.contains("weighted") && !question.contains("HTTPS")) {
-          List<List<Record>> overTcp = records(other.ask(question, ExtendedFlags.DO, true));
+          List<List<String>> overTcp = records(other.ask(question, ExtendedFlags.DO, true));
           for (int i = 0; i < 3; i++) {
             server.check();
             assertThat(records(server.ask(question))).as(question).hasToString(overTcp.toString());
@@ -113,11 +123,76 @@ class SignedHereTest {
     }
   }
 
-  private static List<List<Record>> records(Message response) {
-    return List.of(
-        response.getSection(Section.ANSWER),
-        response.getSection(Section.AUTHORITY),
-        response.getSection(Section.ADDITIONAL));
+  private List<List<String>> records(Message response) {
+    return Stream.of(Section.ANSWER, Section.AUTHORITY, Section.ADDITIONAL)
+        .map(section -> response.getSection(section).stream().map(this::comparable).toList())
+        .toList();
+  }
+
+  /// The signature itself may be randomized if its owner is not in the zone.
+  private String comparable(Record record) {
+    String text = record.toString();
+    return record instanceof RRSIGRecord
+            && !zone.exists(DomainName.fromWire(record.getName().toWire()))
+        ? text.substring(0, text.lastIndexOf(' '))
+        : text;
+  }
+
+  @Test
+  void denialsAreSignedInNativeCodeWhereItsLibraryIsIncluded() throws IOException {
+    boolean isIncluded =
+        System.getProperty("os.name").equals("Linux")
+            && System.getProperty("os.arch").equals("amd64");
+    try (SigningServer other = new SigningServer(SigningServer.SECRET)) {
+      other.publish(zone);
+
+      Record one = server.ask("nothing.example. A").getSection(Section.AUTHORITY).getLast();
+      Record another = other.ask("nothing.example. A").getSection(Section.AUTHORITY).getLast();
+
+      assertThat(!one.equals(another)).as("randomized").isEqualTo(isIncluded);
+    }
+  }
+
+  @Test
+  void aFullQueueRefusesOnlyTheMissingNamesOfItsZone() throws Exception {
+    Semaphore threads = new Semaphore(0);
+    SigningQueue queue = server.signer().queue();
+    Supplier<Boolean> blocking =
+        () -> {
+          threads.acquireUninterruptibly();
+          return true;
+        };
+    int processors = Runtime.getRuntime().availableProcessors();
+    try {
+      for (int i = 0; i < processors; i++) {
+        queue.submit(zone.name(), false, blocking, () -> false);
+      }
+      await().atMost(Duration.ofMinutes(1)).until(() -> threads.getQueueLength() == processors);
+      for (int i = 0; i < SigningQueue.MOST_WAITING; i++) {
+        queue.submit(zone.name(), false, () -> true, () -> false);
+      }
+      try (DatagramSocket socket = new DatagramSocket(0, server.address().getAddress())) {
+        socket.setSoTimeout(60_000);
+        for (String question : List.of("www.example. A", "nothing.example. A")) {
+          Message query = SigningServer.query(question);
+          query.addRecord(new OPTRecord(1232, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
+          byte[] wire = query.toWire();
+          socket.send(new DatagramPacket(wire, wire.length, server.address()));
+        }
+
+        assertThat(error(receive(socket))).contains("too many queries wait");
+        threads.release();
+        assertThat(receive(socket).getSection(Section.ANSWER)).hasSize(3);
+      }
+    } finally {
+      threads.release(processors);
+    }
+  }
+
+  private static Message receive(DatagramSocket socket) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[1232], 1232);
+    socket.receive(packet);
+    return new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
   }
 
   @Test

@@ -2,18 +2,26 @@ package dev.holdfast.dns.subnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.maxmind.db.Reader;
+import com.sun.management.ThreadMXBean;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.dns.PlaceDatabaseFile;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Places come from a file that may change, vanish or be damaged while a node runs.
 class PlaceFileTest {
@@ -39,7 +47,7 @@ class PlaceFileTest {
   private static String choice(PlaceFile places, String client, String... rules) {
     var selector =
         new VariantSelector(Varied.set(RecordType.A, "192.0.2.9", rules).asList().getFirst());
-    var choice = selector.choose(ClientSubnet.of(Network.of(client)), places.get());
+    var choice = selector.choose(Network.of(client), places.get());
     return "%d /%d %s"
         .formatted(
             choice.variant(),
@@ -110,5 +118,102 @@ class PlaceFileTest {
     assertThat(choice(places, "10.0.0.0/24", "NA -> 192.0.2.1")).isEqualTo("0 /24");
     assertThat(places.problem()).isPresent();
     assertThat(places.misses()).isEqualTo(1);
+  }
+
+  /// MaxMind's own reader confirms that the file has the real format.
+  @ParameterizedTest
+  @CsvSource({"24,0", "24,70000", "28,17000000", "32,600000"})
+  void readsEachSizeOfRecordsAndPointers(int recordBits, int offset) throws IOException {
+    PlaceFile places =
+        PlaceFile.of(Optional.of(PlaceDatabaseFile.write(file(), 1, WORLD, recordBits, offset)));
+
+    try (Reader library = new Reader(file().toFile())) {
+      for (var network : WORLD.entrySet()) {
+        InetAddress address =
+            InetAddress.getByAddress(Network.of(network.getKey()).base().toBytes());
+        assertThat(library.get(address, Map.class).toString())
+            .contains(network.getValue().split("-", -1));
+        assertThat(place(places, network.getKey())).isEqualTo(network.getValue());
+      }
+    }
+  }
+
+  @Test
+  void aLargeFileTakesAlmostNoHeap() throws IOException {
+    PlaceFile places = world();
+    Map<String, String> many = new HashMap<>();
+    for (int i = 0; i < 1 << 16; i++) {
+      many.put("10." + (i >> 8) + "." + (i & 0xff) + ".0/24", i % 2 == 0 ? "EU-DE" : "NA-US");
+    }
+    PlaceDatabaseFile.write(file(), 2000, many);
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
+    long before = threads.getCurrentThreadAllocatedBytes();
+    places.reload();
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+    assertThat(allocated).isLessThan(Files.size(file()));
+    assertThat(place(places, "10.200.1.0/24")).isEqualTo("NA-US");
+  }
+
+  @Test
+  void aFileWithAnyWrongByteIsRejectedOrUsable() throws IOException {
+    byte[] whole = Files.readAllBytes(PlaceDatabaseFile.write(file(), 1, WORLD, 24, 0));
+    Random random = new Random(1);
+    for (int at = 0; at < whole.length; at++) {
+      byte[] damaged = whole.clone();
+      damaged[at] = (byte) random.nextInt();
+      Path path = Files.write(folder.resolve("damaged-" + at), damaged);
+      try {
+        Places places = PlaceDatabase.read(path);
+        WORLD.keySet().forEach(it -> places.describe(ClientSubnet.of(Network.of(it))));
+      } catch (IOException rejected) {
+        assertThat(rejected).hasMessageMatching("it is damaged.*|no network.*");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100.64.7.0/24,1,10",
+    "192.168.1.0/24,1,16",
+    "fd00::/56,1,7",
+    "172.16.0.0/24,3,16",
+    "10.0.0.0/24,2,22",
+    "192.169.0.0/24,0,16"
+  })
+  void aPrivateSubnetThatNeitherRuleNorFileNamesHasThePlaceOfItsResolver(
+      String client, int variant, int scope) throws IOException {
+    var sets =
+        Varied.set(
+            RecordType.A,
+            "192.0.2.9",
+            "EU -> 192.0.2.1",
+            "NA -> 192.0.2.2",
+            "172.16.0.0/16 -> 192.0.2.3");
+    byte[] inEurope = InetAddress.ofLiteral("2001:db8::53").getAddress();
+
+    assertThat(
+            new VariantSelector(sets.asList().getFirst())
+                .choose(ClientSubnet.of(Network.of(client)), inEurope, world().get()))
+        .isEqualTo(new VariantSelector.Choice(variant, scope));
+  }
+
+  @Test
+  void reportsARuleForAProvinceUntilTheFileHasProvinces() throws IOException {
+    PlaceFile places =
+        PlaceFile.of(
+            Optional.of(PlaceDatabaseFile.write(file(), 1, Map.of("10.0.0.0/8", "NA-US"))));
+
+    choice(places, "10.0.0.0/24", "NA-US -> 192.0.2.1");
+    place(places, "10.0.0.0/24");
+    assertThat(places.get().hasMissedProvince()).isFalse();
+    choice(places, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
+    assertThat(places.get().hasMissedProvince()).isTrue();
+
+    PlaceDatabaseFile.write(file(), 2, WORLD);
+    places.reload();
+    choice(places, "10.0.0.0/24", "NA-US-KY -> 192.0.2.1");
+    assertThat(places.get().hasMissedProvince()).isFalse();
   }
 }

@@ -21,6 +21,13 @@ public final class PlaceMeter {
     Gauge.builder("holdfast.dns.places.unusable", file, it -> it.problem().isPresent() ? 1 : 0)
         .description("1 if the file in dns.places is missing or damaged, and otherwise 0")
         .register(registry);
+    Gauge.builder(
+            "holdfast.dns.places.provinces.missing",
+            file,
+            it -> it.get().hasMissedProvince() ? 1 : 0)
+        .description(
+            "1 if a rule has needed a province and the node's current database of places has none, and otherwise 0")
+        .register(registry);
     FunctionCounter.builder("holdfast.dns.places.missed", file, PlaceFile::misses)
         .description("Answers that needed the client's place while the node had no table of places")
         .register(registry);

@@ -21,6 +21,13 @@ public final class SigningMeter {
     FunctionCounter.builder("holdfast.signatures.made", signer, Signer::made)
         .description("DNSSEC signatures that the node has computed")
         .register(registry);
+    for (boolean exists : new boolean[] {true, false}) {
+      FunctionCounter.builder(
+              "holdfast.signing.queries.dropped", signer, it -> it.queue().dropped(exists))
+          .tag("names", exists ? "existing" : "other")
+          .description("Queries that got SERVFAIL because too many waited for DNSSEC signatures")
+          .register(registry);
+    }
     Gauge.builder("holdfast.signatures.kept", signer, Signer::kept)
         .description("DNSSEC signatures that the node keeps in memory")
         .register(registry);

@@ -6,6 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.Command;
@@ -71,6 +72,7 @@ final class Changes {
   private final Replica replica;
   private final ResponseHeaders headers;
   private final SecondaryLimits limits;
+  private final Supplier<Places> places;
   private final Consumer<String> refusedRules;
   private final DenialLog denials = new DenialLog(System::nanoTime);
   private final Executor answering =
@@ -82,10 +84,12 @@ final class Changes {
       Replica replica,
       ResponseHeaders headers,
       SecondaryLimits limits,
+      Supplier<Places> places,
       Consumer<String> refusedRules) {
     this.replica = replica;
     this.headers = headers;
     this.limits = limits;
+    this.places = places;
     this.refusedRules = refusedRules;
   }
 
@@ -279,6 +283,8 @@ final class Changes {
     }
     return new Accepted<>(expected.cast(outcome), header, after)
         .withWarnings(limits.warnings(request.command(), after))
+        .withWarnings(
+            ProvinceWarnings.of(places.get(), () -> WrittenSet.of(request.command(), after)))
         .withWarnings(IgnoredRecords.warnings(request.command(), after));
   }
 

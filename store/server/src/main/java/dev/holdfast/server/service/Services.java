@@ -85,7 +85,12 @@ public final class Services {
     Replica replica = node.replica();
     ResponseHeaders headers = new ResponseHeaders(replica);
     Changes changes =
-        new Changes(replica, headers, new SecondaryLimits(node.secondaries()), node.refusedRules());
+        new Changes(
+            replica,
+            headers,
+            new SecondaryLimits(node.secondaries()),
+            node.places(),
+            node.refusedRules());
     Reads reads = new Reads(replica, node.peers(), node.changes());
     WatchStarter watches =
         new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());

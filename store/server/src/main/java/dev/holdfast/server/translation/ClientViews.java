@@ -28,7 +28,7 @@ public final class ClientViews {
     ClientAnswer.Builder answer = view.addAnswersBuilder();
     if (set.hasVariants()) {
       VariantSelector selector = new VariantSelector(set);
-      VariantSelector.Choice choice = selector.choose(ClientSubnet.of(client), places);
+      VariantSelector.Choice choice = selector.choose(client, places);
       answer
           .setVariant(choice.variant())
           .setMatched(selector.matched(choice, client, places))
