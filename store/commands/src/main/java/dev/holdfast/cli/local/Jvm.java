@@ -76,7 +76,11 @@ final class Jvm {
     List<String> options = new ArrayList<>();
     inherited.forEach(option -> options.add(isNode ? option : withSmallCache(option)));
     options.addAll(SMALL);
-    options.addAll(List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+    options.add("-Xmx" + heap);
+    // A planner reports a file that does not fit into its heap, and keeps planning the other zones.
+    if (!arguments.getFirst().equals("planner")) {
+      options.add("-XX:+ExitOnOutOfMemoryError");
+    }
     options.addAll(optionsOfUser());
     List<String> command = new ArrayList<>(List.of("sh", "-c", IGNORE_SIGNALS, "holdfast"));
     command.addAll(JavaCommand.of(options, Main.class, arguments));
