@@ -34,22 +34,21 @@ final class NameSearch {
     if (dnameAtApex.isPresent()) {
       return new NameMatch.Redirection(zone.name(), dnameAtApex.get());
     }
+    // The ancestors of a live name exist. Searching below them could pass many deleted names.
+    boolean isLive = nameLabels > apexLabels + 1 && answers(zone.contents(name));
     for (int labels = apexLabels + 1; labels < nameLabels; labels++) {
       DomainName ancestor = name.ancestor(labels);
-      Optional<Map.Entry<DomainName, Endpoint>> first = firstLive(zone, ancestor);
-      if (first.isEmpty()) {
+      if (!isLive && firstLive(zone, ancestor).isEmpty()) {
         return wildcard(zone, name.ancestor(labels - 1));
       }
-      if (first.get().getKey().equals(ancestor)) {
-        RecordSets contents = first.get().getValue().live().contents();
-        Optional<RecordSet> nameServers = contents.find(RecordType.NS);
-        if (nameServers.isPresent()) {
-          return new NameMatch.Delegation(ancestor, nameServers.get());
-        }
-        Optional<RecordSet> dname = contents.find(RecordType.DNAME);
-        if (dname.isPresent()) {
-          return new NameMatch.Redirection(ancestor, dname.get());
-        }
+      RecordSets contents = zone.contents(ancestor);
+      Optional<RecordSet> nameServers = contents.find(RecordType.NS);
+      if (nameServers.isPresent()) {
+        return new NameMatch.Delegation(ancestor, nameServers.get());
+      }
+      Optional<RecordSet> dname = contents.find(RecordType.DNAME);
+      if (dname.isPresent()) {
+        return new NameMatch.Redirection(ancestor, dname.get());
       }
     }
     return atLastLabel(zone, name, nameLabels, type);
@@ -84,6 +83,10 @@ final class NameSearch {
     return new NameMatch.Data(zone.contents(wildcard), wildcard);
   }
 
+  private static boolean answers(RecordSets contents) {
+    return !contents.isEmpty() && !isHash(contents);
+  }
+
   /// Whether a name is the hash of another and holds only the NSEC3 record for it. Queries for such
   /// names are answered as if there were none (RFC 5155, section 7.2.8).
   private static boolean isHash(RecordSets contents) {
@@ -99,7 +102,7 @@ final class NameSearch {
       if (!entry.getKey().isWithin(subtree)) {
         break;
       }
-      if (!entry.getValue().isRetired() && !isHash(entry.getValue().live().contents())) {
+      if (answers(entry.getValue().live().contents())) {
         return Optional.of(entry);
       }
     }
