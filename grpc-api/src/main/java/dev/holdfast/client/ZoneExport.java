@@ -40,6 +40,14 @@ public final class ZoneExport implements Iterator<LiveEndpoint>, AutoCloseable {
     return header().getZone();
   }
 
+  /// Whether a name that the store lacks was deleted in this zone and then forgotten.
+  ///
+  /// @param generation of the name in a copy of the zone that was read before this export
+  public boolean hasForgotten(long generation) {
+    return generation > header().getForgottenAboveGeneration()
+        && generation < header().getForgottenBelowGeneration();
+  }
+
   /// The revision of the moment of the export.
   public long revision() {
     return header().getHeader().getRevision();

@@ -12,10 +12,13 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.ExportZoneRequest;
 import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.GetSigningRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -28,6 +31,8 @@ final class StoreReader {
   private final DomainName zone;
   private final String zoneName;
   private final DomainName markers;
+  private final Set<DomainName> forgotten = new HashSet<>();
+  private boolean isSigned;
 
   StoreReader(HoldfastClient client, Target target, DomainName zone) {
     this.client = client;
@@ -51,7 +56,15 @@ final class StoreReader {
     try (ZoneExport export = client.zones().export(request)) {
       export.forEachRemaining(
           endpoint -> add(DomainName.of(endpoint.getName()), endpoint, endpoints));
+      addDeleted(held, export, endpoints);
+      isSigned = export.zone().getSigned();
     }
+    return new TargetZone(zone, endpoints, 0);
+  }
+
+  /// Adds the endpoints that Holdfast has written to the target, and that the export lacks.
+  private void addDeleted(
+      TargetZone held, ZoneExport export, SortedMap<DomainName, Endpoint> endpoints) {
     List<DomainName> retired =
         held.endpoints().entrySet().stream()
             .filter(one -> one.getValue().generation() > 0)
@@ -59,7 +72,35 @@ final class StoreReader {
             .filter(owner -> !endpoints.containsKey(owner))
             .toList();
     read(retired, endpoints);
-    return new TargetZone(zone, endpoints, 0);
+    forgotten.clear();
+    for (DomainName owner : retired) {
+      Endpoint left = held.at(owner);
+      if (!endpoints.containsKey(owner)
+          && !left.contents().isEmpty()
+          && export.hasForgotten(left.generation())) {
+        // The deletion had at least the next generation. That generation changes the marker, which
+        // stops late enactors, and is below the generation of any later write.
+        endpoints.put(owner, new Endpoint(left.generation() + 1, RecordSets.NONE));
+        forgotten.add(owner);
+      }
+    }
+  }
+
+  /// Whether the last read found that the store has deleted and then forgotten `owner`.
+  boolean hasForgotten(DomainName owner) {
+    return forgotten.contains(owner);
+  }
+
+  /// Whether the nodes signed the zone when it was last read as a whole, and the operator has not
+  /// declared that targets need no signatures.
+  boolean needsSignatures() {
+    return isSigned
+        && !client
+            .signing()
+            .read(GetSigningRequest.newBuilder().setZone(zoneName).build())
+            .getSigning()
+            .getSettings()
+            .getIgnoreTargets();
   }
 
   /// The endpoints that a watch has reported as `changed`. An endpoint is read from the store again
@@ -67,6 +108,7 @@ final class StoreReader {
   /// same one, or if the report has no records, because the zone may have been deleted.
   TargetZone readAfter(TargetZone held, Map<DomainName, LiveEndpoint> changed) {
     SortedMap<DomainName, Endpoint> endpoints = new TreeMap<>();
+    forgotten.clear();
     changed.forEach((owner, sent) -> add(owner, sent, endpoints));
     List<DomainName> unclear =
         changed.keySet().stream()

@@ -183,10 +183,11 @@ final class TargetGuard {
   }
 
   /// Whether the target's records were once live in the store. If so, the store has already applied
-  /// the guards to each step from there to the current records.
+  /// the guards to each step from there to the current records. A forgotten name has no history,
+  /// but its deletion has passed the guards too.
   private boolean wasLive(Difference difference) {
     DomainName owner = difference.owner();
-    if (difference.target().contents().equals(seenLive.get(owner))) {
+    if (store.hasForgotten(owner) || difference.target().contents().equals(seenLive.get(owner))) {
       return true;
     }
     GetHistoryRequest request = GetHistoryRequest.newBuilder().setName(owner.toString()).build();

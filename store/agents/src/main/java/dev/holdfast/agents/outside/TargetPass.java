@@ -258,6 +258,11 @@ public final class TargetPass {
     TargetZone live =
         changed.map(sent -> store.readAfter(held, sent)).orElseGet(() -> store.readAfter(held));
     notices.addAll(held.unwritable(live));
+    if (changed.isEmpty() && store.needsSignatures()) {
+      notices.add(
+          "The nodes sign %s, but this target gets no signatures. Once the parent has a DS record, validating resolvers reject the target's answers. Make the server a secondary, or run 'holdfast zone sign %s --ignore-targets' if no such resolver asks it."
+              .formatted(zone, zone));
+    }
     live.endpoints()
         .forEach((owner, one) -> {
           if (one.contents().equals(held.at(owner).contents())) {

@@ -6,15 +6,19 @@ import dev.holdfast.client.OverLimitException;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.v1.Claim;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.ListHeldEndpointsRequest;
 import dev.holdfast.v1.ListPlansRequest;
+import dev.holdfast.v1.ListTargetsRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.ReportEnactmentRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +40,9 @@ final class TargetReports {
 
   private static final Duration CLAIM = Duration.ofMinutes(10);
 
+  /// Above this many claims in the store, an enactor ends old ones. All targets share the limit.
+  static final long CROWDED = Limit.CLAIMS.usual() / 2;
+
   private final HoldfastClient client;
   private final String target;
   private final String reason;
@@ -52,18 +59,48 @@ final class TargetReports {
     Set<Long> generations =
         changes.stream().map(TargetChange::generation).collect(Collectors.toSet());
     generations.retainAll(sealed());
-    for (long generation : generations) {
-      unlessRefused(() ->
-          client
-              .targets()
-              .claim(
-                  ClaimEnactmentRequest.newBuilder()
-                      .setHeader(header(reason))
-                      .setTarget(target)
-                      .setGeneration(generation)
-                      .setValidFor(message(CLAIM))
-                      .build()));
+    // After an outage, more plans may be due than the store has claims.
+    List<Long> newest =
+        generations.stream().sorted(Comparator.reverseOrder()).limit(CROWDED / 2).toList();
+    if (!newest.isEmpty()) {
+      endOldClaims(newest.size());
+      newest.forEach(generation -> claim(generation, CLAIM));
     }
+  }
+
+  /// Makes space for `more` claims by letting the oldest of this target's enactors expire. A claim
+  /// does not simply end with the write, because a slower enactor of the target shares it.
+  private void endOldClaims(int more) {
+    var targets = client.targets().list(ListTargetsRequest.getDefaultInstance()).toList();
+    long lasting =
+        targets.stream()
+            .flatMap(it -> it.getClaimsList().stream())
+            .filter(it -> !it.getExpired() && !lasts(it, Limits.CLAIM_LIFE_MIN))
+            .count();
+    targets.stream()
+        .filter(it -> it.getName().equals(target))
+        .flatMap(it -> it.getClaimsList().stream())
+        .filter(it -> !it.getExpired() && lasts(it, CLAIM))
+        .map(Claim::getGeneration)
+        .sorted()
+        .limit(Math.max(0, lasting + more - CROWDED))
+        .forEach(generation -> claim(generation, Limits.CLAIM_LIFE_MIN));
+  }
+
+  private static boolean lasts(Claim claim, Duration time) {
+    return claim.getExpiresAt().getSeconds() - claim.getClaimedAt().getSeconds()
+        == time.toSeconds();
+  }
+
+  private void claim(long generation, Duration time) {
+    ClaimEnactmentRequest request =
+        ClaimEnactmentRequest.newBuilder()
+            .setHeader(header(reason))
+            .setTarget(target)
+            .setGeneration(generation)
+            .setValidFor(message(time))
+            .build();
+    unlessRefused(() -> client.targets().claim(request));
   }
 
   static Map<DomainName, Long> generations(TargetZone held) {

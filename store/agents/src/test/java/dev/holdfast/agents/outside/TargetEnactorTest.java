@@ -13,7 +13,9 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AbortRollOutRequest;
+import dev.holdfast.v1.Claim;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DeleteZoneRequest;
@@ -24,6 +26,7 @@ import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.HeldEndpoint;
 import dev.holdfast.v1.ListHeldEndpointsRequest;
+import dev.holdfast.v1.ListTargetsRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSet;
@@ -36,6 +39,7 @@ import dev.holdfast.v1.SetRollOutPolicyRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -485,5 +489,35 @@ class TargetEnactorTest {
     assertThat(removed).isEqualTo(1);
     assertThat(held("api")).isEqualTo(new Endpoint(0, Samples.address("192.0.2.1")));
     assertThat(target.read(zone).at(zone)).isEqualTo(new Endpoint(0, RecordSets.NONE));
+  }
+
+  @Test
+  void endsItsOldestClaimsBeforeTheStoreRunsOutOfThem() {
+    TargetReports reports = new TargetReports(client, target.name(), zone);
+    List<Long> plans = new ArrayList<>();
+    try {
+      for (int i = 0; i < TargetReports.CROWDED + 3; i++) {
+        plans.add(live.seal(Map.of("api", List.of("192.0.2.1"))));
+        reports.claim(List.of(Samples.write(name("api"), 0, plans.getLast(), RecordSets.NONE)));
+      }
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() ->
+              assertThat(
+                      client
+                          .targets()
+                          .list(ListTargetsRequest.getDefaultInstance())
+                          .filter(it -> it.getName().equals(target.name()))
+                          .flatMap(it -> it.getClaimsList().stream()))
+                  .filteredOn(claim -> !claim.getExpired())
+                  .map(Claim::getGeneration)
+                  .contains(plans.getLast())
+                  .doesNotContainAnyElementsOf(plans.subList(0, 3)));
+    } finally {
+      client.targets().forget(ForgetTargetRequest.newBuilder().setTarget(target.name()).build());
+      plans.forEach(plan ->
+          client.plans().abandon(AbandonPlanRequest.newBuilder().setGeneration(plan).build()));
+    }
   }
 }

@@ -14,6 +14,7 @@ import dev.holdfast.dns.textfile.TextFile;
 import dev.holdfast.v1.PrivateKey;
 import dev.holdfast.v1.SignZoneRequest;
 import dev.holdfast.v1.SignZoneResponse;
+import dev.holdfast.v1.SigningStage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -126,6 +127,12 @@ final class SignZone extends ClusterCommand {
     }
     SignZoneResponse response = client.signing().sign(request.build());
     console.show(response, () -> SigningText.of(response.getSigning()));
+    // The store has no record of a target that has only received imports and direct changes.
+    if (response.getSigning().getStage() == SigningStage.SIGNING_STAGE_STARTING
+        && !response.getSigning().getSettings().getIgnoreTargets()) {
+      console.note(
+          "Outside targets get no signatures. If one answers for this zone, make it a secondary before the parent gets the DS record.");
+    }
     return ExitCode.DONE;
   }
 

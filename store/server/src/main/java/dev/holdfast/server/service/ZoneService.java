@@ -34,6 +34,7 @@ import dev.holdfast.v1.SetHistoryLimitResponse;
 import dev.holdfast.v1.ZoneServiceGrpc;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
+import dev.holdfast.zone.Sweep;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import io.grpc.MethodDescriptor;
@@ -209,6 +210,10 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
         ExportHeader.newBuilder()
             .setHeader(headers.of(moment))
             .setZone(ZoneMessages.zone(zone, moment.state().freezes()))
+            .setForgottenAboveGeneration(
+                zone.floorsBelow().byApex().values().stream().reduce(zone.floor(), Math::max))
+            .setForgottenBelowGeneration(
+                zone.sweep().equals(Sweep.NEVER) ? 0 : moment.state().lastGeneration())
             .build();
     ResponseStream.start("ExportZone", observer, out -> export(zone, header, out));
   }

@@ -1,0 +1,217 @@
+package dev.holdfast.agents.outside;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.agents.live.LiveZone;
+import dev.holdfast.client.ClientOptions;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.Node;
+import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.dns.NameServer;
+import dev.holdfast.v1.CreateZoneRequest;
+import dev.holdfast.v1.DeleteRecordSetsRequest;
+import dev.holdfast.v1.DeleteZoneRequest;
+import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.GrantOverrideRequest;
+import dev.holdfast.v1.PutRecordSetsRequest;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.RecordSet;
+import dev.holdfast.v1.RecordSetKey;
+import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.SetHistoryLimitRequest;
+import dev.holdfast.v1.SignZoneRequest;
+import dev.holdfast.v1.SigningSettings;
+import dev.holdfast.v1.Soa;
+import dev.holdfast.v1.StatusRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A real BIND that gets only direct changes, so that the store has no record of it. The node is
+/// this test's own, because the open plans and claims of other tests would keep deleted names.
+@Tag("thorough")
+class TargetWithoutPlansTest {
+  @TempDir static Path data;
+  private static Node node;
+  private static HoldfastClient client;
+
+  private final LiveZone live = LiveZone.create(client);
+  private final DomainName zone = DomainName.of(live.name());
+  private NameServer server;
+  private Target target;
+
+  @BeforeAll
+  static void startNode() throws IOException {
+    String grpc = "127.0.0.1:" + FreePorts.next();
+    Files.writeString(data.resolve("secret"), "ab".repeat(32));
+    String config =
+        """
+        cluster: one
+        node: a
+        data: data
+        initialise: true
+        secret_file: secret
+        replication: {free_space_min: 1MiB}
+        members: [{id: a, grpc: '%s', raft: '127.0.0.1:%d', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}]
+        """
+            .formatted(grpc, FreePorts.next(), FreePorts.next(), FreePorts.next());
+    node = Node.start(NodeConfig.load(Files.writeString(data.resolve("a.yaml"), config)));
+    client =
+        HoldfastClient.connect(
+            List.of(grpc), ClientOptions.DEFAULT.withDeadline(Duration.ofMinutes(2)));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() ->
+            client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion()
+                == Formats.NEWEST);
+  }
+
+  @AfterAll
+  static void stopNode() {
+    client.close();
+    node.close();
+  }
+
+  @BeforeEach
+  void adopt(@TempDir Path folder) throws Exception {
+    server = NameServer.start(NameServer.Kind.BIND, folder, List.of(live.name()), "");
+    Path key = Files.writeString(folder.resolve("key"), NameServer.KEY);
+    target = new DnsUpdateTarget("edge", server.address(), TsigKey.read(key));
+    put("shop");
+    new Adoption(client, target, zone).adopt();
+  }
+
+  @AfterEach
+  void stopServer() {
+    server.close();
+  }
+
+  private void put(String label) {
+    client
+        .recordSets()
+        .put(
+            PutRecordSetsRequest.newBuilder()
+                .addRecordSets(
+                    RecordSet.newBuilder()
+                        .setName(live.endpoint(label))
+                        .setType("A")
+                        .setTtlSeconds(60)
+                        .addValues("192.0.2.7"))
+                .build());
+  }
+
+  private long override(String rule, String name) {
+    return client
+        .overrides()
+        .grant(
+            GrantOverrideRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setReason("a test"))
+                .addRules(rule)
+                .addEndpoints(name)
+                .setExpiresIn(com.google.protobuf.Duration.newBuilder().setSeconds(600))
+                .build())
+        .getOverride()
+        .getId();
+  }
+
+  private void deleteAndForget(String label) {
+    String name = live.endpoint(label);
+    client
+        .recordSets()
+        .delete(
+            DeleteRecordSetsRequest.newBuilder()
+                .addKeys(RecordSetKey.newBuilder().setName(name))
+                .addOverrideIds(override("never-empty", name))
+                .build());
+    client
+        .zones()
+        .setHistoryLimit(
+            SetHistoryLimitRequest.newBuilder().setZone(live.name()).setContents(0).build());
+    assertThat(
+            client
+                .recordSets()
+                .read(GetRecordSetsRequest.newBuilder().addNames(name).build())
+                .getMissingList())
+        .containsExactly(name);
+  }
+
+  private TargetPass.Summary pass() {
+    return new TargetPass(client, target, zone, false).run();
+  }
+
+  private boolean holds(String label) {
+    return !target.read(zone).at(DomainName.of(live.endpoint(label))).contents().isEmpty();
+  }
+
+  @Test
+  void deletesANameWhoseDeletionTheStoreHasForgotten() {
+    deleteAndForget("shop");
+
+    assertThat(pass()).isEqualTo(new TargetPass.Summary(1, List.of()));
+    assertThat(holds("shop")).isFalse();
+    assertThat(pass()).isEqualTo(new TargetPass.Summary(0, List.of()));
+
+    put("shop");
+    pass();
+    assertThat(holds("shop")).isTrue();
+  }
+
+  @Test
+  void keepsANameThatWasLostWithAnEarlierZone() {
+    Soa soa =
+        client
+            .zones()
+            .list(ReadOptions.getDefaultInstance())
+            .filter(it -> it.getName().equals(live.name()))
+            .findFirst()
+            .orElseThrow()
+            .getSoa();
+    client
+        .zones()
+        .delete(
+            DeleteZoneRequest.newBuilder()
+                .setName(live.name())
+                .addOverrideIds(override("zone-not-empty", live.name()))
+                .build());
+    client
+        .zones()
+        .create(
+            CreateZoneRequest.newBuilder()
+                .setName(live.name())
+                .setSoa(soa)
+                .addApex(
+                    RecordSet.newBuilder().setName(live.name()).setType("NS").addValues("ns.test."))
+                .build());
+    put("other");
+    deleteAndForget("other");
+
+    assertThat(pass().notices()).singleElement().asString().contains("shop.", "stale-generation");
+    assertThat(holds("shop")).isTrue();
+  }
+
+  @Test
+  void warnsOfASignedZoneUnlessItIgnoresTargets() {
+    SignZoneRequest.Builder sign = SignZoneRequest.newBuilder().setZone(live.name());
+
+    client.signing().sign(sign.build());
+    assertThat(pass().notices()).singleElement().asString().contains("gets no signatures");
+
+    client
+        .signing()
+        .sign(sign.setSettings(SigningSettings.newBuilder().setIgnoreTargets(true)).build());
+    assertThat(pass().notices()).isEmpty();
+  }
+}
