@@ -34,6 +34,7 @@ final class Attempts {
   /// Addresses of nodes at which TLS cannot succeed.
   private final Set<String> mismatched = new HashSet<>();
 
+  private final long beganNanos = System.nanoTime();
   private String requestId = "";
   private long deadlineNanos;
   private int failures;
@@ -159,10 +160,34 @@ final class Attempts {
     Optional<Duration> pause =
         full.retryAfter().filter(wait -> options.waitsForRoom()).map(Attempts::withJitter);
     if (pause.isEmpty() || !slept(pause.get())) {
-      throw mayHaveHappened
-          ? new OutcomeUnknownException(requestId, full.getMessage() + ".")
-          : full;
+      throw withoutRoom(full);
     }
+  }
+
+  /// Waits for the call's turn at a node. Returns empty after the timeout of one attempt, so that
+  /// the caller can choose the node again.
+  ///
+  /// @throws HoldfastException if waiting is not wanted, or there is no time left
+  Optional<ConcurrencyLimit.Permit> awaitTurn(ConcurrencyLimit limit, String address) {
+    long left = remainingNanos() - neededForAttempt();
+    if (!options.waitsForRoom() || left <= 0 || Thread.currentThread().isInterrupted()) {
+      throw withoutRoom(HoldfastException.of(limit.full(address)));
+    }
+    return limit.await(
+        beganNanos, Duration.ofNanos(Math.min(left, options.tryTimeout().toNanos())));
+  }
+
+  private HoldfastException withoutRoom(HoldfastException full) {
+    return mayHaveHappened ? new OutcomeUnknownException(requestId, full.getMessage() + ".") : full;
+  }
+
+  boolean isChange() {
+    return isChange;
+  }
+
+  /// Whether an earlier attempt may have made the change.
+  boolean mayHaveHappened() {
+    return mayHaveHappened;
   }
 
   private static Duration withJitter(Duration atLeast) {

@@ -67,10 +67,15 @@ final class Calls {
       ConcurrencyLimit limit = node.concurrencyLimit(method);
       Optional<ConcurrencyLimit.Permit> taken = limit.take();
       if (taken.isEmpty()) {
-        attempts.failed(node.address(), limit.full(node.address()));
-        continue;
+        taken = attempts.awaitTurn(limit, node.address());
+        // The node may have failed while this call waited.
+        if (taken.isEmpty() || !choice.get().equals(node)) {
+          taken.ifPresent(ConcurrencyLimit.Permit::close);
+          continue;
+        }
       }
       try (ConcurrencyLimit.Permit permit = taken.get()) {
+        nodes.formats().require(request, attempts.isChange(), node, attempts);
         R response = node.call(method, attempts.withAge(request), attempts.timeout());
         permit.served();
         nodes.served(node);

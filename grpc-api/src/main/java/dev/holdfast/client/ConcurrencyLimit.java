@@ -3,6 +3,12 @@ package dev.holdfast.client;
 import dev.holdfast.contract.Failure;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// An adaptive limit on the concurrent calls of one method at one node.
 ///
@@ -11,10 +17,16 @@ import java.util.Optional;
 /// refusal sets the limit a little below the current number of calls, and each further refusal
 /// lowers it. While callers want more, the limit grows by one each time that as many calls as it
 /// allows have succeeded.
+///
+/// Calls above the limit wait, and the call that began first gets the next permit.
 final class ConcurrencyLimit {
 
   private static final double DECREASE = 0.9;
 
+  private record Waiter(long beganNanos, CompletableFuture<Permit> permit) {}
+
+  private final Queue<Waiter> waiters =
+      new PriorityQueue<>((one, other) -> Long.signum(one.beganNanos() - other.beganNanos()));
   private int underWay;
   private double limit = Double.POSITIVE_INFINITY;
   private Duration pause = Duration.ZERO;
@@ -62,12 +74,47 @@ final class ConcurrencyLimit {
     return Optional.of(new Permit(nextNumber++));
   }
 
+  /// Waits for a permit. Returns empty after `longest`, or if the thread is interrupted.
+  ///
+  /// @param beganNanos when the call began, so that it keeps its position after a failed attempt
+  Optional<Permit> await(long beganNanos, Duration longest) {
+    Waiter waiter = new Waiter(beganNanos, new CompletableFuture<>());
+    synchronized (this) {
+      waiters.add(waiter);
+      admit();
+    }
+    try {
+      return Optional.of(waiter.permit().get(longest.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return leave(waiter);
+    } catch (TimeoutException | ExecutionException late) {
+      return leave(waiter);
+    }
+  }
+
+  /// Returns the permit if it has arrived at the last moment.
+  private synchronized Optional<Permit> leave(Waiter waiter) {
+    return waiters.remove(waiter) ? Optional.empty() : Optional.of(waiter.permit().join());
+  }
+
+  private void admit() {
+    while (!waiters.isEmpty()) {
+      Optional<Permit> permit = take();
+      if (permit.isEmpty()) {
+        return;
+      }
+      waiters.remove().permit().complete(permit.get());
+    }
+  }
+
   private synchronized void release(boolean served) {
     underWay--;
     if (served && successesToGrow > 0) {
       successesToGrow--;
       limit += 1 / limit;
     }
+    admit();
   }
 
   /// The failure for a call above the limit. It is cached, because it is needed often and rarely

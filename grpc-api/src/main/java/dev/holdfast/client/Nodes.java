@@ -32,6 +32,7 @@ final class Nodes implements AutoCloseable {
   /// noticed the failure yet, or may reach it under another address.
   private static final Duration AVOID_FOR = Duration.ofSeconds(5);
 
+  private final FormatCheck formats = new FormatCheck(this);
   private final ChannelFactory channels;
   private final CopyOnWriteArrayList<String> addresses;
   private final Map<String, Node> open = new ConcurrentHashMap<>();
@@ -69,6 +70,10 @@ final class Nodes implements AutoCloseable {
           "a token must not be sent over the unencrypted connection to %s; also give the certificate of the cluster's authority"
               .formatted(address));
     }
+  }
+
+  FormatCheck formats() {
+    return formats;
   }
 
   List<String> addresses() {
@@ -161,6 +166,7 @@ final class Nodes implements AutoCloseable {
   }
 
   void learn(StatusResponse status) {
+    formats.learn(status);
     for (Member member : status.getMembersList()) {
       if (isUsable(member.getGrpcAddress())) {
         addressById.put(member.getNodeId(), member.getGrpcAddress());
@@ -173,7 +179,7 @@ final class Nodes implements AutoCloseable {
     }
   }
 
-  private boolean isUsable(String address) {
+  boolean isUsable(String address) {
     return !address.isEmpty() && channels.keepsTokenPrivate(address);
   }
 

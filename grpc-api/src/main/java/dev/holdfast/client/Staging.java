@@ -79,6 +79,7 @@ final class Staging {
           continue;
         }
         Calls.requireFitting(chunk);
+        calls.nodes().formats().require(chunk, true, node, attempts);
         if (!call.write(chunk, attempts.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
           break;
         }

@@ -1,12 +1,14 @@
 package dev.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /// Goal: the client holds back only calls that the node would refuse.
@@ -107,5 +109,35 @@ class ConcurrencyLimitTest {
     refuse(limit.take().orElseThrow(), new Failure.Unavailable("down", PAUSE));
 
     assertThat(free()).isEqualTo(1000);
+  }
+
+  @Test
+  void servesWaitingCallsInTheOrderInWhichTheyBegan() throws InterruptedException {
+    refuse(limit.take().orElseThrow(), BUSY);
+    ConcurrencyLimit.Permit only = limit.take().orElseThrow();
+    List<Integer> served = new CopyOnWriteArrayList<>();
+    List<Thread> callers = new ArrayList<>();
+    for (int began : List.of(3, 1, 4, 2)) {
+      Thread caller =
+          Thread.ofPlatform()
+              .start(() -> {
+                try (var _ = limit.await(began, Duration.ofMinutes(5)).orElseThrow()) {
+                  served.add(began);
+                }
+              });
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+      callers.add(caller);
+    }
+    assertThat(limit.await(0, Duration.ofMillis(1))).as("a call that gives up").isEmpty();
+
+    only.close();
+    for (Thread caller : callers) {
+      caller.join();
+    }
+
+    assertThat(served).containsExactly(1, 2, 3, 4);
+    assertThat(free()).isEqualTo(1);
   }
 }

@@ -6,6 +6,8 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.GetGuardsRequest;
+import dev.holdfast.v1.GetGuardsResponse;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.SetGuardsRequest;
 import picocli.CommandLine.Command;
@@ -68,13 +70,24 @@ final class SetGuards extends ClusterCommand {
             .setEndpoint(endpoint)
             .setSettings(settings)
             .build();
-    console.show(client.guards().set(request), () -> text(settings));
+    console.show(client.guards().set(request), () -> text(stored(client)));
     return ExitCode.DONE;
+  }
+
+  private GuardSettings stored(HoldfastClient client) {
+    GetGuardsResponse found =
+        client
+            .guards()
+            .at(
+                GetGuardsRequest.newBuilder()
+                    .setName(endpoint.isEmpty() ? zone : endpoint)
+                    .build());
+    return endpoint.isEmpty() ? found.getZoneSettings() : found.getEndpointSettings();
   }
 
   private String text(GuardSettings settings) {
     String place = endpoint.isEmpty() ? "zone " + zone : endpoint;
-    return clear
+    return settings.equals(GuardSettings.getDefaultInstance())
         ? "All guards of %s were removed.".formatted(place)
         : "Set at %s: %s".formatted(place, GuardTexts.options(settings));
   }

@@ -142,10 +142,6 @@ final class GrantOverride extends ClusterCommand {
   }
 
   private String text(GrantedOverride granted) {
-    if (forEnactors && !granted.getForEnactors() && granted.getRulesCount() > 0) {
-      return "Override %d is granted, but not for enactors: the node is of an earlier release. Use it with --override %d."
-          .formatted(granted.getId(), granted.getId());
-    }
     if (forEnactors && !isWithoutEnd()) {
       return "Override %d is granted until %s. Enactors use it by themselves, for at most %s."
           .formatted(

@@ -2,7 +2,6 @@ package dev.holdfast.cli.records;
 
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
-import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
@@ -58,10 +57,6 @@ final class GetRecords extends ClusterCommand {
             .setRead(reading.message())
             .build();
     GetRecordSetsResponse response = client.recordSets().read(request);
-    if (!address.isEmpty() && !response.hasClientView()) {
-      throw CommandException.refused(
-          "The node's release does not have --client. Upgrade it, or call another node.");
-    }
     if (console.isJson() || response.getEndpointsCount() > 0) {
       console.show(
           response,

@@ -1,0 +1,114 @@
+package dev.holdfast.client;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The fields of requests that some release lacks although it has their method. Its nodes ignore
+/// such a field, and report success.
+final class NewerFields {
+  /// The format of a field that may be sent to any node: the request works without it, or the node
+  /// rejects the request.
+  private static final int ANY = 0;
+
+  /// For each field, the format version that a node must support.
+  static final Map<String, Integer> FORMATS =
+      Map.ofEntries(
+          field("AddTokenRequest.tsig_algorithm", 3),
+          field("GrantOverrideRequest.without_end", 4),
+          field("Selection.name_part", 4),
+          field("CleanUpRequest.deleted_older_than", 6),
+          field("EnactPlanRequest.wanted_only", 6),
+          field("GetRecordSetsRequest.client", 6),
+          field("GrantOverrideRequest.for_enactors", 6),
+          field("GuardSettings.max_endpoints_changed_window", 6),
+          field("RecordSet.variants", 6),
+          field("RollKeyRequest.algorithm", 6),
+          field("RollKeyRequest.compromised", 6),
+          field("RollKeyRequest.key_count", 6),
+          field("SigningSettings.ds_ttl", 6),
+          field("SigningSettings.ignore_targets", 6),
+          field("SigningSettings.nxdomain", 6),
+          field("UnsignZoneRequest.ds_ttl", 6),
+          field("FreezeRequest.purpose", ANY),
+          field("GetPlanRequest.names_only", ANY),
+          field("GetPlanRequest.waiting_only", ANY),
+          field("ImportZoneRequest.endpoints", ANY),
+          field("OpenPlanRequest.files_version", ANY),
+          field("OpenPlanRequest.keeps_hand_edits", ANY),
+          field("OpenPlanRequest.planner", ANY),
+          field("OpenPlanRequest.source", ANY),
+          field("PlannedEndpoint.pools", ANY),
+          field("ReportEnactmentRequest.delay", ANY),
+          field("SaveBackupRequest.newest_format_version", ANY),
+          field("StatusRequest.with_drift", ANY),
+          field("UnsignZoneRequest.override_ids", ANY),
+          field("WatchPlansRequest.with_rule_changes", ANY),
+          field("WatchRecordSetsRequest.names_only_from", ANY));
+
+  private static final int NEWEST = Collections.max(FORMATS.values());
+
+  /// For each type of message, the fields that need a format or can contain one that does.
+  private static final Map<Descriptor, List<FieldDescriptor>> RELEVANT = new ConcurrentHashMap<>();
+
+  private NewerFields() {}
+
+  private static Map.Entry<String, Integer> field(String name, int format) {
+    return Map.entry("holdfast.v1." + name, format);
+  }
+
+  static int format(FieldDescriptor field) {
+    return FORMATS.getOrDefault(field.getFullName(), ANY);
+  }
+
+  /// Of the fields that are set in `request` and need more than `format`, the one that needs most.
+  static Optional<FieldDescriptor> newest(Message request, int format) {
+    if (format >= NEWEST) {
+      return Optional.empty();
+    }
+    Set<FieldDescriptor> found = new LinkedHashSet<>();
+    collect(request, format, found);
+    return found.stream().max(Comparator.comparingInt(NewerFields::format));
+  }
+
+  private static void collect(Message message, int format, Set<FieldDescriptor> found) {
+    for (FieldDescriptor field :
+        RELEVANT.computeIfAbsent(message.getDescriptorForType(), NewerFields::relevant)) {
+      for (Object value : values(message, field)) {
+        if (format(field) > format) {
+          found.add(field);
+        }
+        if (value instanceof Message inner) {
+          collect(inner, format, found);
+        }
+      }
+    }
+  }
+
+  private static List<?> values(Message message, FieldDescriptor field) {
+    if (field.isRepeated()) {
+      return (List<?>) message.getField(field);
+    }
+    return message.hasField(field) ? List.of(message.getField(field)) : List.of();
+  }
+
+  private static List<FieldDescriptor> relevant(Descriptor type) {
+    return type.getFields().stream().filter(field -> isRelevant(field, new HashSet<>())).toList();
+  }
+
+  private static boolean isRelevant(FieldDescriptor field, Set<Descriptor> seen) {
+    return format(field) != ANY
+        || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+            && seen.add(field.getMessageType())
+            && field.getMessageType().getFields().stream().anyMatch(it -> isRelevant(it, seen)));
+  }
+}
