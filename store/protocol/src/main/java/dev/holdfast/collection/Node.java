@@ -2,6 +2,8 @@ package dev.holdfast.collection;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /// A node of a [SortedTable]. A leaf (height 0) holds values under their keys; every other node
 /// holds nodes of one height less, each under the least key it has. A node never changes.
@@ -17,6 +19,10 @@ final class Node<K extends Comparable<? super K>, V> {
   private final int entries;
   private final Object[] keys;
   private final Object[] slots;
+
+  /// A condition that no value in or below this node meets, or null. It only saves work, so threads
+  /// share it without a lock.
+  private Predicate<? super V> unmet;
 
   private Node(int height, int entries, Object[] keys, Object[] slots) {
     this.height = height;
@@ -120,6 +126,27 @@ final class Node<K extends Comparable<? super K>, V> {
       }
     }
     return -low - 1;
+  }
+
+  /// See [SortedTable#firstFrom]. Returns null if there is no such entry.
+  Map.Entry<K, V> firstFrom(K from, Predicate<? super V> condition) {
+    if (condition.equals(unmet)) {
+      return null;
+    }
+    for (int slot = isLeaf() ? firstSlot(from, true) : slotFor(from); slot < width(); slot++) {
+      if (!isLeaf()) {
+        Map.Entry<K, V> found = child(slot).firstFrom(from, condition);
+        if (found != null) {
+          return found;
+        }
+      } else if (condition.test(value(slot))) {
+        return Map.entry(key(slot), value(slot));
+      }
+    }
+    if (width() > 0 && from.compareTo(key(0)) <= 0) {
+      unmet = condition;
+    }
+    return null;
   }
 
   /// This leaf with `value` in `slot`. The keys, which stay, are shared.

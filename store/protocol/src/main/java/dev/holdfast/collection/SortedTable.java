@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// An immutable map in the natural order of its keys; tables made from one another share structure.
@@ -135,6 +136,14 @@ public final class SortedTable<K extends Comparable<? super K>, V> extends Abstr
         return entries;
       }
     };
+  }
+
+  /// The first entry at or after `from` whose value meets `condition`.
+  ///
+  /// Parts of the table remember that they have no such value, also for the tables that share them.
+  /// So a long run of other values is passed only once, if callers use one constant as condition.
+  public Optional<Map.Entry<K, V>> firstFrom(K from, Predicate<? super V> condition) {
+    return Optional.ofNullable(root.firstFrom(from, condition));
   }
 
   private int entriesFrom(K from, boolean inclusive) {

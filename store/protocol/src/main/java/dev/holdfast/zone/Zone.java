@@ -13,6 +13,7 @@ import dev.holdfast.signing.Signing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One version of a zone.
@@ -39,6 +40,8 @@ public record Zone(
     Spending spent,
     Sweep sweep,
     Optional<RollOut> rollOut) {
+
+  private static final Predicate<Endpoint> ANSWERS = endpoint -> !endpoint.isRetired();
 
   /// A zone without a roll-out.
   public Zone(
@@ -144,15 +147,12 @@ public record Zone(
   /// Whether `name` exists, even if only as the parent of other names. No wildcard answers for such
   /// a name (RFC 4592, section 2.2.2).
   public boolean exists(DomainName name) {
-    for (Map.Entry<DomainName, Endpoint> entry : endpoints.tailMap(name, true).entrySet()) {
-      if (!entry.getKey().isWithin(name)) {
-        return false;
-      }
-      if (!entry.getValue().isRetired()) {
-        return true;
-      }
-    }
-    return false;
+    return firstAnswering(name).isPresent();
+  }
+
+  /// The first name at or below `name` that holds something now.
+  public Optional<Map.Entry<DomainName, Endpoint>> firstAnswering(DomainName name) {
+    return endpoints.firstFrom(name, ANSWERS).filter(entry -> entry.getKey().isWithin(name));
   }
 
   /// `owner`, which lies in this zone, as it stands here.

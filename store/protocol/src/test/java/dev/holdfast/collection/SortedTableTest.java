@@ -9,8 +9,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -314,5 +317,26 @@ final class SortedTableTest {
       map.put(2 * i, "value " + i);
     }
     return map;
+  }
+
+  @Test
+  void findsTheFirstMatchingValueInEveryVersion() {
+    Random random = new Random(3);
+    Predicate<Boolean> isSet = value -> value;
+    TreeSet<Integer> set = new TreeSet<>();
+    SortedTable<Integer, Boolean> flags = SortedTable.empty();
+    for (int i = 0; i < 20_000; i++) {
+      int from = random.nextInt(3_000);
+      assertThat(flags.firstFrom(from, isSet).map(Map.Entry::getKey))
+          .isEqualTo(Optional.ofNullable(set.ceiling(from)));
+
+      int key = random.nextInt(3_000);
+      flags = flags.plus(key, random.nextInt(500) == 0);
+      if (flags.get(key)) {
+        set.add(key);
+      } else {
+        set.remove(key);
+      }
+    }
   }
 }

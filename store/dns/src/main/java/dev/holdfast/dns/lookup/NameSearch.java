@@ -34,21 +34,22 @@ final class NameSearch {
     if (dnameAtApex.isPresent()) {
       return new NameMatch.Redirection(zone.name(), dnameAtApex.get());
     }
-    // The ancestors of a live name exist. Searching below them could pass many deleted names.
-    boolean isLive = nameLabels > apexLabels + 1 && answers(zone.contents(name));
     for (int labels = apexLabels + 1; labels < nameLabels; labels++) {
       DomainName ancestor = name.ancestor(labels);
-      if (!isLive && firstLive(zone, ancestor).isEmpty()) {
+      Optional<Map.Entry<DomainName, Endpoint>> first = firstLive(zone, ancestor);
+      if (first.isEmpty()) {
         return wildcard(zone, name.ancestor(labels - 1));
       }
-      RecordSets contents = zone.contents(ancestor);
-      Optional<RecordSet> nameServers = contents.find(RecordType.NS);
-      if (nameServers.isPresent()) {
-        return new NameMatch.Delegation(ancestor, nameServers.get());
-      }
-      Optional<RecordSet> dname = contents.find(RecordType.DNAME);
-      if (dname.isPresent()) {
-        return new NameMatch.Redirection(ancestor, dname.get());
+      if (first.get().getKey().equals(ancestor)) {
+        RecordSets contents = first.get().getValue().live().contents();
+        Optional<RecordSet> nameServers = contents.find(RecordType.NS);
+        if (nameServers.isPresent()) {
+          return new NameMatch.Delegation(ancestor, nameServers.get());
+        }
+        Optional<RecordSet> dname = contents.find(RecordType.DNAME);
+        if (dname.isPresent()) {
+          return new NameMatch.Redirection(ancestor, dname.get());
+        }
       }
     }
     return atLastLabel(zone, name, nameLabels, type);
@@ -83,10 +84,6 @@ final class NameSearch {
     return new NameMatch.Data(zone.contents(wildcard), wildcard);
   }
 
-  private static boolean answers(RecordSets contents) {
-    return !contents.isEmpty() && !isHash(contents);
-  }
-
   /// Whether a name is the hash of another and holds only the NSEC3 record for it. Queries for such
   /// names are answered as if there were none (RFC 5155, section 7.2.8).
   private static boolean isHash(RecordSets contents) {
@@ -97,15 +94,12 @@ final class NameSearch {
   /// The first endpoint at or below `subtree` that exists for queries.
   private static Optional<Map.Entry<DomainName, Endpoint>> firstLive(
       Zone zone, DomainName subtree) {
-    for (Map.Entry<DomainName, Endpoint> entry :
-        zone.endpoints().tailMap(subtree, true).entrySet()) {
-      if (!entry.getKey().isWithin(subtree)) {
-        break;
-      }
-      if (answers(entry.getValue().live().contents())) {
-        return Optional.of(entry);
-      }
-    }
-    return Optional.empty();
+    Optional<Map.Entry<DomainName, Endpoint>> first = zone.firstAnswering(subtree);
+    return first.isPresent() && isHash(first.get().getValue().live().contents())
+        ? zone.answeringBelow(subtree)
+            .filter(name -> !isHash(zone.contents(name)))
+            .findFirst()
+            .flatMap(zone::firstAnswering)
+        : first;
   }
 }

@@ -41,5 +41,6 @@ class DeletedNamesCostTest {
     long usual = nanos(zone, "live.hosts.example.");
 
     assertThat(nanos(zone, "live.jobs.example.")).isLessThan(10 * usual);
+    assertThat(nanos(zone, "7.jobs.example.")).as("a deleted name").isLessThan(50 * usual);
   }
 }
