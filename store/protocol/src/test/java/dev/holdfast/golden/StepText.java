@@ -91,6 +91,8 @@ final class StepText {
       case Outcome.Frozen o -> "%d frozen".formatted(o.subjects());
       case Outcome.Unfrozen o -> "%d unfrozen".formatted(o.subjects());
       case Outcome.Drained _,
+          Outcome.Refreshed _,
+          Outcome.GivenBack _,
           Outcome.Undrained _,
           Outcome.RollOutPolicySet _,
           Outcome.RollOutMoved _ ->

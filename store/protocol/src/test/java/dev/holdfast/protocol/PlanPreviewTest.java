@@ -82,6 +82,7 @@ class PlanPreviewTest {
     PlanPreview preview = PlanPreview.ofSlice(store.state(), plan, List.of(www), store.now());
 
     assertThat(preview.at(www)).isEqualTo(new Verdict.WouldChange());
-    assertThat(preview.changeAt(www)).isEqualTo(new PlannedChange(false, true, true));
+    assertThat(preview.changeAt(www))
+        .isEqualTo(new PlannedChange(false, true, true, store.state().zones().at(www).wanted()));
   }
 }

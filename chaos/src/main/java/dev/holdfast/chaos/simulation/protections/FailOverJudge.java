@@ -22,7 +22,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-
 /// No client gets a dead or drained value while its record has a healthy one that is not drained.
 ///
 /// A value is dead if the check of its record fails, and good if it is neither dead nor drained.

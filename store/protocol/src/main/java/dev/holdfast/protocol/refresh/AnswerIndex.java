@@ -1,6 +1,5 @@
 package dev.holdfast.protocol.refresh;
 
-import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
@@ -11,6 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Obstacle;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameLookup;

@@ -1,6 +1,5 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
@@ -12,6 +11,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.wanted.NameCondition.Obstacle;
 import dev.holdfast.zone.EndpointUpdate;
 import dev.holdfast.zone.NameState;
