@@ -48,7 +48,7 @@ class Route53ZonesIT {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
     List<String> command = new ArrayList<>(JavaCommand.of(options, Main.class, List.of(arguments)));
-    command.addAll(List.of("--route53", "--zone", ZONE, "--caller", "ada"));
+    command.addAll(List.of("--route53", "--zone", ZONE, "--caller", "ada", "--timeout", "60s"));
     command.addAll(List.of("--server", String.join(",", LiveNodes.cluster().grpcAddresses())));
     String none = folder.resolve("none").toString();
     return Program.of(command)

@@ -49,7 +49,7 @@ class ZoneTransferIT {
         NameServer.start(
             NameServer.Kind.BIND,
             folder,
-            List.of(ZONE, "second.test.", "third.test."),
+            List.of(ZONE, "second.test.", "third.test.", "refused.test."),
             "api A 192.0.2.1\nalias CNAME api\ndown A 192.0.2.2");
     key = Files.writeString(folder.resolve("transfer.key"), NameServer.KEY);
   }
@@ -181,12 +181,12 @@ class ZoneTransferIT {
     Files.writeString(key, NameServer.KEY.replace("\"holdfast\"", "\"other\""));
 
     Cli refused = LiveNodes.run(from("zone", "import", ZONE));
-    Cli notFollowed = LiveNodes.run(from("zone", "follow", ZONE));
+    Cli notFollowed = LiveNodes.run(from("zone", "follow", "refused.test."));
     Cli withoutServer = LiveNodes.run("zone", "import", ZONE, "--tsig", key.toString());
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("the server does not have the key other. Add it there.");
-    assertThat(notFollowed.err()).startsWith("Zone moving.test. at 127.0.0.1:");
+    assertThat(notFollowed.err()).startsWith("Zone refused.test. at 127.0.0.1:");
     assertThat(notFollowed.exitCode()).isEqualTo(1);
     assertThat(withoutServer.exitCode()).isEqualTo(2);
     assertThat(withoutServer.err()).contains("--tsig needs --from.");
