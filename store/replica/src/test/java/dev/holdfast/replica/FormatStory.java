@@ -71,6 +71,9 @@ final class FormatStory {
     if (format >= 6) {
       new FormatSixStory(this::submit).run();
     }
+    if (format >= 7) {
+      new FormatSevenStory(this::submit).run();
+    }
   }
 
   private void zonesAndRecordSets() {

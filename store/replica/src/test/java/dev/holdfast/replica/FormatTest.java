@@ -116,6 +116,7 @@ class FormatTest {
           Arrays.stream(Command.class.getPermittedSubclasses())
               .map(Class::getSimpleName)
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
+              .filter(name -> format >= 7 || !Set.of("Refresh", "GiveBack").contains(name))
               .filter(name ->
                   format >= 6
                       || !Set.of(
@@ -221,7 +222,7 @@ class FormatTest {
     State state = State.begunIn(Formats.OLDEST);
     for (Entry entry : kept.entries()) {
       LogEntry decoded = LogEntry.decode(entry.octets());
-      state = state.reaching(decoded.formatVersion());
+      state = Protocol.reaching(state, decoded.formatVersion());
       for (Request request : decoded.requests()) {
         state =
             entry.index() <= upTo ? Protocol.apply(state, request, decoded.stamp()).state() : state;

@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.protocol.Protocol;
@@ -17,6 +18,7 @@ import dev.holdfast.replica.codec.PreviousFormat;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.codec.StateReader;
 import dev.holdfast.replica.codec.StateWriter;
+import dev.holdfast.replica.heap.StateHeap;
 import dev.holdfast.zone.Zone;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -89,6 +91,37 @@ class PreviousFormatTest {
         .anyMatch(it -> it.provenance() instanceof Provenance.ByHand);
     for (State state : states) {
       assertIsConverted(state);
+    }
+  }
+
+  @Test
+  void leavesOutDefinitionsForFormatSix() throws IOException {
+    List<State> states = story(Formats.NEWEST);
+    assertThat(endpoints(states.getLast())).anyMatch(it -> !it.live().definition().isEmpty());
+
+    for (State state : states) {
+      byte[] stream = previous(state, 6);
+      State copy = read(stream);
+      ByteArrayOutputStream again = new ByteArrayOutputStream();
+      StateWriter.write(copy, again);
+
+      assertThat(again.toByteArray()).isEqualTo(stream);
+      assertThat(endpoints(copy))
+          .allMatch(it -> it.live().basis().equals(Basis.NONE))
+          .map(it -> it.live().contents())
+          .isEqualTo(endpoints(state).stream().map(it -> it.live().contents()).toList());
+    }
+  }
+
+  @Test
+  void everyStateOfTheNewestFormatIsReadBackAndCountedAlike() throws IOException {
+    StateHeap carried = new StateHeap();
+    for (State state : story(Formats.NEWEST)) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      StateWriter.write(state, out);
+
+      assertThat(read(out.toByteArray())).isEqualTo(state);
+      assertThat(carried.moveTo(state)).isEqualTo(StateHeap.of(state));
     }
   }
 

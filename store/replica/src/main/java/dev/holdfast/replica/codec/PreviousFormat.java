@@ -47,6 +47,10 @@ public final class PreviousFormat {
     if (format == OLDEST && LEFT_OUT.contains(record.getClass())) {
       return Optional.empty();
     }
+    // A reply whose only cause of refusal is newer would be invalid without it.
+    if (record instanceof StateRecord.Request && NewFields.formatOf(record, _ -> 0) > format) {
+      return Optional.empty();
+    }
     return NewFields.without(record, since -> !since.value().isIn(format))
         .filter(old -> !isEmptySetting(old))
         .map(old -> old instanceof StateRecord.Owner owner ? withUsedContents(owner) : old);

@@ -4,11 +4,14 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
+import dev.holdfast.record.Clients;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
+import dev.holdfast.record.Place;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
@@ -17,6 +20,12 @@ import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.ZoneSettings;
 import java.lang.reflect.Constructor;
@@ -145,6 +154,17 @@ final class Samples {
     if (type == Pools.Pool.class) {
       return new Pools.Pool(RecordType.A, random.nextInt(3_600), addresses().rdata());
     }
+    if (type == Definition.class) {
+      return definition();
+    }
+    if (type == Backend.class) {
+      return new Backend(
+          (String) of(String.class),
+          (String) of(String.class),
+          weight(),
+          List.of((String) of(String.class)),
+          maybe(addresses().rdata()));
+    }
     if (type == Network.class) {
       return Network.of("192.0.%d.0/24".formatted(random.nextInt(256)));
     }
@@ -194,6 +214,29 @@ final class Samples {
       case "weight" -> random.nextInt(Limits.WEIGHT + 1);
       default -> of(component.getGenericType());
     };
+  }
+
+  private Definition definition() {
+    List<Pool> pools =
+        List.of(
+            new Pool(
+                (String) of(String.class),
+                addresses().rdata().stream()
+                    .map(it ->
+                        new Pool.Member(
+                            it, 1 + random.nextInt(100), (Pool.Status) of(Pool.Status.class)))
+                    .toList()));
+    Clients clients = new Clients(List.of((Network) of(Network.class)), List.of(new Place("EU")));
+    PooledSet pooled =
+        new PooledSet(
+            addresses(),
+            pools,
+            new FailurePolicy(
+                random.nextInt(101), (FailurePolicy.Action) of(FailurePolicy.Action.class)),
+            List.of(new PooledSet.Rule(clients, pools)),
+            (HealthCheck.Options) of(HealthCheck.Options.class));
+    return new Definition(
+        List.of(pooled), List.of(new Alias(RecordType.AAAA, random.nextInt(3_600), name())));
   }
 
   private GuardSettings guards() {

@@ -1,0 +1,158 @@
+package dev.holdfast.replica;
+
+import dev.holdfast.access.Scope;
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.wanted.Alias;
+import dev.holdfast.wanted.Capacity;
+import dev.holdfast.wanted.Definition;
+import dev.holdfast.wanted.FailurePolicy;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.Pool;
+import dev.holdfast.wanted.PooledSet;
+import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Soa;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The part of [FormatStory] for format 7 and later. It leaves definitions in live records, in
+/// histories, in a waiting plan, in the copy of a roll-out and in the mark of a change by hand.
+final class FormatSevenStory {
+
+  private static final DomainName ZONE = DomainName.of("wanted.example.");
+  private static final DomainName WWW = DomainName.of("www.wanted.example.");
+  private static final DomainName API = DomainName.of("api.wanted.example.");
+  private static final DomainName MAIL = DomainName.of("mail.wanted.example.");
+  private static final DomainName CDN = DomainName.of("cdn.wanted.example.");
+  private static final Alias OUTSIDE = new Alias(RecordType.A, 30, DomainName.of("cdn.invalid."));
+  private static final HealthCheck.Options CHECK =
+      new HealthCheck.Options(
+          HealthCheck.Protocol.HTTP,
+          80,
+          "www",
+          "/up",
+          new HealthCheck.Schedule(Optional.of(Duration.ofSeconds(3)), 2, 1),
+          Optional.of(new Capacity(false, "www", 81, "/load", "/free")));
+
+  private final Function<Command, Reply> submit;
+
+  /// @param submit applies a command
+  FormatSevenStory(Function<Command, Reply> submit) {
+    this.submit = submit;
+  }
+
+  void run() {
+    submit.apply(new Command.Unfreeze(new Command.Held.WholeStore()));
+    RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(OUTSIDE.target().toWire()));
+    submit.apply(
+        new Command.CreateZone(
+            ZONE, new Soa(60, WWW, WWW, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
+    report("");
+    enact(
+        plan(
+            pooled(API, 1, 2, 3),
+            new Command.Desired(
+                CDN, RecordSets.NONE, Intent.of(new Definition(List.of(), List.of(OUTSIDE)))),
+            pooled(MAIL, 1, 2, 3),
+            pooled(WWW, 1, 2, 3)));
+    long olderThanTheFailOver = plan(pooled(WWW, 1, 2, 3, 4));
+    failOverAndDrain();
+    changesByHand();
+    submit.apply(
+        new Command.SetRollOutPolicy(
+            ZONE,
+            Optional.of(new RollOutPolicy(List.of(50, 100), Duration.ofDays(7), Gate.APPROVAL))));
+    enact(olderThanTheFailOver);
+    long unchecked = plan(pooled(WWW, 5));
+    enact(unchecked);
+    submit.apply(
+        new Command.EnactPlan(unchecked, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
+    submit.apply(new Command.Freeze(new Command.Held.WholeStore()));
+  }
+
+  private void failOverAndDrain() {
+    report("timeout");
+    submit.apply(
+        new Command.Drain(
+            List.of(Network.of("192.0.2.2/32")),
+            List.of(new Scope.OneZone(ZONE)),
+            Optional.empty(),
+            true));
+    submit.apply(new Command.Refresh(List.of(API, MAIL, WWW)));
+  }
+
+  private void changesByHand() {
+    RecordSet other = FormatStory.addresses(60, 9);
+    submit.apply(
+        new Command.PutRecordSets(
+            List.of(new Command.Put(API, other), new Command.Put(MAIL, other)),
+            List.of(),
+            List.of()));
+    submit.apply(new Command.GiveBack(List.of(MAIL)));
+  }
+
+  private void report(String problemOfFirst) {
+    List<Backend> backends = new ArrayList<>();
+    for (Rdata address : FormatStory.addresses(60, 1, 2, 3, 4).rdata()) {
+      backends.add(
+          new Backend(
+              CHECK.at(address).key(), backends.isEmpty() ? problemOfFirst : "", List.of()));
+    }
+    backends.add(
+        new Backend(
+            OUTSIDE.lookup().key(),
+            "",
+            0,
+            List.of(),
+            Optional.of(FormatStory.addresses(60, 7, 8).rdata())));
+    submit.apply(new Command.ReportBackends("planner-7", backends));
+  }
+
+  private static Command.Desired pooled(DomainName owner, int... last) {
+    RecordSet all = FormatStory.addresses(60, last);
+    Pool pool =
+        new Pool(
+            "main",
+            all.rdata().stream().map(it -> new Pool.Member(it, 1, Pool.Status.OBEY)).toList());
+    PooledSet set = new PooledSet(all, List.of(pool), FailurePolicy.STANDARD, List.of(), CHECK);
+    return new Command.Desired(
+        owner,
+        RecordSets.of(all),
+        new Intent(new Definition(List.of(set), List.of()), List.of(RecordType.TXT), false));
+  }
+
+  private long plan(Command.Desired... endpoints) {
+    PlanOrigin origin =
+        new PlanOrigin(PlanOrigin.Source.FILES, "planner-7", new FilesVersion(7, 7), false, true);
+    long plan =
+        ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan(Optional.of(origin))).outcome())
+            .generation();
+    var staged =
+        (Outcome.RecordSetsStaged)
+            submit.apply(new Command.StageRecordSets(plan, 0, List.of(endpoints))).outcome();
+    submit.apply(
+        new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
+    return plan;
+  }
+
+  private void enact(long plan) {
+    submit.apply(
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+  }
+}
