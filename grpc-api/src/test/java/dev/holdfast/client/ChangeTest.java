@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -205,15 +206,14 @@ class ChangeTest {
 
   @Test
   void staysUnknownWhenLaterAttemptsCertainlyFailed() {
-    cluster.leader().onPut =
-        (_, caller) -> {
-          cluster.nodes.forEach(node ->
-              node.onPut =
-                  (_, next) ->
-                      next.onError(
-                          new Failure.Unavailable("No leader.", Duration.ZERO).toException()));
-          caller.onError(new Failure.OutcomeUnknown("x", true, "lost").toException());
-        };
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    cluster.nodes.forEach(node ->
+        node.onPut =
+            (_, caller) ->
+                caller.onError(
+                    isFirst.getAndSet(false)
+                        ? new Failure.OutcomeUnknown("x", true, "lost").toException()
+                        : new Failure.Unavailable("No leader.", Duration.ZERO).toException()));
 
     try (HoldfastClient impatient = impatientClient()) {
       assertThatExceptionOfType(OutcomeUnknownException.class)

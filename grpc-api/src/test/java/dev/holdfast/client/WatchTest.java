@@ -232,7 +232,7 @@ class WatchTest {
                 new Calls(nodes, FakeCluster.OPTIONS),
                 new WatchSource.OfRecordSets(),
                 WatchRecordSetsRequest.getDefaultInstance(),
-                Duration.ofMillis(200))) {
+                Duration.ofSeconds(2))) {
       assertThat(take(watch, 2)).containsExactly(change(5), change(6, "a."));
     }
   }
