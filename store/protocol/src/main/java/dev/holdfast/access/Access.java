@@ -126,4 +126,22 @@ public record Access(
     }
     return left == tokens ? this : new Access(enabled, grants, left);
   }
+
+  /// The scopes in which `caller` may act in `role`. Without access control, that is the whole
+  /// store.
+  public List<Scope> scopesOf(String caller, Role role) {
+    if (!enabled) {
+      return List.of(Scope.STORE);
+    }
+    return Principal.isName(caller)
+        ? of(new Principal(caller))
+            .filter(grant -> grant.role().includes(role))
+            .map(Grant::scope)
+            .toList()
+        : List.of();
+  }
+
+  public boolean grantsEverywhere(String caller, Role role) {
+    return scopesOf(caller, role).contains(Scope.STORE);
+  }
 }

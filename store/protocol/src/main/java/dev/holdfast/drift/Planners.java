@@ -1,6 +1,5 @@
 package dev.holdfast.drift;
 
-import dev.holdfast.record.DomainName;
 import org.pcollections.TreePMap;
 
 /// The reports of all planners, by [dev.holdfast.backend.Reporter#key].
@@ -14,16 +13,6 @@ public record Planners(TreePMap<String, PlannerStatus> byKey) {
 
   public Planners without(String key) {
     return new Planners(byKey.minus(key));
-  }
-
-  /// Whether some planner has plan files for this zone, even one that is silent.
-  public boolean cover(DomainName zone) {
-    for (PlannerStatus status : byKey.values()) {
-      if (status.zones().containsKey(zone)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /// The zones and names in all reports together.

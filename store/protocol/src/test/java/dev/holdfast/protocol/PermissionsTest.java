@@ -79,6 +79,7 @@ class PermissionsTest {
               Command.Unfreeze.class,
               Command.Drain.class,
               Command.Undrain.class,
+              Command.GiveBack.class,
               Command.ApproveStage.class,
               Command.AbortRollOut.class,
               Command.ResumeRollOut.class,
@@ -171,6 +172,7 @@ class PermissionsTest {
         new Command.Unfreeze(new Command.Held.WholeZone(ZONE)),
         drainOfZone(),
         new Command.Undrain(drain),
+        new Command.GiveBack(List.of(INSIDE)),
         new Command.SetRollOutPolicy(ZONE, Optional.empty()),
         new Command.ReportGate(
             ZONE, 1, new GateAnswer(GateAnswer.Verdict.PASSED, "", Instant.EPOCH)),
@@ -220,7 +222,10 @@ class PermissionsTest {
 
   @Test
   void theTablesAndTheTestCoverEveryCommand() {
-    assertThat(commands.stream().map(Object::getClass))
+    // Only the leader proposes a refresh, and no call of the API leads to one.
+    assertThat(
+            Stream.concat(commands.stream(), Stream.of(new Command.Refresh(List.of())))
+                .map(Object::getClass))
         .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
     assertThat(
             Stream.concat(

@@ -78,6 +78,18 @@ class LimitRecoveryTest {
             List.of(DRAIN + "'192.0.2.1'"),
             DRAIN + "'192.0.2.2'",
             "DrainService/Undrain id: 1"),
+        new Case(
+            Limit.DRAINS_OF_CALLER,
+            1,
+            List.of(
+                "AccessService/GrantRole principal: 'tester' role: ACCESS_ROLE_OPERATOR scope { zone: 'example.' }",
+                "AccessService/GrantRole principal: 'ann' role: ACCESS_ROLE_ADMIN scope { store: true }",
+                "AccessService/GrantRole principal: 'tester' role: ACCESS_ROLE_ADMIN scope { store: true }",
+                "AccessService/EnableAccess header { reason: 'test' }",
+                "AccessService/RevokeRole principal: 'tester' role: ACCESS_ROLE_ADMIN scope { store: true }",
+                DRAIN + "'192.0.2.1'"),
+            DRAIN + "'192.0.2.2'",
+            "DrainService/Undrain id: 6"),
         new Case(Limit.TARGETS, 1, List.of(SEALED, claim("one")), claim("two"), FORGET),
         new Case(Limit.CLAIMS, 1, List.of(SEALED, claim("one")), claim("two"), FORGET),
         new Case(Limit.REPORTS, 1, List.of(SEALED, report("one")), report("two"), FORGET),

@@ -8,8 +8,11 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
@@ -23,6 +26,7 @@ import dev.holdfast.v1.GetOutcomeRequest;
 import dev.holdfast.v1.GetOutcomeResponse;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.ListBackendsRequest;
+import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
@@ -32,6 +36,7 @@ import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.RequestHeader;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +115,33 @@ class OtherZonesTest {
 
     grant("pat", Role.PLANNER, OTHER);
     assertThat(definitions(repeated.getPosition()).getNamesList()).hasSize(3);
+  }
+
+  @Test
+  void countsAPlannersReportOnlyWhereItsCallerMayPlan() {
+    grant("pat", Role.PLANNER, OTHER);
+    change(
+        new Command.ReportPlanner(
+            new Reporter("stray", "pat").key(),
+            new PlannerStatus.Summary("in trouble", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(DomainName.of("example."), "a typo")),
+            List.of(),
+            List.of(
+                new Command.ReportedDrift(
+                    DomainName.of("api.example."), new Drift(Drift.Cause.NOT_PROPOSED, ""))),
+            List.of()));
+    var planners = PlannerServiceGrpc.newBlockingStub(one.node().channel());
+    ListDriftRequest ofZone = ListDriftRequest.newBuilder().setZone("example.").build();
+
+    assertThat(planners.listDrift(ofZone).getEntriesList()).isEmpty();
+    assertThat(planners.listDrift(ofZone).getPlannersList()).isEmpty();
+    assertThat(planners.listDrift(ListDriftRequest.getDefaultInstance()).getEntriesList())
+        .hasSize(2);
+
+    grant("pat", Role.PLANNER, THIS);
+    assertThat(planners.listDrift(ofZone).getEntriesList()).hasSize(2);
+    assertThat(planners.listDrift(ofZone).getPlannersList()).hasSize(1);
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class AccessTransitions {
     if (access.grants().containsKey(grant)) {
       return Transition.of(state, new Outcome.RoleGranted(grant));
     }
-    if (access.grants().size() >= state.most(Limit.GRANTS)) {
+    if (access.grants().size() >= Limit.GRANTS.sharedBy(change.author(), state)) {
       return Transition.refused(
           state, new Refusal.TooManyGrants(state.most(Limit.GRANTS), access.grants().size()));
     }

@@ -1,8 +1,10 @@
 package dev.holdfast.protocol.controls;
 
+import dev.holdfast.access.Role;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.Drains;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -21,7 +23,10 @@ public final class DrainTransitions {
   public static Transition drain(State state, Command.Drain command, Change change) {
     Drains others = state.drains().withoutExpired(state.clock());
     Optional<Refusal> tooMany =
-        Limit.DRAINS.check(state, others.byId().size() + 1, Refusal.TooManyDrains::new);
+        Limit.DRAINS
+            .checkShared(
+                state, change.author(), others.byId().size() + 1, Refusal.TooManyDrains::new)
+            .or(() -> tooManyOf(change.author(), state, others));
     if (tooMany.isPresent()) {
       return Transition.refused(state, tooMany.get());
     }
@@ -40,6 +45,15 @@ public final class DrainTransitions {
     return written.enacted() == 0
         ? Transition.of(stored, outcome)
         : new Transition(written.state(), outcome, written.events());
+  }
+
+  private static Optional<Refusal> tooManyOf(String caller, State state, Drains others) {
+    if (!state.has(Feature.FAIR_SHARES) || state.access().grantsEverywhere(caller, Role.OPERATOR)) {
+      return Optional.empty();
+    }
+    long own =
+        others.byId().values().stream().filter(it -> it.by().author().equals(caller)).count();
+    return Limit.DRAINS_OF_CALLER.check(state, own + 1, Refusal.TooManyDrainsOfCaller::new);
   }
 
   public static Transition undrain(State state, Command.Undrain command) {

@@ -8,6 +8,7 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Coverage;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.protocol.write.OverrideUse;
@@ -73,8 +74,9 @@ final class DrainedNames {
 
   private void proposeIn(Zone zone) {
     List<PlannerStatus> planners =
-        state.planners().byKey().values().stream()
-            .filter(it -> !it.isSilent(state.clock()) && it.zones().containsKey(zone.name()))
+        PlannerScope.reportsOn(state, zone.name())
+            .map(Map.Entry::getValue)
+            .filter(it -> !it.isSilent(state.clock()))
             .toList();
     if (planners.isEmpty()) {
       return;

@@ -26,7 +26,7 @@ public final class FreezeTransitions {
     List<Refusal> refusals = new ArrayList<>();
     found(freezes, command.held())
         .forEach(freeze -> refusals.add(new Refusal.AlreadyFrozen(freeze)));
-    tooMany(state, command.held()).ifPresent(refusals::add);
+    tooMany(state, change.author(), command.held()).ifPresent(refusals::add);
     if (!refusals.isEmpty()) {
       return Transition.of(state, new Outcome.Refused(refusals));
     }
@@ -89,16 +89,17 @@ public final class FreezeTransitions {
     };
   }
 
-  private static Optional<Refusal> tooMany(State state, Command.Held held) {
+  private static Optional<Refusal> tooMany(State state, String caller, Command.Held held) {
     Freezes freezes = state.freezes();
     return switch (held) {
       case Command.Held.WholeStore() -> Optional.empty();
       case Command.Held.WholeZone _ ->
-          Limit.FROZEN_ZONES.check(
-              state, freezes.zones().size() + 1, Refusal.TooManyFrozenZones::new);
+          Limit.FROZEN_ZONES.checkShared(
+              state, caller, freezes.zones().size() + 1, Refusal.TooManyFrozenZones::new);
       case Command.Held.Endpoints(var endpoints) ->
-          Limit.FROZEN_ENDPOINTS.check(
+          Limit.FROZEN_ENDPOINTS.checkShared(
               state,
+              caller,
               freezes.endpoints().size() + endpoints.size(),
               Refusal.TooManyFrozenEndpoints::new);
     };

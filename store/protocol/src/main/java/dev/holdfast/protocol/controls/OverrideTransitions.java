@@ -38,13 +38,13 @@ public final class OverrideTransitions {
     TreePMap<Long, GuardOverride> granted = state.overrides();
     if (state.has(Feature.SIZE_LIMITS) && granted.size() >= state.most(Limit.OVERRIDES)) {
       granted = CleanUpTransitions.forgetExpiredOverrides(state).overrides();
-      if (granted.size() >= state.most(Limit.OVERRIDES)) {
+      if (granted.size() >= Limit.OVERRIDES.sharedBy(change.author(), state)) {
         return Transition.refused(
             state, new Refusal.TooManyOverrides(state.most(Limit.OVERRIDES), granted.size()));
       }
     }
     long names = command.forEnactors() ? namesForEnactors(state) + command.endpoints().size() : 0;
-    if (names > state.most(Limit.NAMES_FOR_ENACTORS)) {
+    if (names > Limit.NAMES_FOR_ENACTORS.sharedBy(change.author(), state)) {
       return Transition.refused(
           state, new Refusal.TooManyNamesForEnactors(state.most(Limit.NAMES_FOR_ENACTORS), names));
     }

@@ -89,7 +89,8 @@ final class PlanRoom {
     if (before.has(Feature.ROOM_FOR_PLANS) && sealed >= most) {
       long left = most - Math.max(1, most / SHARE);
       cleanSealedUntil(() -> plans.totals().sealed() <= left);
-      return plans.totals().sealed() < sealed;
+      return plans.totals().sealed()
+          < Math.max(sealed, Limit.SEALED_PLANS.sharedBy(change.author(), before));
     }
     return sealed < most;
   }
@@ -138,7 +139,7 @@ final class PlanRoom {
   /// The refusal of one more open plan of `caller`, if a limit is reached.
   static Optional<Refusal> tooManyOpen(State state, String caller) {
     long open = state.plans().totals().open();
-    if (open >= state.most(Limit.OPEN_PLANS)) {
+    if (open >= Limit.OPEN_PLANS.sharedBy(caller, state)) {
       return Optional.of(new Refusal.TooManyOpenPlans(state.most(Limit.OPEN_PLANS), open));
     }
     long mostOfCaller = state.most(Limit.OPEN_PLANS_OF_CALLER);
@@ -181,7 +182,7 @@ final class PlanRoom {
               ofCaller + more));
     }
     long inAll = state.plans().totals().octets();
-    if (inAll + more > state.most(Limit.STAGED_OCTETS)) {
+    if (inAll + more > Limit.STAGED_OCTETS.sharedBy(caller, state)) {
       return Optional.of(
           new Refusal.TooManyOctets(
               plan.generation(), state.most(Limit.STAGED_OCTETS), inAll + more));

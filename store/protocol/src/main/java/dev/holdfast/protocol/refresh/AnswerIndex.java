@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Follows the states of one node, and knows the condition of each name and the refreshes that are
 /// due. A step costs as much as the names that its changes concern.
@@ -41,6 +42,7 @@ public final class AnswerIndex {
   /// How soon the index notices that `velocity` allows the next step.
   public static final Duration GUARD_PAUSE = Duration.ofSeconds(2);
 
+  private final Consumer<RuntimeException> onFailure;
   private final DefinedNames defined = new DefinedNames();
   private final RefreshQueue due = new RefreshQueue();
 
@@ -51,6 +53,19 @@ public final class AnswerIndex {
   private State state = State.EMPTY;
   private List<DomainName> proposed = List.of();
   private Instant heldSeenAt = Instant.EPOCH;
+
+  /// An index that throws if it cannot select an answer.
+  public AnswerIndex() {
+    this(failure -> {
+      throw failure;
+    });
+  }
+
+  /// @param onFailure gets each failure to select the answer of a name. That name keeps its answer
+  ///   and counts as unchecked, and all others go on
+  public AnswerIndex(Consumer<RuntimeException> onFailure) {
+    this.onFailure = onFailure;
+  }
 
   /// Takes in the newest state and the time. States may be skipped.
   public void moveTo(State newest, Instant now) {
@@ -259,6 +274,16 @@ public final class AnswerIndex {
       due.add(batch);
     }
 
+    private NameCondition condition(NameState name) {
+      try {
+        return writer.condition(name);
+      } catch (RuntimeException cause) {
+        onFailure.accept(
+            new IllegalStateException("no answer could be selected for " + name.owner(), cause));
+        return new NameCondition(NameCondition.Kind.UNCHECKED, List.of(), Obstacle.NONE, "");
+      }
+    }
+
     private Obstacle examine(DomainName owner) {
       // A writer remembers what it has computed, which must not grow with the store.
       writer = seen.size() % SLICE == 0 ? new AnswerWriter(state) : writer;
@@ -270,7 +295,7 @@ public final class AnswerIndex {
       Optional<NameCondition> condition =
           Optional.of(name)
               .filter(_ -> isDefined)
-              .map(writer::condition)
+              .map(this::condition)
               .filter(it -> !it.isNormal());
       if (condition.isPresent()) {
         found.put(owner, condition.get());

@@ -1,5 +1,7 @@
 package dev.holdfast.protocol.state;
 
+import dev.holdfast.access.Role;
+import dev.holdfast.format.Feature;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -58,6 +60,13 @@ public enum Limit {
 
   /// Drains that have not expired.
   DRAINS(Rule.TOO_MANY_DRAINS, 1_000, "drains in force", WayOn.UNDRAIN),
+  /// Drains of one caller that is no operator of the whole store.
+  DRAINS_OF_CALLER(
+      Rule.TOO_MANY_DRAINS,
+      500,
+      "drains of one caller that is no operator of the whole store",
+      WayOn.UNDRAIN),
+
   /// Outside targets.
   TARGETS(Rule.TOO_MANY_TARGETS, 64, "outside targets", WayOn.FORGET),
 
@@ -108,6 +117,8 @@ public enum Limit {
   /// Bearer tokens that have not expired or are not forgotten yet.
   TOKENS(Rule.TOO_MANY_TOKENS, 10_000, "bearer tokens", WayOn.REVOKE_TOKEN);
 
+  private static final int RESERVE_DIVISOR = 10;
+
   private final String rule;
   private final long usual;
   private final String what;
@@ -138,6 +149,23 @@ public enum Limit {
   /// The next step for a refused caller. Limits of one rule share it.
   public String wayOn() {
     return wayOn;
+  }
+
+  /// This limit for one of the callers that share it. An administrator of the whole store may
+  /// exceed it by a tenth, and so can act when others have used it up.
+  public long sharedBy(String caller, State state) {
+    long most = state.most(this);
+    boolean hasReserve =
+        state.has(Feature.FAIR_SHARES)
+            && state.access().enabled()
+            && state.access().grantsEverywhere(caller, Role.ADMIN);
+    return hasReserve ? most + Math.ceilDiv(most, RESERVE_DIVISOR) : most;
+  }
+
+  /// As [#check], for a limit that is [shared][#sharedBy].
+  public Optional<Refusal> checkShared(
+      State state, String caller, long found, BiFunction<Long, Long, Refusal> refusal) {
+    return found <= sharedBy(caller, state) ? Optional.empty() : check(state, found, refusal);
   }
 
   /// Returns a refusal if `found` exceeds this limit.

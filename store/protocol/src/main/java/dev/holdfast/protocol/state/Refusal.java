@@ -480,6 +480,16 @@ public sealed interface Refusal {
     }
   }
 
+  @Stored(138)
+  @Since(Feature.FAIR_SHARES)
+  record TooManyDrainsOfCaller(long most, long found) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.TOO_MANY_DRAINS, "the caller", "at most " + most + " drains", found + " with this");
+    }
+  }
+
   @Stored(28)
   record UnknownGuard(String guard, List<String> liftable) implements Refusal {
     @Override

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.write;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.Sweep;
@@ -165,7 +166,9 @@ public final class DeletedNames {
         || state.targets().all().stream()
             .mapToLong(target -> target.generationAt(name))
             .anyMatch(held -> held > 0 && held < generation)
-        || state.planners().byKey().values().stream()
-            .anyMatch(planner -> planner.names().containsKey(name));
+        || state.planners().byKey().entrySet().stream()
+            .anyMatch(it ->
+                it.getValue().names().containsKey(name)
+                    && PlannerScope.of(state, it.getKey()).covers(name));
   }
 }

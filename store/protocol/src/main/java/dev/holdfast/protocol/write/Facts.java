@@ -1,13 +1,11 @@
 package dev.holdfast.protocol.write;
 
-import dev.holdfast.access.Area;
-import dev.holdfast.access.Principal;
-import dev.holdfast.access.Role;
 import dev.holdfast.backend.CheckResult;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.backend.Votes;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.ReachableAddresses;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
@@ -48,22 +46,16 @@ final class Facts {
         state.backends().byPlanner().keySet().stream()
             .map(key -> Reporter.of(key).caller())
             .distinct()
-            .filter(caller -> !plans(caller, Area.store()))
+            .filter(caller -> !PlannerScope.ofCaller(state, caller).isWholeStore())
             .toList();
-  }
-
-  /// Reports without a caller are from a time without access control.
-  private boolean plans(String caller, Area area) {
-    return !state.access().enabled()
-        || caller.isEmpty()
-        || Principal.isName(caller)
-            && state.access().grants(new Principal(caller), Role.PLANNER, area, state.zones());
   }
 
   private List<String> strangersAt(DomainName owner) {
     return limited.isEmpty()
         ? limited
-        : limited.stream().filter(caller -> !plans(caller, new Area.Name(owner))).toList();
+        : limited.stream()
+            .filter(caller -> !PlannerScope.ofCaller(state, caller).covers(owner))
+            .toList();
   }
 
   /// @param definition has no targets

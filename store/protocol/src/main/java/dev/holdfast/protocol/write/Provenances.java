@@ -11,6 +11,7 @@ import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.record.DomainName;
@@ -149,7 +150,8 @@ public final class Provenances {
   /// Whether a planner may have found the endpoint as it wants it, without ever writing it. Zones
   /// without planners are spared the memory for a provenance.
   private boolean hasPlanner(NameState name) {
-    return name.endpoint().isPresent() && state.planners().cover(name.zone().orElseThrow().name());
+    return name.endpoint().isPresent()
+        && PlannerScope.reportsOn(state, name.zone().orElseThrow().name()).findAny().isPresent();
   }
 
   /// Stores the marks that only history and plans show, before format 7 begins. Both expire.

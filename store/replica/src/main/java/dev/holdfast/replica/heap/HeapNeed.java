@@ -4,6 +4,7 @@ import dev.holdfast.drain.Drain;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.rollout.GateAnswer;
@@ -102,7 +103,8 @@ record HeapNeed(long now, long later, int endpoints) {
     long endpoints =
         state.zones().all().stream()
             .filter(zone ->
-                state.planners().cover(zone.name()) && Drain.reaches(drain.scopes(), zone.name()))
+                PlannerScope.reportsOn(state, zone.name()).findAny().isPresent()
+                    && Drain.reaches(drain.scopes(), zone.name()))
             .mapToLong(Zone::answering)
             .sum();
     return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);

@@ -5,6 +5,7 @@ import dev.holdfast.drift.Drift;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -195,11 +196,15 @@ public final class DriftSurvey {
 
   private void addReported(String planner, PlannerStatus status, List<Entry> found) {
     boolean isSilent = status.isSilent(now);
+    // The survey of the whole store also shows what a planner wants outside its role, so that
+    // somebody notices.
+    Optional<PlannerScope> scope = zone.map(_ -> PlannerScope.of(state, planner));
     status
         .zones()
         .forEach((apex, files) -> {
           if (!files.problem().isEmpty()
               && zone.map(apex::equals).orElse(true)
+              && scope.map(it -> it.reaches(apex)).orElse(true)
               && !(isSilent && hasReportingPlanner(apex))) {
             Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
             found.add(new Reported(new Key(apex, true), files.since(), drift, planner, isSilent));
@@ -210,6 +215,7 @@ public final class DriftSurvey {
         .forEach((owner, drifting) -> {
           Optional<DomainName> apex = state.zones().enclosing(owner).map(Zone::name);
           if (isWanted(owner, apex)
+              && scope.map(it -> it.covers(owner)).orElse(true)
               && !(isSilent && apex.filter(this::hasReportingPlanner).isPresent())) {
             Key key = new Key(owner, false);
             found.add(new Reported(key, drifting.since(), drifting.drift(), planner, isSilent));
@@ -219,8 +225,7 @@ public final class DriftSurvey {
 
   /// The last report of a silent planner only counts for zones that have no other planner.
   private boolean hasReportingPlanner(DomainName apex) {
-    return state.planners().byKey().values().stream()
-        .anyMatch(status -> !status.isSilent(now) && status.zones().containsKey(apex));
+    return PlannerScope.reportsOn(state, apex).anyMatch(it -> !it.getValue().isSilent(now));
   }
 
   private boolean isWanted(DomainName owner) {
@@ -440,7 +445,7 @@ public final class DriftSurvey {
   }
 
   private Stream<Map.Entry<String, PlannerStatus>> ofZone() {
-    return state.planners().byKey().entrySet().stream()
-        .filter(planner -> zone.map(planner.getValue().zones()::containsKey).orElse(true));
+    return zone.map(apex -> PlannerScope.reportsOn(state, apex))
+        .orElseGet(() -> state.planners().byKey().entrySet().stream());
   }
 }

@@ -51,7 +51,7 @@ public final class Refresher implements AutoCloseable {
   /// Guards the index and the time of the last log line.
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  private AnswerIndex index = new AnswerIndex();
+  private AnswerIndex index = new AnswerIndex(this::count);
   private long loggedNanos = System.nanoTime() - LOG_EVERY.toNanos();
 
   private volatile NameConditions conditions = NameConditions.NONE;
@@ -109,9 +109,10 @@ public final class Refresher implements AutoCloseable {
       index.moveTo(replica.applied().state(), now);
     } catch (RuntimeException | Error failure) {
       // An index that has taken in a part of a state would miss the rest for good.
-      index = new AnswerIndex();
+      index = new AnswerIndex(this::count);
       throw failure;
     }
+
     conditions = conditions.next(index.abnormal(), now);
     dueCount = index.dueCount();
     if (dueCount == 0) {

@@ -207,6 +207,9 @@ public final class RefusalText {
               .then("Name only those");
       case Refusal.NoSuchDrain it ->
           text("drain %d is not in force", it.drain()).then("List the drains to see which are");
+      case Refusal.TooManyDrainsOfCaller it ->
+          text("%d of your drains would be in force", it.found())
+              .over(Limit.DRAINS_OF_CALLER, it.most());
       case Refusal.TooManyDrains it ->
           text("%d drains would be in force", it.found()).over(Limit.DRAINS, it.most());
       case Refusal.OverrideUnknown it ->

@@ -201,6 +201,7 @@ final class RefusalSamples {
           new Refusal.Unchecked(A, 2),
           new Refusal.NoSuchDrain(41),
           new Refusal.TooManyDrains(1_000, 1_001),
+          new Refusal.TooManyDrainsOfCaller(500, 501),
           byZone(
               ZONE,
               new Violation.OverBudget(
