@@ -136,7 +136,7 @@ final class Mutations {
                     "open.generation() < 0;"),
                 edit(
                     PROTOCOL + "protocol/plans/PlanRoom.java",
-                    "if (open >= state.most(Limit.OPEN_PLANS)) {",
+                    "if (open >= Limit.OPEN_PLANS.sharedBy(caller, state)) {",
                     "if (open >= 2) {"))
             .from(4),
         Mutation.of(
