@@ -205,7 +205,16 @@ public final class Cluster implements AutoCloseable {
   }
 
   private Optional<Committed> attempt(Request request) {
-    return attempt(() -> node(leader()).submit(request));
+    try {
+      return attempt(() -> node(leader()).submit(request));
+    } catch (CompletionException e) {
+      // On a busy machine the leader may change at any time. A request with an id is safe to
+      // repeat.
+      if (e.getCause() instanceof OutcomeUnknownException && request.key().isPresent()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /// The result; empty if nothing was done for want of a leader.
