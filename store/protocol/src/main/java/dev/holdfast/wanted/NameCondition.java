@@ -6,7 +6,6 @@ import dev.holdfast.record.RecordType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// How the answer of a name with a [Definition] stands to the facts.
 ///
@@ -47,14 +46,13 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
   ///
   /// @param isUnresolved whether its ALIAS has no addresses to follow
   public static NameCondition of(Wanted live, List<Value> values, boolean isUnresolved) {
-    Kind kind =
-        Stream.concat(
-                values.stream().map(NameCondition::kind),
-                live.definition().pooled().stream()
-                    .map(set -> kind(set, live.contents().find(set.type()))))
-            .reduce(
-                isUnresolved ? Kind.UNCHECKED : Kind.NORMAL,
-                (one, other) -> one.compareTo(other) > 0 ? one : other);
+    Kind kind = isUnresolved ? Kind.UNCHECKED : Kind.NORMAL;
+    for (Value value : values) {
+      kind = worse(kind, kind(value));
+    }
+    for (PooledSet set : live.definition().pooled()) {
+      kind = worse(kind, kind(set, live.contents().find(set.type())));
+    }
     Obstacle obstacle =
         switch (kind) {
           case NORMAL, DEGRADED, ON_FALLBACK, UNCHECKED -> Obstacle.NONE;
@@ -62,6 +60,10 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
           case ANSWERS_DEAD, WITHDRAWN -> Obstacle.POLICY;
         };
     return new NameCondition(kind, List.copyOf(values), obstacle, "");
+  }
+
+  private static Kind worse(Kind one, Kind other) {
+    return one.compareTo(other) > 0 ? one : other;
   }
 
   private static Kind kind(Value value) {
@@ -78,6 +80,12 @@ public record NameCondition(Kind kind, List<Value> values, Obstacle obstacle, St
   private static Kind kind(PooledSet set, Optional<RecordSet> answer) {
     if (answer.isEmpty()) {
       return Kind.WITHDRAWN;
+    }
+    // Most names answer from their first pool, which spares a second selection.
+    if (set.rules().isEmpty()
+        && !set.pools().isEmpty()
+        && set.pools().getFirst().values().containsAll(answer.get().rdata())) {
+      return Kind.NORMAL;
     }
     List<RecordSet> usual = set.whole().split();
     List<RecordSet> parts = answer.get().split();

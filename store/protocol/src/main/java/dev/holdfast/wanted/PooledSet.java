@@ -27,6 +27,8 @@ public record PooledSet(
     FailurePolicy policy,
     List<Rule> rules,
     HealthCheck.Options check) {
+  private static final int FNV_PRIME = 16_777_619;
+
   /// @param pools each followed by its fallback
   public record Rule(Clients clients, List<Pool> pools) {
     public Rule {
@@ -113,5 +115,32 @@ public record PooledSet(
     return answer.ttlSeconds() == lastResort.ttlSeconds()
         && answer.conditions().equals(conditions())
         && values().containsAll(answer.answered());
+  }
+
+  /// The usual hash of bytes is the same for many neighbouring addresses, and tables of definitions
+  /// would become slow. This one also leaves out what seldom differs.
+  @Override
+  public int hashCode() {
+    int hash = 31 * (31 * check.host().hashCode() + check.path().hashCode()) + check.port();
+    for (Rdata value : lastResort.rdata()) {
+      hash = mixed(hash, value);
+    }
+    for (int variant = 0; variant <= rules.size(); variant++) {
+      for (Pool pool : poolsOf(variant)) {
+        hash += pool.name().hashCode();
+        for (Pool.Member member : pool.members()) {
+          hash = mixed(hash + member.weight(), member.value());
+        }
+      }
+    }
+    return hash;
+  }
+
+  private static int mixed(int start, Rdata value) {
+    int hash = start;
+    for (byte octet : value.toBytes()) {
+      hash = (hash ^ Byte.toUnsignedInt(octet)) * FNV_PRIME;
+    }
+    return hash;
   }
 }

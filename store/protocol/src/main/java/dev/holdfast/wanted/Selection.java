@@ -174,8 +174,9 @@ public final class Selection {
     long healthy = 0;
     long known = 0;
     for (Member member : pool.where(counts)) {
-      healthy += works(member) ? weight(member) : 0;
-      known += works(member) || !isUnknown(member.value()) ? weight(member) : 0;
+      boolean works = works(member);
+      healthy += works ? weight(member) : 0;
+      known += works || !isUnknown(member.value()) ? weight(member) : 0;
     }
     return set.policy().hasEnough(healthy, known);
   }
@@ -213,7 +214,12 @@ public final class Selection {
   }
 
   private boolean works(RecordSet answer) {
-    return answer.answered().stream().anyMatch(this::works);
+    for (Rdata value : answer.answered()) {
+      if (works(value)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean works(Member member) {

@@ -30,7 +30,10 @@ public final class AnswerWriter {
 
   private static final Writer WRITER = new Writer.Refresh();
 
-  private record Verdict(NameCondition condition, Optional<Proposal> proposal) {}
+  /// What the guards allow of an answer.
+  private record Allowed(Answer answer, RemovalLimit.Result result) {}
+
+  private record Verdict(NameCondition condition, Optional<Allowed> allowed) {}
 
   /// What the names that change alike share.
   private record Label(Change change, Basis basis) {}
@@ -42,8 +45,9 @@ public final class AnswerWriter {
   private final Answers answers;
   private final OverrideUse overrides;
   private final Draft draft;
+  private final Change unexplained;
   private final Map<Answer, Map<Alike, Label>> labels = new IdentityHashMap<>();
-  private final Map<Change, Change> changes = new HashMap<>();
+  private final Map<Map.Entry<Change.Cause, String>, Change> changes = new HashMap<>();
 
   public AnswerWriter(State state) {
     this.state = state;
@@ -51,6 +55,7 @@ public final class AnswerWriter {
     this.answers = new Answers(state);
     this.overrides = OverrideUse.ofEnactment(state, List.of(), generation);
     this.draft = new Draft(state.zones());
+    this.unexplained = change(Change.Cause.HEALTH, "the backends have changed");
   }
 
   /// The condition of a name that has a definition. This writes nothing.
@@ -62,9 +67,10 @@ public final class AnswerWriter {
     if (!name.definition().isEmpty() && !draft.has(name.owner())) {
       OverrideUse needed = overrides.fork();
       judge(name, needed)
-          .proposal()
-          .ifPresent(proposal -> {
-            draft.makeLive(proposal);
+          .allowed()
+          .ifPresent(it -> {
+            draft.makeLive(
+                proposal(name, it.result(), label(name, it.answer(), it.result().contents())));
             overrides.adopt(needed);
           });
     }
@@ -96,12 +102,12 @@ public final class AnswerWriter {
       return new Verdict(condition.because(Obstacle.FROZEN), Optional.empty());
     }
     Verdict verdict = withinGuards(name, answer, needed);
-    if (verdict.proposal().isPresent() || answer.contents().hasSameTypesAs(name.contents())) {
+    if (verdict.allowed().isPresent() || answer.contents().hasSameTypesAs(name.contents())) {
       return verdict;
     }
     // A record set that may not be withdrawn must not keep the other family from failing over.
     Verdict rest = withinGuards(name, answer.withdrawingNothingOf(name.wanted()), needed);
-    return rest.proposal().isPresent() ? rest : verdict;
+    return rest.allowed().isPresent() ? rest : verdict;
   }
 
   private Verdict withinGuards(NameState name, Answer answer, OverrideUse needed) {
@@ -112,29 +118,33 @@ public final class AnswerWriter {
       return new Verdict(
           allowed.guard().map(condition::heldBy).orElse(condition), Optional.empty());
     }
-    Proposal proposal = proposal(name, answer, allowed);
+    // No guard reads the label, so only a write has to make the real one.
+    Proposal proposal = proposal(name, allowed, new Label(unexplained, name.basis()));
     return refusal(proposal, needed)
         .map(refusal -> new Verdict(condition.heldBy(refusal.rule()), Optional.empty()))
-        .orElseGet(
-            () -> new Verdict(condition.because(Obstacle.REFRESH_DUE), Optional.of(proposal)));
+        .orElseGet(() ->
+            new Verdict(
+                condition.because(Obstacle.REFRESH_DUE),
+                Optional.of(new Allowed(answer, allowed))));
   }
 
-  private Proposal proposal(NameState name, Answer answer, RemovalLimit.Result allowed) {
-    RecordSets contents = allowed.contents();
-    Label label =
-        labels
-            .computeIfAbsent(answer, _ -> new HashMap<>())
-            .computeIfAbsent(
-                new Alike(contents, name.endpoint().orElseThrow().live().fence()),
-                alike ->
-                    new Label(
-                        change(name, answer, contents),
-                        new Basis(name.definition(), alike.fence(), answer.drainedFrom(contents))));
+  private Label label(NameState name, Answer answer, RecordSets contents) {
+    return labels
+        .computeIfAbsent(answer, _ -> new HashMap<>())
+        .computeIfAbsent(
+            new Alike(contents, name.endpoint().orElseThrow().live().fence()),
+            alike ->
+                new Label(
+                    change(name, answer, contents),
+                    new Basis(name.definition(), alike.fence(), answer.drainedFrom(contents))));
+  }
+
+  private Proposal proposal(NameState name, RemovalLimit.Result allowed, Label label) {
     Endpoint after =
         name.endpoint()
             .orElseThrow()
             .enact(
-                new Live(generation, contents, label.change(), label.basis()),
+                new Live(generation, allowed.contents(), label.change(), label.basis()),
                 name.zone().orElseThrow().settings().historyLimit());
     return new Proposal(
         new EndpointUpdate(name, after.with(allowed.removals())), false, ChangeKind.FAIL_OVER);
@@ -185,14 +195,20 @@ public final class AnswerWriter {
             .filter(it -> !it.isAnswered())
             .findFirst()
             .map(it -> it.fact().isOut() ? "too few backends are healthy" : text(it) + " is up")
-            .orElse("the backends have changed"));
+            .orElse(unexplained.reason()));
   }
 
   private Change change(Change.Cause cause, String reason) {
     return changes.computeIfAbsent(
-        new Change(
-            AUTHOR, reason, state.clock(), state.revision() + 1, generation, Optional.of(cause)),
-        it -> it);
+        Map.entry(cause, reason),
+        _ ->
+            new Change(
+                AUTHOR,
+                reason,
+                state.clock(),
+                state.revision() + 1,
+                generation,
+                Optional.of(cause)));
   }
 
   private static String text(NameCondition.Value it) {

@@ -27,9 +27,15 @@ import java.util.stream.Stream;
 
 /// Selects the answers of names from the facts of one state.
 final class Answers {
-  private static final int MOST_REMEMBERED = 10_000;
+  static final int MOST_REMEMBERED = 10_000;
 
-  private record Question(Wanted live, List<Rdata> drained, Facts.Viewpoint viewpoint) {}
+  private record Question(Wanted live, List<Rdata> drained, Facts.Viewpoint viewpoint) {
+    /// Equal definitions of live names are one object.
+    @Override
+    public int hashCode() {
+      return 31 * System.identityHashCode(live.definition()) + live.contents().hashCode();
+    }
+  }
 
   private final Facts facts;
   private final AliasLookup lookup;
@@ -124,9 +130,14 @@ final class Answers {
 
     /// When all reports have expired, only the start or the end of a drain changes an answer.
     private boolean isWithoutNews(Map<Rdata, Fact> ofSet) {
-      return ofSet.values().stream().anyMatch(fact -> fact.health() == Fact.Health.UNCHECKED)
-          && ofSet.values().stream()
-              .noneMatch(fact -> fact.health() == Fact.Health.UP || fact.isDown())
+      boolean hasCheck = false;
+      for (Fact fact : ofSet.values()) {
+        if (fact.health() == Fact.Health.UP || fact.isDown()) {
+          return false;
+        }
+        hasCheck |= fact.health() == Fact.Health.UNCHECKED;
+      }
+      return hasCheck
           && ofSet.entrySet().stream()
               .noneMatch(it ->
                   it.getValue().isDrained()

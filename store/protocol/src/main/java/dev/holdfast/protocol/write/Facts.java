@@ -18,11 +18,11 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -33,7 +33,17 @@ final class Facts {
   /// @param strangers the callers whose reports do not count, because they may not plan there
   record Viewpoint(List<String> strangers, List<Long> drains) {}
 
+  private record Ballot(HealthCheck check, List<String> strangers) {}
+
+  /// The result of the planners' vote on one check.
+  private record Agreed(Fact.Health health, int weight, List<Rdata> found) {
+    static final Agreed NO_CHECK = new Agreed(Fact.Health.NO_CHECK, 0, List.of());
+  }
+
   private final State state;
+
+  /// Many names share a backend.
+  private final Map<Ballot, Agreed> agreed = new HashMap<>();
 
   /// The callers with a report that may not plan in the whole store.
   private final List<String> limited;
@@ -89,18 +99,26 @@ final class Facts {
     Map<Rdata, HealthCheck> checks = set.checks();
     Map<Rdata, Fact> facts = new LinkedHashMap<>();
     for (Rdata value : set.values()) {
-      Optional<Votes> votes =
-          Optional.ofNullable(checks.get(value)).map(check -> votes(owner, check));
+      Agreed vote = checks.containsKey(value) ? agreed(owner, checks.get(value)) : Agreed.NO_CHECK;
       Fact.Drained drained =
-          set.type().isAddress() ? drained(owner, value) : drainedBehind(owner, value, votes);
-      facts.put(
-          value,
-          new Fact(
-              votes.map(Facts::health).orElse(Fact.Health.NO_CHECK),
-              votes.map(Votes::weight).orElse(0),
-              drained));
+          set.type().isAddress()
+              ? drained(owner, value)
+              : drainedBehind(owner, value, vote.found());
+      facts.put(value, new Fact(vote.health(), vote.weight(), drained));
     }
     return facts;
+  }
+
+  private Agreed agreed(DomainName owner, HealthCheck check) {
+    if (agreed.size() == Answers.MOST_REMEMBERED) {
+      agreed.clear();
+    }
+    return agreed.computeIfAbsent(
+        new Ballot(check, strangersAt(owner)),
+        _ -> {
+          Votes votes = votes(owner, check);
+          return new Agreed(health(votes), votes.weight(), votes.found().orElse(List.of()));
+        });
   }
 
   private static Fact.Health health(Votes votes) {
@@ -111,6 +129,9 @@ final class Facts {
   }
 
   Fact.Drained drained(DomainName owner, Rdata address) {
+    if (state.drains().byId().isEmpty()) {
+      return Fact.Drained.NO;
+    }
     return drainsAt(owner, address)
         .filter(drain -> !drain.isExpired(state.clock()))
         .map(drain -> drain.isForced() ? Fact.Drained.FORCED : Fact.Drained.YES)
@@ -129,14 +150,13 @@ final class Facts {
   }
 
   /// The target of a CNAME is drained if all addresses behind it are.
-  private Fact.Drained drainedBehind(DomainName owner, Rdata target, Optional<Votes> votes) {
+  private Fact.Drained drainedBehind(DomainName owner, Rdata target, List<Rdata> found) {
     if (state.drains().byId().isEmpty()) {
       return Fact.Drained.NO;
     }
     ReachableAddresses reach =
         AliasResolver.of(state.zones(), RecordSets.of(RecordSet.of(RecordType.CNAME, 0, target)));
-    List<Rdata> addresses =
-        reach.outside() ? votes.flatMap(Votes::found).orElse(List.of()) : reach.addresses();
+    List<Rdata> addresses = reach.outside() ? found : reach.addresses();
     return addresses.stream()
         .map(it -> drained(owner, it))
         .min(Comparator.naturalOrder())
