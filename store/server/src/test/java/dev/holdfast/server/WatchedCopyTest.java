@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,9 @@ class WatchedCopyTest {
   private static final Selection ZONE = Selection.newBuilder().setZone("copy.").build();
 
   @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+
+  /// No address is written twice, because a write that changes no record has no event.
+  private final AtomicInteger lastOctet = new AtomicInteger(1);
 
   @Test
   void watchedCopiesEqualTheStore() throws Exception {
@@ -78,9 +82,9 @@ class WatchedCopyTest {
         .toArray(PlannedEndpoint[]::new);
   }
 
-  private static void write(Planner planner, RunningNode node, Random random) {
+  private void write(Planner planner, RunningNode node, Random random) {
     for (int i = 0; i < CHANGES; i++) {
-      String address = "192.0.2." + (1 + random.nextInt(250));
+      String address = "192.0.2." + lastOctet.incrementAndGet();
       String name = "h%d.copy.".formatted(random.nextInt(NAMES));
       switch (random.nextInt(4)) {
         case 0 -> {
