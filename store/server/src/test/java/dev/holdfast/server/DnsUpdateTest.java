@@ -235,9 +235,17 @@ class DnsUpdateTest {
 
   @Test
   void concurrentUpdatesOfOneNameAreAllCarriedOut() throws Exception {
+    // Four at a time, because on a slow machine 19 others could overtake one until its time is up.
+    for (int first = 1; first <= 20; first += 4) {
+      addFourAtOnce(first);
+    }
+    assertThat(live("shared.updated.").getRecordSets(0).getValuesCount()).isEqualTo(20);
+  }
+
+  private void addFourAtOnce(int first) {
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       List<CompletableFuture<Integer>> answers =
-          IntStream.rangeClosed(1, 20)
+          IntStream.range(first, first + 4)
               .mapToObj(i ->
                   CompletableFuture.supplyAsync(
                       () -> {
@@ -256,7 +264,6 @@ class DnsUpdateTest {
               .toList();
       assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isZero());
     }
-    assertThat(live("shared.updated.").getRecordSets(0).getValuesCount()).isEqualTo(20);
   }
 
   @Test

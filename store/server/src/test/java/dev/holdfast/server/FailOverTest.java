@@ -199,6 +199,8 @@ class FailOverTest {
     TestRequests.freeze(one.node(), WEB);
     TestRequests.setGuards(one.node(), GuardSettings.newBuilder().setMinAddresses(2));
     names.down(FIRST);
+    // The call that makes the node notice the name would report its own start as the time.
+    assertThat(drift().getEntriesList()).hasSize(1);
     DriftEntry frozen = drift().getEntries(0);
     assertThat(frozen.getCause()).isEqualTo(DRIFT_CAUSE_FROZEN);
 
