@@ -31,7 +31,8 @@ public record Pool(String name, List<Member> members) {
   }
 
   public Pool {
-    members = List.copyOf(members);
+    name = CommonParts.shared(name);
+    members = List.copyOf(members.stream().map(CommonParts::shared).toList());
   }
 
   /// The values that may be in an answer.

@@ -40,6 +40,8 @@ public record PooledSet(
   public PooledSet {
     pools = List.copyOf(pools);
     rules = List.copyOf(rules);
+    policy = CommonParts.shared(policy);
+    check = CommonParts.shared(check);
     if (!RecordSet.canVary(lastResort.type()) || lastResort.hasVariants()) {
       throw new InvalidRecordException(
           "a record with pools has the type A, AAAA or CNAME, and no variants of its own");
