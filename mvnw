@@ -1,10 +1,10 @@
 #!/bin/sh
-# Runs the pinned Maven on a JDK 25 that this script finds by itself; needs nothing else on the machine, arguments as for mvn.
+# Runs the pinned Maven on a JDK 25 that this script finds or fetches by itself. The arguments are those of mvn.
 # MVNW_REPOURL names a mirror of Maven Central to fetch Maven from.
 set -u
 root=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P) || exit 1
 
-JAVA_HOME=$(sh "$root/.mvn/find-jdk.sh") || exit 2
+JAVA_HOME=$(sh "$root/.mvn/get-jdk.sh") || exit 2
 export JAVA_HOME
 
 while IFS='=' read -r key value; do

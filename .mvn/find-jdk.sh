@@ -48,7 +48,8 @@ HOME=${HOME:-/nonexistent}
 take_if_recent "${JAVA_HOME:-}"
 java=$(command -v java) && java=$(readlink -f "$java" 2>/dev/null) && take_if_recent "${java%/bin/java}"
 
-# Where packages and tools put them.
+# Where packages, tools and get-jdk.sh put them.
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast
 oldest=
 for home in "$under"/usr/lib/jvm/* "$under"/usr/java/* "$under"/usr/local/lib/jvm/* \
   "$under"/opt/* "$under"/opt/java/* "$under"/opt/jdk/* \
@@ -57,7 +58,8 @@ for home in "$under"/usr/lib/jvm/* "$under"/usr/java/* "$under"/usr/local/lib/jv
   "$under"/Library/Java/JavaVirtualMachines/*/Contents/Home \
   "$HOME"/Library/Java/JavaVirtualMachines/*/Contents/Home \
   "$under"/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
-  "$under"/usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
+  "$under"/usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+  "$cache"/temurin-* "$cache"/temurin-*/Contents/Home; do
   consider "$home"
 done
 if [ -r "$HOME/.m2/toolchains.xml" ]; then

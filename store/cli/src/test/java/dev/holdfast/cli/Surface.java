@@ -96,7 +96,8 @@ final class Surface {
         List.of(
             "store/commands/src/main/java",
             "store/cli/src/main/distribution/bin",
-            ".mvn/find-jdk.sh")) {
+            ".mvn/find-jdk.sh",
+            ".mvn/get-jdk.sh")) {
       try (Stream<Path> files = Files.walk(tree.resolve(place))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           read.matcher(Files.readString(file)).results().forEach(it -> names.add(it.group(1)));

@@ -78,6 +78,7 @@ class DistributionIT {
         Script.at(launcher)
             .with("PATH", bin.toString())
             .with("HOME", nothing.toString())
+            .with("XDG_CACHE_HOME", "")
             .with("JAVA_HOME", "")
             .with("HOLDFAST_JDKS_UNDER", nothing.toString());
     assertThat(script.run("--help").out()).contains("Usage: holdfast");

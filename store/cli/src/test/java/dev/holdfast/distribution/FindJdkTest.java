@@ -109,6 +109,7 @@ class FindJdkTest {
     return Script.at(Script.tree().resolve(".mvn/find-jdk.sh"))
         .with("HOME", home.toString())
         .with("JAVA_HOME", "")
+        .with("XDG_CACHE_HOME", "")
         .with("PATH", pathWithoutJdk())
         .with("HOLDFAST_JDKS_UNDER", machine.toString());
   }
