@@ -112,8 +112,11 @@ class ProgramTest {
   }
 
   private static boolean isPaused(ChildProcess process) throws Exception {
-    return Files.readString(Path.of("/proc/%d/status".formatted(process.pid())))
-        .contains("(stopped)");
+    return Program.of("ps", "-o", "state=", "-p", Long.toString(process.pid()))
+        .run()
+        .output()
+        .strip()
+        .startsWith("T");
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.holdfast.cli.local;
 
 import dev.holdfast.cli.running.DataFolder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,9 +12,10 @@ import java.util.List;
 /// server listens on.
 final class ExampleBackends {
 
-  static final String SECOND = "127.0.0.2";
+  /// The only loopback address that every machine has.
+  static final String FIRST = "127.0.0.1";
 
-  private static final List<String> ADDRESSES = List.of("127.0.0.1", SECOND, "127.0.0.3");
+  private static final List<String> OTHERS = List.of("127.0.0.2", "127.0.0.3");
   private static final String PORT = "port: %d,";
 
   private ExampleBackends() {}
@@ -25,14 +28,33 @@ final class ExampleBackends {
     return Files.isDirectory(folder(folder));
   }
 
-  /// Creates the folder, and writes the port of the web servers into the example plan.
+  /// Creates the folder, and writes the port of the web servers into the example plan. An address
+  /// that the machine lacks gets no server, and counts as healthy without a check.
   static void create(DataFolder folder, Ports ports, Path plan) throws IOException {
     Files.createDirectories(folder(folder));
-    for (String address : ADDRESSES) {
-      Files.createFile(folder(folder).resolve(address));
-    }
+    Files.createFile(folder(folder).resolve(FIRST));
     String standard = PORT.formatted(new Ports(Ports.STANDARD_BASE).backends());
-    Files.writeString(
-        plan, Files.readString(plan).replace(standard, PORT.formatted(ports.backends())));
+    String text = Files.readString(plan).replace(standard, PORT.formatted(ports.backends()));
+    for (String address : OTHERS) {
+      if (isLocal(address)) {
+        Files.createFile(folder(folder).resolve(address));
+      } else {
+        text = text.replace("{value: " + address + "}", "{value: " + address + ", status: up}");
+      }
+    }
+    Files.writeString(plan, text);
+  }
+
+  /// Whether the machine has the loopback addresses of all three servers. macOS has only the first.
+  static boolean canAllRun() {
+    return OTHERS.stream().allMatch(ExampleBackends::isLocal);
+  }
+
+  private static boolean isLocal(String address) {
+    try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.running.DataFolder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /// The summary that `up` prints when all processes are ready: addresses, folders and commands to
 /// try.
@@ -48,7 +49,7 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
             servers(),
             invoked,
             shown(folder.plans().resolve(DataFolderSetup.PLAN_FILE)),
-            backends(),
+            backends() + path(),
             detached
                 ? "The cluster runs in the background. To stop it: %s down%s"
                     .formatted(invoked, data())
@@ -57,17 +58,36 @@ record StartupSummary(DataFolder folder, Ports ports, String invoked, boolean is
 
   /// How to see a health check at work, if the folder has the example.
   private String backends() {
-    String file = shown(ExampleBackends.folder(folder).resolve(ExampleBackends.SECOND));
+    String file = shown(ExampleBackends.folder(folder).resolve(ExampleBackends.FIRST));
     return ExampleBackends.exist(folder)
         ? """
 
-        Three small web servers are the pool of web.eu.example. Stop one, and its address leaves the answer within 7 s:
+        %s, and its address leaves the answer within 7 s:
           dig @127.0.0.1 -p %d web.eu.example. A +short
           rm %s       # stops it
           touch %s    # starts it again; its address is back within 10 s
         """
-            .formatted(ports.base() + 11, file, file)
+            .formatted(
+                ExampleBackends.canAllRun()
+                    ? "Three small web servers are the pool of web.eu.example. Stop one"
+                    : "This machine has one loopback address, so only the first of the three addresses of web.eu.example. has a web server and a check.\nStop that server",
+                ports.base() + 11,
+                file,
+                file)
         : "";
+  }
+
+  /// The manual writes `holdfast` without a folder.
+  private String path() {
+    Path home = Path.of(invoked).toAbsolutePath().normalize().getParent();
+    boolean isOnPath =
+        !invoked.contains("/")
+            || List.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .contains(home.toString());
+    return isOnPath
+        ? ""
+        : "\nTo call it as 'holdfast', as the manual does:\n  export PATH='%s':\"$PATH\"\n"
+            .formatted(home.toString().replace("'", "'\\''"));
   }
 
   private Table table() {

@@ -9,6 +9,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /// The socket implementation. Linux's native sockets move many datagrams in one system call. Java's
 /// own sockets serve where the native ones are not available.
@@ -61,8 +62,13 @@ enum SocketKind {
 
   private static final int SOCKET_BUFFER_OCTETS = 1 << 20;
 
+  /// The kinds that work on this machine, the best first.
+  static List<SocketKind> available() {
+    return Epoll.isAvailable() ? List.of(EPOLL, NIO) : List.of(NIO);
+  }
+
   static SocketKind best() {
-    return Epoll.isAvailable() ? EPOLL : NIO;
+    return available().getFirst();
   }
 
   abstract IoHandlerFactory ioHandlers();

@@ -11,9 +11,7 @@ import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.zone.Zones;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -251,7 +249,7 @@ class ConnectionTest {
         try (Connection third = new Connection(server)) {
           assertThat(third.isClosedByServer()).isTrue();
         }
-        try (Connection other = new Connection(from("127.0.0.2", server))) {
+        try (Connection other = new Connection(front.addresses().getLast())) {
           other.send(query(3, "www.example. A"));
 
           assertThat(other.receive().getHeader().getID()).isEqualTo(3);
@@ -261,10 +259,6 @@ class ConnectionTest {
       }
       await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> answers(server));
     }
-  }
-
-  private static Socket from(String address, InetSocketAddress server) throws IOException {
-    return new Socket(server.getAddress(), server.getPort(), InetAddress.getByName(address), 0);
   }
 
   private static boolean answers(InetSocketAddress server) throws IOException {
@@ -279,7 +273,7 @@ class ConnectionTest {
 
   private DnsServer start(int maxConnections, int maxPerClient, Duration idleTimeout) {
     return DnsServer.start(
-        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0))
+        DnsServerOptions.on(new InetSocketAddress("127.0.0.1", 0), new InetSocketAddress("::1", 0))
             .withConnections(new ConnectionLimits(maxConnections, maxPerClient, idleTimeout)),
         () -> ZONES,
         AnswerPolicy.ALWAYS,

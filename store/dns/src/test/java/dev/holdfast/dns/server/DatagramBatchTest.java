@@ -12,9 +12,12 @@ import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// This needs Linux, so only the slower tests include it.
+@Tag("thorough")
 class DatagramBatchTest {
 
   /// An IPv6 socket on all addresses also receives datagrams from IPv4 ones.

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
@@ -41,7 +41,7 @@ class DnsServerTest {
   private final AtomicReference<Zones> zones = new AtomicReference<>(zonesWith("192.0.2.80"));
 
   @ParameterizedTest
-  @EnumSource(SocketKind.class)
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void queriesAreAnsweredOverUdpAndTcpOnTheSamePort(SocketKind sockets) throws IOException {
     try (DnsServer front = start(options(), sockets)) {
       InetSocketAddress server = front.addresses().getFirst();
@@ -71,7 +71,7 @@ class DnsServerTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SocketKind.class)
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void severalThreadsShareTheQueriesOfOnePort(SocketKind sockets) throws IOException {
     try (DnsServer front = start(options().withThreads(4), sockets)) {
       for (int i = 0; i < 200; i++) {
@@ -85,7 +85,7 @@ class DnsServerTest {
   @Test
   void listensOnAllItsAddresses() throws IOException {
     InetSocketAddress first = loopback("127.0.0.1");
-    InetSocketAddress second = loopback("127.0.0.2");
+    InetSocketAddress second = loopback("::1");
     try (DnsServer front = start(DnsServerOptions.on(first, second), SocketKind.best())) {
       assertThat(front.addresses()).hasSize(2);
       for (InetSocketAddress server : front.addresses()) {
@@ -189,7 +189,7 @@ class DnsServerTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SocketKind.class)
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void keepsAnsweringAfterAnError(SocketKind sockets) throws IOException {
     AtomicBoolean broken = new AtomicBoolean(true);
     Supplier<Zones> failing =

@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -46,7 +46,7 @@ class LateResponseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SocketKind.class)
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void answersOtherRequestsWhileAnUpdateIsCarriedOut(SocketKind sockets) throws Exception {
     DnsServerOptions options =
         DnsServerOptions.on(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -79,7 +79,7 @@ class LateResponseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SocketKind.class)
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
   void passesOnALargeUpdateOverUdpCompletely(SocketKind sockets) throws Exception {
     Message update = UpdateText.message("example.", "add www.example. 60 A 192.0.2.1");
     Record record = update.getSection(Section.UPDATE).getFirst();

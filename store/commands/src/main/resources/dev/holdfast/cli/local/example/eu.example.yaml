@@ -31,7 +31,8 @@ _xmpp._tcp:
   ttl: 60
   value: shop.eu.example.
 
-# The planner checks the three addresses and publishes those that answer. 'holdfast up' runs a small web server at each.
+# The planner checks the three addresses and the store answers with the healthy ones. 'holdfast up' runs a small web server at each.
+# An address that this machine lacks has 'status: up' instead, and is not checked.
 web:
   type: A
   ttl: 5
