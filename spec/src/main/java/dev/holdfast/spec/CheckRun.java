@@ -25,20 +25,42 @@ public final class CheckRun {
   /// @param states receives the number of distinct states now and then
   public static Outcome of(Check check, int workers, TlcPool pool, LongConsumer states)
       throws InterruptedException {
-    long start = System.nanoTime();
-    Optional<ModuleFamily> family = ModuleFamily.of(check.module());
-    Optional<String> model = Resources.model(check.configuration());
-    if (family.isEmpty() || model.isEmpty()) {
-      String missing = family.isEmpty() ? check.module() + ".tla" : check.configuration() + ".cfg";
-      return withoutTlc("There is no file " + missing + ".", start);
+    Optional<Model> model = Model.builtIn(check.configuration());
+    if (model.isEmpty()) {
+      String missing =
+          Resources.module(check.module()).isEmpty()
+              ? check.module() + ".tla"
+              : check.configuration() + ".cfg";
+      return withoutTlc("There is no file " + missing + ".", System.nanoTime());
     }
-    Configuration configuration = Configuration.read(model.get());
+    return of(check, model.get(), workers, pool, states);
+  }
+
+  /// Checks a user's model with all processors.
+  public static Outcome of(Model model, LongConsumer states) throws InterruptedException {
+    try (TlcPool pool = TlcPool.of(List.of(model.check()))) {
+      return of(model.check(), model, Runtime.getRuntime().availableProcessors(), pool, states);
+    }
+  }
+
+  private static Outcome of(
+      Check check, Model model, int workers, TlcPool pool, LongConsumer states)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    Optional<ModuleFamily> family = model.family();
+    if (family.isEmpty()) {
+      return withoutTlc(
+          "There is no file %s.tla. The name of a configuration begins with that of its module, as in Core_mine.cfg."
+              .formatted(check.module()),
+          start);
+    }
+    Configuration configuration = Configuration.read(model.configuration());
     Optional<String> problem = problem(check, family.get(), configuration);
     if (problem.isPresent()) {
       return withoutTlc(problem.get(), start);
     }
     try (ShutdownGuard _ = new ShutdownGuard()) {
-      TlcReport report = run(check, family.get(), model.get(), workers, pool, states);
+      TlcReport report = run(check, family.get(), model.configuration(), workers, pool, states);
       return new Outcome(Diagnosis.of(report, configuration), report, since(start));
     } catch (IOException e) {
       throw new CheckException("Cannot run TLC for %s: %s".formatted(check.configuration(), e), e);

@@ -3,6 +3,7 @@ package dev.holdfast.spec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The constants and properties in a TLC configuration.
@@ -49,6 +50,39 @@ record Configuration(List<String> constants, List<String> invariants, List<Strin
       }
     }
     return new Configuration(constants, invariants, properties);
+  }
+
+  /// `text` with another value for one of its constants, and without its comments.
+  static String with(String text, String constant, String value) {
+    String plain = COMMENT.matcher(text).replaceAll("");
+    Matcher assignment =
+        Pattern.compile("\\b" + Pattern.quote(constant) + "\\s*(=|<-)").matcher(plain);
+    List<String> constants = read(text).constants();
+    if (!constants.contains(constant) || !assignment.find()) {
+      throw new CheckException(
+          "The configuration has no constant %s. Its constants are %s."
+              .formatted(constant, String.join(", ", constants)));
+    }
+    if (endOfValue(value, 0) != value.stripTrailing().length()) {
+      throw new CheckException(
+          "'%s' is no value for %s. Give a number, a name, a \"text\" or a set such as '{a, b}'."
+              .formatted(value, constant));
+    }
+    int end = Math.max(assignment.end(), endOfValue(plain, assignment.end()));
+    return plain.substring(0, assignment.start()) + constant + " = " + value + plain.substring(end);
+  }
+
+  /// The end of the word, text or set that begins at `from`; -1 if there is none.
+  private static int endOfValue(String text, int from) {
+    Matcher token = TOKEN.matcher(text).region(from, text.length());
+    int depth = 0;
+    while (token.find()) {
+      depth += token.group().equals("{") ? 1 : token.group().equals("}") ? -1 : 0;
+      if (depth == 0) {
+        return token.end();
+      }
+    }
+    return -1;
   }
 
   private static boolean isKeyword(String token) {

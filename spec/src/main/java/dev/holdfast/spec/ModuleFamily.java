@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,18 +25,23 @@ record ModuleFamily(Map<String, String> sources) {
 
   /// The modules of `root`; empty if there is no such module.
   static Optional<ModuleFamily> of(String root) {
+    return of(root, Resources::module);
+  }
+
+  /// @param reader returns the source of a module
+  static Optional<ModuleFamily> of(String root, Function<String, Optional<String>> reader) {
     Map<String, String> sources = new LinkedHashMap<>();
-    gather(root, sources);
+    gather(root, reader, sources);
     return sources.isEmpty() ? Optional.empty() : Optional.of(new ModuleFamily(sources));
   }
 
   /// All other modules come with TLC.
-  private static void gather(String module, Map<String, String> sources) {
-    Optional<String> source =
-        sources.containsKey(module) ? Optional.empty() : Resources.module(module);
+  private static void gather(
+      String module, Function<String, Optional<String>> reader, Map<String, String> sources) {
+    Optional<String> source = sources.containsKey(module) ? Optional.empty() : reader.apply(module);
     source.ifPresent(text -> {
       sources.put(module, text);
-      names(RELATIVES, text).forEach(relative -> gather(relative, sources));
+      names(RELATIVES, text).forEach(relative -> gather(relative, reader, sources));
     });
   }
 

@@ -25,7 +25,7 @@ public record TlcReport(int exitCode, List<Message> messages, List<String> loose
     return messages.stream().filter(message -> message.code() == code);
   }
 
-  long distinctStates() {
+  public long distinctStates() {
     return figures(Message.STATES, DISTINCT)
         .mapToLong(match -> Long.parseLong(match.group(1)))
         .max()
@@ -38,7 +38,7 @@ public record TlcReport(int exitCode, List<Message> messages, List<String> loose
   }
 
   /// How often each action was taken.
-  Map<String, Long> actions() {
+  public Map<String, Long> actions() {
     Map<String, Long> taken = new TreeMap<>();
     Stream.concat(
             loose.stream().flatMap(line -> TAKEN.matcher(line).results()),

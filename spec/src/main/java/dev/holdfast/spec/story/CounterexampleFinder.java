@@ -7,6 +7,7 @@ import dev.holdfast.spec.Expectation;
 import dev.holdfast.spec.Finding;
 import dev.holdfast.spec.Sources;
 import dev.holdfast.spec.TlcPool;
+import dev.holdfast.spec.TlcReport;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -36,15 +37,21 @@ public final class CounterexampleFinder {
               "%s has no counterexample, because all its properties hold."
                   .formatted(check.configuration()));
       case Finding.Failed(String problem) -> new CounterexampleText.Missing(problem);
-      case Finding.Broke(Breach breach) -> find(check, breach, TraceReader.read(outcome.report()));
+      case Finding.Broke(Breach breach) ->
+          describe(check, Sources.about(check.configuration()), breach, outcome.report());
     };
   }
 
-  private static CounterexampleText find(Check check, Breach breach, Trace trace) {
+  /// The counterexample of a finished run.
+  ///
+  /// @param about what the configuration shows
+  public static CounterexampleText.Found describe(
+      Check check, String about, Breach breach, TlcReport report) {
+    Trace trace = TraceReader.read(report);
     return new CounterexampleText.Found(
         check.configuration(),
         check.module(),
-        Sources.about(check.configuration()),
+        about,
         trace.steps(),
         forEver(trace.ending()) + verdict(check, breach));
   }

@@ -2,7 +2,12 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// `holdfast check` selects the configurations that it is asked for, and says what it left out.
 class CheckCommandTest {
@@ -62,5 +67,42 @@ class CheckCommandTest {
     assertThat(options.err()).contains("--list and --all cannot be combined");
     assertThat(names.exitCode()).isEqualTo(2);
     assertThat(names.err()).contains("--trace cannot be combined with the name Leases");
+  }
+
+  @Test
+  void checksTheUsersOwnBounds() {
+    Cli run = Cli.run("check", "Core", "--set", "MaxPlan=0", "--set", "Addresses={a, b, c}");
+
+    assertThat(run.exitCode()).as("%s", run).isZero();
+    assertThat(run.out()).contains("Core holds", "never takes these actions", "Propose");
+  }
+
+  @Test
+  void refusesAnUnknownConstantAndWhatIsNotOneValue() {
+    for (String wrong : List.of("MaxPlans=2", "MaxPlan=", "MaxPlan=2 INVARIANT", "Addresses={a")) {
+      Cli run = Cli.run("check", "Core", "--set", wrong);
+
+      assertThat(run.exitCode()).as(wrong).isEqualTo(2);
+      assertThat(run.err()).startsWith("--set: ").contains(wrong.substring(0, wrong.indexOf('=')));
+    }
+  }
+
+  @Test
+  void findsTheFlawInAnExportedAndChangedModule(@TempDir Path folder) throws IOException {
+    assertThat(Cli.run("check", "--export", folder.toString()).exitCode()).isZero();
+    Path module = folder.resolve("Core.tla");
+    String flawed =
+        "\uFEFF"
+            + Files.readString(module)
+                .replaceFirst("(?m)^MayWrite\\(.*\\) ==", "$0 TRUE \\\\/")
+                .replace("\n", "\r\n");
+    Files.writeString(module, flawed);
+
+    Cli again = Cli.run("check", "--export", folder.toString());
+    Cli run = Cli.run("check", folder.resolve("Core.cfg").toString());
+
+    assertThat(again.err()).contains("exists already");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).as("%s", run).contains("Using " + module, "Install", "Broken: ");
   }
 }

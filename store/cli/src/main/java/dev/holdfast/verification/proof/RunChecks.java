@@ -10,11 +10,15 @@ import dev.holdfast.spec.CheckTable;
 import dev.holdfast.spec.Checker;
 import dev.holdfast.spec.Checks;
 import dev.holdfast.spec.Checks.Extent;
+import dev.holdfast.spec.Model;
 import dev.holdfast.spec.story.CounterexampleFinder;
 import dev.holdfast.spec.story.CounterexampleText;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -45,6 +49,9 @@ import picocli.CommandLine.Spec;
       "  holdfast check PlanEnactCleanUp",
       "  holdfast check --thorough Consensus",
       "  holdfast check --all",
+      "  holdfast check Core --set MaxPlan=4",
+      "  holdfast check --export my-spec",
+      "  holdfast check my-spec/Core.cfg",
       "  holdfast check --trace Incident",
       "  holdfast check --trace-file holdfast-data/node-1/trace.jsonl",
       "  holdfast check --trace-file holdfast-data/node-*/trace.jsonl"
@@ -59,7 +66,8 @@ public final class RunChecks implements Callable<Integer> {
       description =
           "Check only this configuration. If only a module has this name, check the module's"
               + " configurations except the long ones. With --list, --thorough or --all, a name"
-              + " that belongs to both means the module.")
+              + " that belongs to both means the module."
+              + " A name that ends in .cfg is a file of your own. The modules beside it replace the built-in ones, and the exit code is 0 only if all properties hold.")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -98,8 +106,22 @@ public final class RunChecks implements Callable<Integer> {
       })
   private List<Path> traceFiles = List.of();
 
+  @Option(
+      names = "--set",
+      paramLabel = "CONSTANT=VALUE",
+      description =
+          "Check the configuration NAME with another value of a constant. You can repeat this option. The exit code is 0 only if all properties hold.")
+  private Map<String, String> constants = new LinkedHashMap<>();
+
+  @Option(
+      names = "--export",
+      paramLabel = "FOLDER",
+      description =
+          "Write all configurations and their modules into this folder, where you can change and check them.")
+  private Optional<Path> export = Optional.empty();
+
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     refuseCombinations();
     try {
       return answer().code();
@@ -110,21 +132,33 @@ public final class RunChecks implements Callable<Integer> {
 
   private void refuseCombinations() {
     List<String> given =
-        Stream.of("--list", "--thorough", "--all", "--trace", "--trace-file")
+        Stream.of("--list", "--thorough", "--all", "--trace", "--trace-file", "--set", "--export")
             .filter(spec.commandLine().getParseResult()::hasMatchedOption)
             .toList();
     if (given.size() > 1) {
       throw CommandException.usage(
           "%s cannot be combined. Give only one of them.".formatted(String.join(" and ", given)));
     }
-    if (name.isPresent() && (trace.isPresent() || !traceFiles.isEmpty())) {
+    if (name.isEmpty() && !constants.isEmpty()) {
+      throw CommandException.usage(
+          "--set needs a configuration, as in 'holdfast check Core --set MaxPlan=4'.");
+    }
+    boolean takesNoName = trace.isPresent() || !traceFiles.isEmpty() || export.isPresent();
+    if (name.isPresent()
+        && (takesNoName || Model.isFile(name.get()) && (list || thorough || all))) {
       throw CommandException.usage(
           "%s cannot be combined with the name %s. Leave one of them out."
               .formatted(given.getFirst(), name.get()));
     }
   }
 
-  private ExitCode answer() throws InterruptedException {
+  private ExitCode answer() throws IOException, InterruptedException {
+    if (export.isPresent()) {
+      print(
+          "Wrote %d files. To check one of them: holdfast check %s\n"
+              .formatted(Model.export(export.get()), export.get().resolve("Core.cfg")));
+      return ExitCode.DONE;
+    }
     if (!traceFiles.isEmpty()) {
       return TraceVerdict.print(traceFiles, spec.commandLine().getOut());
     }
@@ -132,6 +166,9 @@ public final class RunChecks implements Callable<Integer> {
       return printCounterexample(current(trace.get()));
     }
     name = name.map(this::current);
+    if (!constants.isEmpty() || name.filter(Model::isFile).isPresent()) {
+      return OwnCheck.run(name.orElseThrow(), constants, spec.commandLine().getOut(), progress());
+    }
     if (list) {
       print(CheckTable.list(select(Extent.ALL)));
       return ExitCode.DONE;

@@ -1,0 +1,83 @@
+package dev.holdfast.spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What TLC checks in one run: a configuration, and the modules that replace those of the jar.
+///
+/// @param name of the configuration; it begins with the name of its module
+/// @param modules sources by module name
+public record Model(String name, String configuration, Map<String, String> modules) {
+
+  private static final String ENDING = ".cfg";
+
+  public static Optional<Model> builtIn(String name) {
+    return Resources.model(name).map(text -> new Model(name, text, Map.of()));
+  }
+
+  public static boolean isFile(String argument) {
+    return argument.endsWith(ENDING);
+  }
+
+  /// Writes all configurations of the jar and their modules into a folder.
+  ///
+  /// @return the number of files
+  /// @throws CheckException if one of them exists already. Nothing is written then
+  public static int export(Path folder) throws IOException {
+    Map<Path, String> files = new TreeMap<>();
+    for (Check check : Checks.all()) {
+      Model model = builtIn(check.configuration()).orElseThrow();
+      files.put(folder.resolve(model.name + ENDING), model.configuration);
+      if (!files.containsKey(folder.resolve(check.module() + ".tla"))) {
+        model
+            .family()
+            .orElseThrow()
+            .sources()
+            .forEach((module, text) -> files.put(folder.resolve(module + ".tla"), text));
+      }
+    }
+    for (Path file : files.keySet()) {
+      if (Files.exists(file)) {
+        throw new CheckException(
+            "%s exists already, so nothing was written. Choose another folder.".formatted(file));
+      }
+    }
+    Files.createDirectories(folder);
+    for (Map.Entry<Path, String> file : files.entrySet()) {
+      Files.writeString(file.getKey(), file.getValue());
+    }
+    return files.size();
+  }
+
+  /// This model with another value of one constant.
+  ///
+  /// @throws CheckException if the configuration lacks the constant, or if `value` is not one value
+  public Model with(String constant, String value) {
+    return new Model(name, Configuration.with(configuration, constant, value), modules);
+  }
+
+  /// The check that all properties hold. Its size is unknown, so it runs as a long one.
+  public Check check() {
+    return new Check(Check.Set.LONG, name, new Expectation.Holds(new TreeSet<>()));
+  }
+
+  /// The names of those `modules` that a run uses.
+  public List<String> usedModules() {
+    return family().stream()
+        .flatMap(it -> it.sources().keySet().stream())
+        .filter(modules::containsKey)
+        .toList();
+  }
+
+  Optional<ModuleFamily> family() {
+    return ModuleFamily.of(
+        check().module(),
+        module -> Optional.ofNullable(modules.get(module)).or(() -> Resources.module(module)));
+  }
+}
