@@ -94,6 +94,34 @@ class CommandLineTest {
   }
 
   @Test
+  void pointsToTheGroupOfACommand() {
+    assertThat(Cli.run("rollback", "www.example.").err())
+        .contains("Did you mean: holdfast plan rollback?");
+  }
+
+  @Test
+  void helpAndVersionAreAlsoWords() {
+    assertThat(Cli.run(CommandLines.withHelpAsOption("help", "zone", "create")))
+        .isEqualTo(Cli.run("zone", "create", "--help"));
+    assertThat(Cli.run(CommandLines.withHelpAsOption("version"))).isEqualTo(Cli.run("--version"));
+  }
+
+  @Test
+  void theHelpGroupsCommandsByTaskAndListsTheClustersOptionsApart() {
+    assertThat(Cli.run("--help").out())
+        .containsSubsequence(
+            "Act in an incident:\n  drain ", "Check and measure Holdfast:", "\n  check ")
+        .doesNotContain("warm-up");
+    assertThat(Cli.run("records", "put", "--help").out())
+        .containsSubsequence(
+            "  --if-absent ",
+            "  --replace ",
+            "Options for calling the cluster:",
+            "  --ca=",
+            "  --server=");
+  }
+
+  @Test
   void aGroupWithoutACommandListsItsCommands() {
     Cli run = Cli.run("plan");
     assertThat(run.exitCode()).isEqualTo(2);

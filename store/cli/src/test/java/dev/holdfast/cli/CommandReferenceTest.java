@@ -2,17 +2,12 @@ package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cli.connect.ClusterCommand;
-import dev.holdfast.cli.connect.ClusterOptions;
-import dev.holdfast.cli.connect.CredentialOptions;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,9 +27,6 @@ class CommandReferenceTest {
   private static final Path PAGE = Path.of("../../docs/reference/commands.md");
 
   private static final int COLUMNS = 100;
-
-  private static final Set<Class<?>> CLUSTER_OPTIONS =
-      Set.of(ClusterCommand.class, ClusterOptions.class, CredentialOptions.class);
 
   /// A quoted command or value, an option, or an environment variable.
   private static final Pattern CODE =
@@ -74,7 +66,7 @@ class CommandReferenceTest {
     page.append(
         "\n## Options for calling a cluster\n\nEvery command that calls a cluster takes these options.\n");
     CommandSpec status = root.subcommands().get("status").getCommandSpec();
-    addArguments(status, status.options().stream().filter(CommandReferenceTest::isForCluster));
+    addArguments(status, status.options().stream().filter(HelpLayout::isForCluster));
     subcommands(root).forEach(command -> addCommand(command, "##"));
   }
 
@@ -98,7 +90,7 @@ class CommandReferenceTest {
         .forEach(paragraph -> page.append("\n%s\n".formatted(paragraph)));
     page.append("\n```text\n%s\n```\n".formatted(synopsis(command)));
     addArguments(command, command.args().stream().filter(argument -> !isShared(argument)));
-    if (command.options().stream().anyMatch(CommandReferenceTest::isForCluster)) {
+    if (command.options().stream().anyMatch(HelpLayout::isForCluster)) {
       page.append(
           "\nIt also takes the [options for calling a cluster](#options-for-calling-a-cluster).\n");
     }
@@ -185,12 +177,7 @@ class CommandReferenceTest {
 
   private static boolean isShared(ArgSpec argument) {
     return argument.inherited()
-        || isForCluster(argument)
+        || HelpLayout.isForCluster(argument)
         || argument instanceof OptionSpec option && (option.usageHelp() || option.versionHelp());
-  }
-
-  private static boolean isForCluster(ArgSpec argument) {
-    return argument.userObject() instanceof Field field
-        && CLUSTER_OPTIONS.contains(field.getDeclaringClass());
   }
 }

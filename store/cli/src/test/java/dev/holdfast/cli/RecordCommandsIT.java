@@ -6,11 +6,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.WatchRecordSetsResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Record sets by the command, against three nodes.
 @Tag("thorough")
@@ -34,6 +38,51 @@ class RecordCommandsIT {
             response);
     assertThat(response.getEndpoints(0).getRecordSets(0).getValuesList())
         .containsExactly("192.0.2.1", "192.0.2.2");
+  }
+
+  @Test
+  void textKeepsItsSpacesAndIsPrintedAsStored() {
+    Cli put = LiveNodes.done("records", "put", "spf.records.test.", "60", "txt", "v=spf1 mx -all");
+
+    assertThat(put.lines()).endsWith("  60 TXT \"v=spf1 mx -all\"");
+    assertThat(put.err()).isEmpty();
+    assertThat(LiveNodes.done("records", "get", "spf.records.test.").out())
+        .contains("\"v=spf1 mx -all\"");
+  }
+
+  @Test
+  void anErrorNamesTheArgumentAndChangesNothing() {
+    String name = "typed.records.test.";
+    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.1");
+
+    assertThat(LiveNodes.run("records", "put", name, "60", "CNAME", "lb").err())
+        .startsWith("VALUE: 'lb' is no whole name");
+    assertThat(LiveNodes.run("records", "put", name, "60", "AA", "1").err()).startsWith("TYPE: ");
+    assertThat(LiveNodes.run("records", "put", "a..b", "60", "A", "192.0.2.1").err())
+        .startsWith("NAME: ");
+    assertThat(LiveNodes.run("records", "list", "--under", "a..b").err()).startsWith("--under: ");
+    assertThat(LiveNodes.done("records", "get", name).out()).contains("192.0.2.1");
+  }
+
+  @Test
+  void theApiKeepsItsReadingAndWarns(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("put.json"),
+            """
+            {"then": {"put": [{"name": "raw.records.test.", "type": "TXT", "values": ["v=spf1 mx"]},
+              {"name": "raw.records.test.", "type": "MX", "ttl_seconds": 60, "values": ["10 mail"]}]}}
+            """);
+
+    assertThat(LiveNodes.done("records", "transact", file.toString()).err())
+        .contains("TTL is 0 or missing", "without its spaces", "the whole name 'mail.'");
+    assertThat(LiveNodes.done("records", "get", "raw.records.test.").out())
+        .contains("\"v=spf1\" \"mx\"", "10 mail.");
+    assertThat(
+            LiveNodes.done(
+                    "records", "put", "dotless.records.test.", "60", "CNAME", "lb.example.net")
+                .err())
+        .contains("lacks its final dot");
   }
 
   @Test

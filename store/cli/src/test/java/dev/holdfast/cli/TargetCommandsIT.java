@@ -73,6 +73,6 @@ class TargetCommandsIT {
     Cli run = LiveNodes.run("target", "claim", "Edge 1", "--plan", "1", "--for", "1h");
 
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("target: 'Edge 1' is no target's name");
+    assertThat(run.err()).contains("TARGET: 'Edge 1' is no target's name");
   }
 }

@@ -24,6 +24,32 @@ class ZoneCommandsIT {
   @TempDir Path folder;
 
   @Test
+  void createsAndChangesTheSoaRecord() {
+    Cli created =
+        LiveNodes.done(
+            "zone",
+            "create",
+            "soa.test.",
+            "--name-server",
+            "ns.soa.test.,ns.invalid.",
+            "--mailbox",
+            "a.b@example.com",
+            "--retry",
+            "7");
+    LiveNodes.done("records", "put", "www.soa.test.", "60", "A", "192.0.2.1");
+
+    Cli changed = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
+    Cli repeated = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
+
+    assertThat(created.err()).hasLineCount(1).contains("ns.soa.test. has no address");
+    assertThat(created.out()).contains("SOA ns.soa.test. a\\.b.example.com. 1 3600 7 604800 60");
+    assertThat(changed.out()).contains("was changed", "a\\.b.example.com. 3 3600 7 604800 300");
+    assertThat(repeated.out()).contains("is unchanged", " 3 3600 ");
+    assertThat(LiveNodes.done("zone", "export", "soa.test.").out())
+        .contains("192.0.2.1", "ns.invalid.", "300");
+  }
+
+  @Test
   void exportReproducesAnImportedZoneFile() throws IOException {
     Path in = folder.resolve("in.zone");
     StringBuilder text = new StringBuilder();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -48,6 +49,7 @@ final class CommandLines {
       Holdfast.subcommands(arguments).forEach(command -> line.addSubcommand(whole(command)));
     }
     furnish(line.getCommandSpec());
+    HelpLayout.groupCommands(line.getCommandSpec());
     line.registerConverter(int.class, whole(Integer::valueOf))
         .registerConverter(Integer.class, whole(Integer::valueOf))
         .registerConverter(long.class, whole(Long::valueOf))
@@ -60,6 +62,15 @@ final class CommandLines {
         .setExecutionExceptionHandler(
             (failed, command, _) -> failed(failed, command, holdfast.debug()));
     return line;
+  }
+
+  /// Reads `help zone` as `zone --help`, and `version` as `--version`.
+  static String[] withHelpAsOption(String... arguments) {
+    return arguments.length > 0 && ABOUT_ALL.contains("--" + arguments[0])
+        ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--" + arguments[0]))
+            .distinct()
+            .toArray(String[]::new)
+        : arguments;
   }
 
   /// As [#create]. A command that only prints ends with its reader; others finish their work.
@@ -124,6 +135,7 @@ final class CommandLines {
 
   private static void furnish(CommandSpec command) {
     command.mixinStandardHelpOptions(true);
+    HelpLayout.separateOptions(command);
     command.usageMessage().synopsisSubcommandLabel("COMMAND").footerHeading("%nExamples:%n");
     command.subcommands().values().forEach(below -> furnish(below.getCommandSpec()));
   }
@@ -134,13 +146,32 @@ final class CommandLines {
     boolean runs = command.getCommand() instanceof Callable || command.getSubcommands().isEmpty();
     if (misuse instanceof UnmatchedArgumentException || runs) {
       err.println(sentence(misuse));
-      UnmatchedArgumentException.printSuggestions(misuse, err);
+      suggest(misuse, err);
       err.printf("See '%s --help'.%n", command.getCommandSpec().qualifiedName());
     } else {
       command.usage(err, Ansi.OFF);
     }
     err.flush();
     return ExitCode.USAGE.code();
+  }
+
+  /// A word that is a command one level further down, such as `rollback`, is no typing error.
+  private static void suggest(ParameterException misuse, PrintWriter err) {
+    List<String> words =
+        misuse instanceof UnmatchedArgumentException it ? it.getUnmatched() : List.of();
+    List<String> below =
+        words.stream()
+            .limit(1)
+            .flatMap(word ->
+                misuse.getCommandLine().getSubcommands().values().stream()
+                    .flatMap(group -> Stream.ofNullable(group.getSubcommands().get(word))))
+            .map(it -> it.getCommandSpec().qualifiedName())
+            .toList();
+    if (below.isEmpty()) {
+      UnmatchedArgumentException.printSuggestions(misuse, err);
+    } else {
+      err.printf("Did you mean: %s?%n", String.join(" or ", below));
+    }
   }
 
   private static String sentence(ParameterException misuse) {

@@ -53,44 +53,8 @@ import picocli.CommandLine.ScopeType;
     })
 final class Holdfast {
 
-  /// Those of this jar, in the order of the help text.
-  private static final List<Class<?>> SUBCOMMANDS =
-      List.of(
-          Up.class,
-          Down.class,
-          Status.class,
-          ZoneCommands.class,
-          RecordCommands.class,
-          PlanCommands.class,
-          GuardCommands.class,
-          OverrideCommands.class,
-          Freeze.class,
-          Unfreeze.class,
-          ListFreezes.class,
-          StartDrain.class,
-          EndDrain.class,
-          ListDrains.class,
-          RollOutCommands.class,
-          TargetCommands.class,
-          ShowHealth.class,
-          ShowConditions.class,
-          ShowDrift.class,
-          AccessCommands.class,
-          ShowAudit.class,
-          BackupCommands.class,
-          MemberCommands.class,
-          ShowOutcome.class,
-          CleanUp.class,
-          CertCommands.class,
-          ConfigCommands.class,
-          RunNode.class,
-          RunPlanner.class,
-          RunEnactor.class,
-          RunBench.class,
-          Completion.class,
-          RunExampleBackends.class,
-          HelpTexts.class,
-          WarmUp.class);
+  /// The commands that the help lists under one heading.
+  record Task(String title, List<Class<?>> commands) {}
 
   @Option(
       names = "--debug",
@@ -105,18 +69,77 @@ final class Holdfast {
   /// The subcommands that `arguments` may be for: the one they begin with, or all. Other jars are
   /// only searched if this one does not have it.
   static List<Class<?>> subcommands(String... arguments) {
-    return named(SUBCOMMANDS, arguments)
+    return named(commands(tasks(List.of())), arguments)
         .or(() -> named(all(), arguments))
         .map(List::<Class<?>>of)
         .orElseGet(Holdfast::all);
   }
 
-  /// Added commands stand behind the one that measures.
   private static List<Class<?>> all() {
-    List<Class<?>> all = new ArrayList<>(SUBCOMMANDS);
-    int place = all.indexOf(RunBench.class) + 1;
-    AddedCommands.find().forEach(added -> all.addAll(place, added.commands()));
-    return all;
+    return commands(tasks());
+  }
+
+  private static List<Class<?>> commands(List<Task> tasks) {
+    return tasks.stream().flatMap(task -> task.commands().stream()).toList();
+  }
+
+  static List<Task> tasks() {
+    return tasks(AddedCommands.find());
+  }
+
+  private static List<Task> tasks(List<AddedCommands> added) {
+    List<Class<?>> checking = new ArrayList<>(List.of(RunBench.class));
+    added.forEach(jar -> checking.addAll(jar.commands()));
+    return List.of(
+        new Task("Run a cluster on this machine", List.of(Up.class, Down.class)),
+        new Task(
+            "Change records",
+            List.of(
+                ZoneCommands.class,
+                RecordCommands.class,
+                PlanCommands.class,
+                TargetCommands.class)),
+        new Task(
+            "See what is going on",
+            List.of(
+                Status.class,
+                ShowConditions.class,
+                ShowDrift.class,
+                ShowHealth.class,
+                ShowAudit.class,
+                ShowOutcome.class)),
+        new Task(
+            "Act in an incident",
+            List.of(
+                StartDrain.class,
+                EndDrain.class,
+                ListDrains.class,
+                Freeze.class,
+                Unfreeze.class,
+                ListFreezes.class)),
+        new Task(
+            "Protect zones",
+            List.of(
+                GuardCommands.class,
+                OverrideCommands.class,
+                RollOutCommands.class,
+                AccessCommands.class)),
+        new Task(
+            "Set up and maintain a cluster",
+            List.of(
+                CertCommands.class,
+                ConfigCommands.class,
+                RunNode.class,
+                RunPlanner.class,
+                RunEnactor.class,
+                MemberCommands.class,
+                BackupCommands.class,
+                CleanUp.class,
+                Completion.class,
+                RunExampleBackends.class,
+                HelpTexts.class,
+                WarmUp.class)),
+        new Task("Check and measure Holdfast", checking));
   }
 
   private static Optional<Class<?>> named(List<Class<?>> commands, String... arguments) {

@@ -19,7 +19,8 @@ public final class Main {
   private Main() {}
 
   /// Runs one command and exits with its status.
-  public static void main(String... arguments) {
+  public static void main(String... given) {
+    String[] arguments = CommandLines.withHelpAsOption(given);
     if (Arrays.asList(arguments).contains("--debug")) {
       Logging.debug();
     }

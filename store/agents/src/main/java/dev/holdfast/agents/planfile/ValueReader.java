@@ -2,6 +2,7 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.dns.text.ValueReview;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
@@ -23,8 +24,6 @@ import java.util.stream.Collectors;
 record ValueReader(
     DomainName zone, RecordType type, PlanRemarks.OnFile remarks, YamlOptions options) {
 
-  private static final RecordType SPF = new RecordType(99);
-
   /// Types whose value is one name.
   private static final List<RecordType> NAMES =
       List.of(RecordType.CNAME, RecordType.NS, RecordType.PTR, RecordType.DNAME);
@@ -38,10 +37,10 @@ record ValueReader(
   }
 
   /// Parses the text form. octoDNS requires absolute names in values, where a zone file would
-  /// append the origin. To detect a relative name, the text is parsed with two different origins.
+  /// append the origin.
   private Rdata rdata(String text, int line, String key) {
     Rdata rdata = RdataText.parse(type, text);
-    if (hasNoNames() || rdata.equals(RdataText.parse(type, text, zone))) {
+    if (ValueReview.relativeNames(type, text).isEmpty()) {
       return rdata;
     }
     if (options.isLenient()) {
@@ -56,18 +55,10 @@ record ValueReader(
                 .formatted(text, zone));
   }
 
-  private boolean hasNoNames() {
-    return type.equals(RecordType.A) || type.equals(RecordType.AAAA) || isText();
-  }
-
-  private boolean isText() {
-    return type.equals(RecordType.TXT) || type.equals(SPF);
-  }
-
   private String text(YamlTree value, String key) {
     return switch (value) {
       case YamlTree.Mapping mapping -> structured(new Fields(key, mapping));
-      case YamlTree.Text text when isText() -> {
+      case YamlTree.Text text when ValueReview.isText(type) -> {
         TextValue read = TextValue.of(text.text());
         read.remarks().forEach(remark -> remarks.add(text.line(), key, remark));
         yield read.presentation();

@@ -67,7 +67,12 @@ public record ErrorReport(ExitCode exitCode, String sentences) {
   private static ErrorReport of(HoldfastException failed, CommandSpec command) {
     return switch (failed) {
       case RefusedException refused -> new ErrorReport(ExitCode.REFUSED, refusals(refused));
-      case InvalidInputException invalid -> new ErrorReport(ExitCode.USAGE, invalid.getMessage());
+      case InvalidInputException invalid ->
+          new ErrorReport(
+              ExitCode.USAGE,
+              ArgumentNames.of(invalid.field(), command)
+                  .map(argument -> argument + ": " + invalid.problem())
+                  .orElse(invalid.getMessage()));
       case NotFoundException missing -> new ErrorReport(ExitCode.REFUSED, missing.getMessage());
       case OverLimitException over -> new ErrorReport(ExitCode.REFUSED, over.getMessage());
       case NotPermittedException denied ->

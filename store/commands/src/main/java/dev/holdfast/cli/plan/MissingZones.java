@@ -3,20 +3,16 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.zone.NewZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.v1.CreateZoneRequest;
-import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.RequestHeader;
-import dev.holdfast.v1.Soa;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The zones that have plan files and that the store lacks.
 final class MissingZones {
-
-  private static final int TTL_SECONDS = 3600;
 
   private MissingZones() {}
 
@@ -50,23 +46,8 @@ final class MissingZones {
     client
         .zones()
         .create(
-            CreateZoneRequest.newBuilder()
+            NewZone.request(zone.toString(), "--create-zones", nameServers, NewZone.TTL_SECONDS)
                 .setHeader(RequestHeader.newBuilder().setReason(reason))
-                .setName(zone.toString())
-                .setSoa(
-                    Soa.newBuilder()
-                        .setPrimaryNameServer(nameServers.getFirst())
-                        .setResponsibleMailbox(zone.isRoot() ? "hostmaster." : "hostmaster." + zone)
-                        .setRefreshSeconds(3600)
-                        .setRetrySeconds(600)
-                        .setExpireSeconds(604_800)
-                        .setMinimumSeconds(60)
-                        .setTtlSeconds(TTL_SECONDS))
-                .addApex(
-                    RecordSet.newBuilder()
-                        .setType("NS")
-                        .setTtlSeconds(TTL_SECONDS)
-                        .addAllValues(nameServers))
                 .build());
   }
 }

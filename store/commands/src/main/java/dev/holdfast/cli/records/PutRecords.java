@@ -8,13 +8,18 @@ import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ErrorReport;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Seconds;
+import dev.holdfast.cli.console.TypedValues;
 import dev.holdfast.cli.console.WeightedValues;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSet;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +37,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast records put api.eu.example. 60 A 192.0.2.1 192.0.2.2",
       "  holdfast records put api.eu.example. 60 A 192.0.2.1=10 192.0.2.2=90",
       "  holdfast records put eu.example. 300 MX '10 mail.eu.example.' --reason 'new mail host'",
+      "  holdfast records put eu.example. 300 TXT 'v=spf1 mx -all'",
       "  holdfast records put api.eu.example. 60 A 192.0.2.3 --if-generation 17"
     })
 final class PutRecords extends ClusterCommand {
@@ -57,8 +63,8 @@ final class PutRecords extends ClusterCommand {
       arity = "1..*",
       paramLabel = "VALUE",
       description =
-          "The value of each record, written as in a zone file. Put a value in quotes if it"
-              + " contains spaces. An address may have a weight from 0 to 65535, as in"
+          "The value of each record, as one argument. Write names in full, with their final dot. A TXT value is one text, unless it begins with a double quote as in a zone file."
+              + " An address may have a weight from 0 to 65535, as in"
               + " 192.0.2.1=10. Each query is then answered with one address, which is chosen by"
               + " weight.")
   private List<String> values;
@@ -77,6 +83,9 @@ final class PutRecords extends ClusterCommand {
     RecordSet.Builder set =
         RecordSet.newBuilder().setName(name).setType(type).setTtlSeconds(ttlSeconds);
     WeightedValues.read(values, set);
+    RecordType known = TypedValues.type(type);
+    List<String> meant = TypedValues.read("VALUE", known, set.getValuesList());
+    set.clearValues().addAllValues(meant);
     PutRecordSetsRequest request =
         PutRecordSetsRequest.newBuilder()
             .setHeader(change.header())
@@ -87,8 +96,20 @@ final class PutRecords extends ClusterCommand {
     PutRecordSetsResponse response = put(new Replacement(request), client);
     console.show(
         response,
-        () -> "%s is live at %s by generation %d.".formatted(type, name, response.getGeneration()));
+        () ->
+            "%s is live at %s by generation %d.".formatted(type, name, response.getGeneration())
+                + stored(known, set.build()));
     return ExitCode.DONE;
+  }
+
+  /// One line for each record, as the store reads it.
+  private static String stored(RecordType type, RecordSet set) {
+    RecordSet.Builder read = set.toBuilder().clearValues();
+    set.getValuesList()
+        .forEach(it -> read.addValues(RdataText.print(type, RdataText.parse(type, it))));
+    return WeightedValues.print(read.build()).stream()
+        .map(it -> "\n  %d %s %s".formatted(set.getTtlSeconds(), TypeText.print(type), it))
+        .collect(Collectors.joining());
   }
 
   private PutRecordSetsResponse put(Replacement replacement, HoldfastClient client) {

@@ -8,7 +8,6 @@ import dev.holdfast.cli.console.Seconds;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.CreateZoneResponse;
-import dev.holdfast.v1.RecordSet;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +41,7 @@ final class CreateZone extends ClusterCommand {
       names = "--ttl",
       converter = Seconds.class,
       paramLabel = "SECONDS",
-      defaultValue = "3600",
+      defaultValue = "" + NewZone.TTL_SECONDS,
       description = "The TTL of the SOA and NS records. Default: ${DEFAULT-VALUE}.")
   private int ttlSeconds;
 
@@ -51,27 +50,18 @@ final class CreateZone extends ClusterCommand {
 
   @Override
   protected ExitCode run(HoldfastClient client, Console console) {
-    RecordSet apex =
-        RecordSet.newBuilder()
-            .setType("NS")
-            .setTtlSeconds(ttlSeconds)
-            .addAllValues(nameServers)
-            .build();
-    CreateZoneRequest request =
-        CreateZoneRequest.newBuilder()
-            .setHeader(change.header())
-            .setName(zone)
-            .setSoa(soa.message(zone, nameServers.getFirst(), ttlSeconds))
-            .addApex(apex)
-            .build();
-    CreateZoneResponse response = client.zones().create(request);
+    CreateZoneRequest.Builder request =
+        NewZone.request(zone, "--name-server", nameServers, ttlSeconds).setHeader(change.header());
+    soa.applyTo(request.getSoaBuilder());
+    CreateZoneResponse response = client.zones().create(request.build());
     console.show(
         response,
         () ->
             "Zone %s was created with serial %d."
-                .formatted(
-                    response.getZone().getName(),
-                    Integer.toUnsignedLong(response.getZone().getSerial())));
+                    .formatted(
+                        response.getZone().getName(),
+                        Integer.toUnsignedLong(response.getZone().getSerial()))
+                + SoaOptions.line(response.getZone()));
     return ExitCode.DONE;
   }
 }

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       ExportZone.class,
       ListZones.class,
       ListSecondaries.class,
+      SetSoa.class,
       KeepHistory.class,
       SignZone.class,
       ShowSigning.class,

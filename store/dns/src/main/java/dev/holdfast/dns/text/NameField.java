@@ -23,10 +23,11 @@ record NameField(String name, boolean folded) implements RdataField {
   public void parse(ValueWords words, WireWriter out) {
     String text = words.text(name);
     if (text.equals("@")) {
-      out.bytes(words.origin().toWire());
+      out.bytes(words.originOf(text).toWire());
       return;
     }
-    byte[] wire = DomainName.of(isAbsolute(text) ? text : absolute(text, words.origin())).toWire();
+    byte[] wire =
+        DomainName.of(isAbsolute(text) ? text : absolute(text, words.originOf(text))).toWire();
     if (!folded) {
       restoreCase(text, wire);
     }

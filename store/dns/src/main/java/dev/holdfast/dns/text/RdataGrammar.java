@@ -232,7 +232,16 @@ record RdataGrammar(List<RdataField> fields) {
 
   /// The rdata written in `text`, whose names without final dot end in `origin`.
   Rdata parse(String text, DomainName origin) {
-    ValueWords words = ValueWords.of(text, origin);
+    return parse(ValueWords.of(text, origin));
+  }
+
+  List<String> relativeNames(String text) {
+    ValueWords words = ValueWords.of(text, DomainName.ROOT);
+    parse(words);
+    return words.relativeNames();
+  }
+
+  private Rdata parse(ValueWords words) {
     WireWriter out = new WireWriter();
     for (RdataField field : fields) {
       field.parse(words, out);

@@ -7,6 +7,7 @@ import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordType;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,6 +56,14 @@ public final class RdataText {
     } catch (InvalidRecordException problem) {
       throw invalid(type, text, problem);
     }
+  }
+
+  /// The names without a final dot in `text`, which is a valid value.
+  static List<String> relativeNames(RecordType type, String text) {
+    String ascii = PlainText.of(text).strip();
+    return GenericRdata.isGeneric(ascii)
+        ? List.of()
+        : RdataGrammar.of(type.code()).orElseThrow().relativeNames(ascii);
   }
 
   /// Checks `octets`, and returns them in canonical form. This gives the same result as [#parse] of

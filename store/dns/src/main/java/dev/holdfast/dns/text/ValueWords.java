@@ -17,6 +17,7 @@ final class ValueWords {
 
   private final List<Word> words;
   private final DomainName origin;
+  private final List<String> relativeNames = new ArrayList<>(0);
   private int next;
 
   private ValueWords(List<Word> words, DomainName origin) {
@@ -57,8 +58,15 @@ final class ValueWords {
     return Math.min(end, text.length());
   }
 
-  DomainName origin() {
+  /// The origin, for a name that lacks its final dot.
+  DomainName originOf(String relativeName) {
+    relativeNames.add(relativeName);
     return origin;
+  }
+
+  /// The names that have needed the origin so far.
+  List<String> relativeNames() {
+    return relativeNames;
   }
 
   boolean hasNext() {

@@ -34,6 +34,7 @@ import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.PutRecordSetsResponse;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.TransactBranch;
 import dev.holdfast.v1.TransactRequest;
 import dev.holdfast.v1.TransactResponse;
 import dev.holdfast.v1.WatchRecordSetsRequest;
@@ -179,7 +180,7 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
         Outcome.RecordSetsPut.class,
         put ->
             PutRecordSetsResponse.newBuilder()
-                .setHeader(put.header())
+                .setHeader(put.withWarnings(ValueWarnings.of(request.getRecordSetsList())).header())
                 .setGeneration(put.outcome().generation())
                 .setEnactedCount(put.outcome().endpoints())
                 .build());
@@ -210,11 +211,18 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
         Outcome.Transacted.class,
         made ->
             TransactResponse.newBuilder()
-                .setHeader(made.header())
+                .setHeader(
+                    made.withWarnings(
+                            ValueWarnings.of(executed(request, made.outcome()).getPutList()))
+                        .header())
                 .setComparisonsHeld(made.outcome().held())
                 .setGeneration(made.outcome().generation())
                 .setEnactedCount(made.outcome().endpoints())
                 .build());
+  }
+
+  private static TransactBranch executed(TransactRequest request, Outcome.Transacted outcome) {
+    return outcome.held() ? request.getThen() : request.getOtherwise();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
@@ -80,7 +81,13 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   @Override
   public void createZone(CreateZoneRequest request, StreamObserver<CreateZoneResponse> observer) {
-    var created = changes.make(request, command(request), Outcome.ZoneCreated.class);
+    var made = changes.make(request, command(request), Outcome.ZoneCreated.class);
+    var created =
+        made.withWarnings(ValueWarnings.of(request.getApexList()))
+            .withWarnings(ValueWarnings.of(request.getSoa()))
+            .withWarnings(
+                ValueWarnings.ofNameServers(
+                    made.outcome().zone(), made.after(), CallerInterceptor.name()));
     observer.onNext(
         CreateZoneResponse.newBuilder()
             .setHeader(created.header())
@@ -92,7 +99,7 @@ final class ZoneService extends ZoneServiceGrpc.ZoneServiceImplBase {
 
   @Override
   public void importZone(ImportZoneRequest request, StreamObserver<ImportZoneResponse> observer) {
-    var imported = imports.run(request);
+    var imported = imports.run(request).withWarnings(ValueWarnings.of(request.getSoa()));
     observer.onNext(
         ImportZoneResponse.newBuilder()
             .setHeader(imported.header())

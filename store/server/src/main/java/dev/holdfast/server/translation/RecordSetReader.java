@@ -38,7 +38,10 @@ public final class RecordSetReader {
   static RecordSet recordSet(Field field, dev.holdfast.v1.RecordSet message) {
     RecordType type = type(field.child("type"), message.getType());
     if (type.equals(RecordType.SOA)) {
-      throw field.child("type").invalid("the SOA belongs to the zone; see ZoneService");
+      throw field
+          .child("type")
+          .invalid(
+              "the SOA belongs to the zone; change it with 'holdfast zone set-soa', or see ZoneService");
     }
     int ttl =
         field.child("ttl_seconds").number(message.getTtlSeconds(), 0, RecordSet.MAX_TTL_SECONDS);

@@ -1,0 +1,103 @@
+package dev.holdfast.cli.zone;
+
+import dev.holdfast.cli.connect.ChangeOptions;
+import dev.holdfast.cli.connect.ClusterCommand;
+import dev.holdfast.cli.console.CommandException;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.Seconds;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.GetRecordSetsRequest;
+import dev.holdfast.v1.ImportZoneRequest;
+import dev.holdfast.v1.ImportZoneResponse;
+import dev.holdfast.v1.Soa;
+import dev.holdfast.v1.Zone;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Changes the SOA record of a zone, by an import that has no names.
+@Command(
+    name = "set-soa",
+    description = {
+      "Changes the SOA record of a zone.",
+      "The fields that you do not give stay as they are, and the serial rises by itself."
+    },
+    footer = {"  holdfast zone set-soa eu.example. --mailbox dns@example.com --minimum 300"})
+final class SetSoa extends ClusterCommand {
+
+  @Parameters(paramLabel = "ZONE", description = "The name of the zone.")
+  private String name;
+
+  @Option(
+      names = "--primary",
+      paramLabel = "NAME",
+      description = "The full name of the primary name server.")
+  private Optional<String> primary = Optional.empty();
+
+  @Option(
+      names = "--ttl",
+      converter = Seconds.class,
+      paramLabel = "SECONDS",
+      description = "The TTL of the SOA record.")
+  private Optional<Integer> ttlSeconds = Optional.empty();
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why you make the change. The store keeps this text in the audit log.")
+  private String reason = "new SOA record";
+
+  @Mixin private SoaOptions fields = new SoaOptions();
+
+  @Override
+  protected ExitCode run(HoldfastClient client, Console console) {
+    Zone zone =
+        client
+            .zones()
+            .find(name)
+            .orElseThrow(() ->
+                CommandException.refused(
+                    "There is no zone %s. 'holdfast zone list' lists the zones.".formatted(name)));
+    Soa.Builder soa = zone.getSoa().toBuilder();
+    fields.applyTo(soa);
+    primary.map(it -> SoaOptions.name("--primary", it)).ifPresent(soa::setPrimaryNameServer);
+    ttlSeconds.ifPresent(soa::setTtlSeconds);
+    refuseIfSignedElsewhere(zone, client);
+    long plan = client.plans().submit(reason, List::of).getGeneration();
+    ImportZoneResponse response =
+        client
+            .zones()
+            .importPlan(
+                ImportZoneRequest.newBuilder()
+                    .setHeader(ChangeOptions.header(reason, ""))
+                    .setZone(name)
+                    .setSoa(soa)
+                    .setSerial(zone.getSerial())
+                    .setGeneration(plan)
+                    .build());
+    String result =
+        response.getZone().getSoa().equals(zone.getSoa()) ? "is unchanged" : "was changed";
+    console.show(
+        response,
+        () ->
+            "The SOA record of zone %s %s.".formatted(zone.getName(), result)
+                + SoaOptions.line(response.getZone()));
+    return ExitCode.DONE;
+  }
+
+  private static void refuseIfSignedElsewhere(Zone zone, HoldfastClient client) {
+    GetRecordSetsRequest signatures =
+        GetRecordSetsRequest.newBuilder().addNames(zone.getName()).addTypes("RRSIG").build();
+    if (!zone.getSigned()
+        && client.recordSets().read(signatures).getEndpointsList().stream()
+            .anyMatch(apex -> apex.getRecordSetsCount() > 0)) {
+      throw CommandException.refused(
+          "Zone %s was imported with its signatures, which cover the SOA record. Change the record in the zone's file, sign the file and import it."
+              .formatted(zone.getName()));
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.holdfast.dns.text;
+
+import dev.holdfast.record.Excerpt;
+import dev.holdfast.record.InvalidRecordException;
+import dev.holdfast.record.RecordType;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Finds values that are valid, but probably do not mean what their author wants. Plan files and
+/// commands correct or refuse them. The API, which the console uses too, keeps its reading and
+/// warns.
+public final class ValueReview {
+
+  private static final RecordType SPF = new RecordType(99);
+
+  /// The start of a value that is written as in a zone file: a quote, or the generic form.
+  private static final Pattern QUOTED = Pattern.compile("[\\s(]*(\"|\\\\#\\s)");
+
+  private ValueReview() {}
+
+  public static boolean isText(RecordType type) {
+    return type.equals(RecordType.TXT) || type.equals(SPF);
+  }
+
+  /// The names that lack their final dot in a valid value. A zone file would append its origin to
+  /// them, and [RdataText#parse(RecordType, String)] does not.
+  public static List<String> relativeNames(RecordType type, String value) {
+    return type.isAddress() || isText(type) ? List.of() : RdataText.relativeNames(type, value);
+  }
+
+  /// A value that a person has typed, in the form that the API reads. Text without quotes is one
+  /// text, as in a plan file.
+  ///
+  /// @throws InvalidRecordException if it is invalid, or has a name without any dot. That would be
+  ///   a top-level domain, where the person means a name of the zone
+  public static String typed(RecordType type, String value) {
+    String meant = isUnquotedText(type, value) ? quoted(value) : value;
+    var _ = RdataText.parse(type, meant);
+    for (String name : relativeNames(type, meant)) {
+      if (!name.contains(".")) {
+        throw new InvalidRecordException(
+            "'%s' is no whole name; write it with its zone and its final dot".formatted(name));
+      }
+    }
+    return meant;
+  }
+
+  /// Why the API's reading of a valid value may not be the intended one.
+  public static Optional<String> warning(RecordType type, String value) {
+    if (isUnquotedText(type, value) && value.strip().chars().anyMatch(Character::isWhitespace)) {
+      String read = RdataText.print(type, RdataText.parse(type, value));
+      return Optional.of(
+              "'%s' is read as %s, without its spaces; put the text in double quotes"
+                  .formatted(Excerpt.of(value), Excerpt.of(read)))
+          .filter(_ -> read.contains("\" \""));
+    }
+    return relativeNames(type, value).stream()
+        .findFirst()
+        .map(name ->
+            "'%s' lacks its final dot, and is read as the whole name '%s.'"
+                .formatted(name, name.equals("@") ? "" : name));
+  }
+
+  /// The mailbox of an SOA record for an email address (RFC 1035, section 8). Other text stays as
+  /// it is.
+  public static String mailbox(String address) {
+    int at = address.indexOf('@');
+    return at <= 0 || address.charAt(at - 1) == '\\'
+        ? address
+        : address.substring(0, at).replaceAll("\\\\?\\.", "\\\\.")
+            + "."
+            + address.substring(at + 1);
+  }
+
+  private static boolean isUnquotedText(RecordType type, String value) {
+    return isText(type) && !value.isBlank() && !QUOTED.matcher(value).lookingAt();
+  }
+
+  /// The escapes of zone files keep their meaning.
+  private static String quoted(String text) {
+    return '"' + text.replaceAll("\\\\(.)|(\")", "\\\\$1$2") + '"';
+  }
+}
