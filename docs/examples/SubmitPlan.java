@@ -13,7 +13,7 @@ import java.util.List;
 ///
 ///     java -cp 'store/cli/target/holdfast/lib/*' docs/examples/SubmitPlan.java \
 ///       holdfast-data/certs 127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203
-class SubmitPlan {
+public class SubmitPlan {
 
   public static void main(String[] args) {
     if (args.length != 2) {

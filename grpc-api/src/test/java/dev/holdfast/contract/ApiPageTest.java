@@ -92,4 +92,22 @@ class ApiPageTest {
         .contains("refusals up to %d KiB".formatted(Limits.STATUS_DETAIL_OCTETS >> 10))
         .contains("messages of up to %d MiB".formatted(Limits.INBOUND_OCTETS >> 20));
   }
+
+  @Test
+  void thePageAndTheExampleProjectNameThisVersionOfTheLibrary() throws IOException {
+    String version =
+        Pattern.compile("<version>(.*)</version>")
+            .matcher(Files.readString(Path.of("pom.xml")))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+
+    assertThat(Path.of("../docs/api.md"))
+        .content()
+        .contains("`dev.holdfast:holdfast-grpc-api:" + version + "`");
+    assertThat(Path.of("../docs/examples/pom.xml"))
+        .content()
+        .contains("<version>" + version + "</version>");
+  }
 }

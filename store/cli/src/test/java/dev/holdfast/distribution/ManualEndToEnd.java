@@ -13,9 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -30,8 +28,7 @@ class ManualEndToEnd {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern PORT = Pattern.compile("\\b72(\\d\\d)\\b");
-  private static final Pattern SEALED = Pattern.compile("Plan (\\d+) is sealed");
-  private static final Pattern PLAN_ARGUMENT = Pattern.compile("(?<=plan diff |plan enact )\\d+");
+
   private static final Pattern GRPCURL =
       Pattern.compile(
           "(?s)grpcurl -cacert (\\S+) -cert (\\S+) -key (\\S+) .*-d '(.*)'.* (\\S+)"
@@ -40,13 +37,16 @@ class ManualEndToEnd {
   @TempDir Path folder;
   private Terminal terminal;
 
-  /// The generations that plans have here, by those that they have in the page.
-  private final Map<String, String> generations = new HashMap<>();
+  /// The variables that the page has set so far. Each command runs in a shell of its own.
+  private final StringBuilder assignments = new StringBuilder();
 
   @BeforeEach
   void openTerminal() throws IOException {
     terminal = new Terminal(folder);
     Files.createSymbolicLink(folder.resolve("holdfast"), terminal.launcher());
+    for (String part : List.of(".mvn", "store", "docs")) {
+      Files.createSymbolicLink(folder.resolve(part), Script.tree().resolve(part));
+    }
   }
 
   @AfterEach
@@ -80,8 +80,7 @@ class ManualEndToEnd {
   }
 
   private void follow(Transcript step) throws Exception {
-    String command =
-        PLAN_ARGUMENT.matcher(step.command()).replaceAll(plan -> generations.get(plan.group()));
+    String command = step.command();
     // A reader repeats a query until the change has arrived, and a transfer until it succeeds.
     if (command.startsWith("dig ") || command.contains("cluster transfer")) {
       await()
@@ -92,10 +91,8 @@ class ManualEndToEnd {
     }
     String printed = command.startsWith("grpcurl ") ? call(command) : run(command);
     compare(step, printed);
-    Matcher shown = SEALED.matcher(step.output());
-    Matcher real = SEALED.matcher(printed);
-    if (shown.find() && real.find()) {
-      generations.put(shown.group(1), real.group(1));
+    if (command.matches("\\w+=.*")) {
+      assignments.append(command).append("; ");
     }
   }
 
@@ -112,7 +109,7 @@ class ManualEndToEnd {
         .in(folder)
         .with("HOLDFAST_SERVERS", "")
         .with("HOLDFAST_JAVA_OPTIONS", "-Duser.name=ada")
-        .run("-c", "exec 2>&1; " + command)
+        .run("-c", "exec 2>&1; " + assignments + command)
         .out();
   }
 
