@@ -32,6 +32,11 @@ fi
 # Maven's own libraries use native code and Unsafe; the first two options keep the JVM from warning about it at every start.
 # The third halves the processor time of a build: Maven ends before the optimising compiler has repaid its own time.
 MAVEN_OPTS="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}"
+# The simplest collector takes the least processor time, if the space for classes and compiled code does not fill up.
+case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+  *-XX:+Use*GC*) ;;
+  *) MAVEN_OPTS="-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m $MAVEN_OPTS" ;;
+esac
 # The compiler uses one processor, and many tests mostly wait, so two modules are built at a time.
 MAVEN_ARGS=${MAVEN_ARGS---threads=2}
 export MAVEN_OPTS MAVEN_ARGS
