@@ -7,16 +7,18 @@ import dev.holdfast.plan.PlanDigest;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /// Identifies what plan files say, whatever their layout and the health of their backends. Both
 /// parts are sums over the names, so that a change costs what has changed.
 ///
 /// @param ofRecords the digest of the record sets, with each pool as if all its backends were up
-/// @param ofPools the digest of pools, checks and policies
+/// @param ofPools the digest of pools, checks, policies and kept types
 record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
 
   static final FilesDigest NONE = new FilesDigest(PlannedContents.NONE, 0, 0);
@@ -29,7 +31,9 @@ record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
     return new FilesDigest(
         changed,
         ofRecords + difference(files.endpoints(), changed.endpoints(), FilesDigest::records),
-        ofPools + difference(files.pools(), changed.pools(), FilesDigest::pools));
+        ofPools
+            + difference(files.pools(), changed.pools(), FilesDigest::pools)
+            + difference(files.kept(), changed.kept(), FilesDigest::kept));
   }
 
   private static <V> long difference(
@@ -59,5 +63,15 @@ record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
     StringBuilder text = new StringBuilder(owner.toString());
     sets.forEach(set -> text.append(set.definition()));
     return Digest.ofContent(text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// Most apexes keep their NS records. Leaving that out gives ordinary files the digest that
+  /// planners of earlier releases compute.
+  private static Digest kept(DomainName owner, Set<RecordType> types) {
+    List<RecordType> others =
+        types.stream().filter(it -> !it.equals(RecordType.NS)).sorted().toList();
+    return others.isEmpty()
+        ? Digest.of(new byte[Digest.OCTETS])
+        : Digest.ofContent((owner + " " + others).getBytes(StandardCharsets.UTF_8));
   }
 }

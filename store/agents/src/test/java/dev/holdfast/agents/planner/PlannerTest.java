@@ -104,6 +104,23 @@ class PlannerTest {
     }
 
     @Test
+    void filesThatStopKeepingATypeAreAnotherVersion() throws Exception {
+      String address = "{type: A, value: 192.0.2.1}";
+      planner.publish("www: [%s, {type: TXT, value: a}]\n".formatted(address));
+      Sealed keeping =
+          planner
+              .publish(
+                  "www: [%s, {type: TXT, value: a, octodns: {ignored: true}}]\n".formatted(address)
+                      + a("new", ONE))
+              .getFirst();
+
+      Sealed deleting = planner.publish("www: %s\n".formatted(address) + a("new", ONE)).getFirst();
+
+      assertThat(deleting.origin().files().digest())
+          .isNotEqualTo(keeping.origin().files().digest());
+    }
+
+    @Test
     void readsAndPlansOnlyTheNameWhoseEntryHasChanged() throws Exception {
       planner.losesChanges = true;
       planner.publish(many(2_500) + a("www", ONE));
