@@ -91,6 +91,18 @@ class ProtectionsTest {
   }
 
   @Test
+  void anAliasBesideAStaticFamilyLosesWhatItsTargetLoses() {
+    RecordSet six = RecordSet.of(RecordType.AAAA, 60, Rdata.of(new byte[16]));
+    deploy(pooled("www", a(1)));
+    deploy(alias("www"));
+    store.apply(store.put("example.", six));
+
+    deploy(new Command.Desired(name("www"), RecordSets.of(six)));
+
+    assertThat(store.contents("example.").find(RecordType.A)).isEmpty();
+  }
+
+  @Test
   void anAliasHasTheVariantsOfItsTarget() {
     RecordSet varied =
         RecordSet.joined(

@@ -111,13 +111,21 @@ final class Answers {
     Answer answer() {
       wanted.definition().pooled().forEach(this::select);
       List<Alias> aliases = wanted.definition().aliases();
-      boolean isResolved =
-          aliases.isEmpty()
-              || aliases.stream()
-                  .anyMatch(alias -> lookup.of(name.owner(), alias).set().isPresent());
+      boolean isResolved = aliases.isEmpty() || aliases.stream().anyMatch(this::leavesAnAddress);
       aliases.forEach(alias -> follow(alias, isResolved));
       return new Answer(
           contents, known, working, NameCondition.of(name.wanted(), values, !isResolved));
+    }
+
+    /// Whether the name has an address if it follows `alias`. A put can have replaced the other
+    /// family.
+    private boolean leavesAnAddress(Alias alias) {
+      AliasLookup.Found found = lookup.of(name.owner(), alias);
+      RecordType other = alias.type().equals(RecordType.A) ? RecordType.AAAA : RecordType.A;
+      return found.set().isPresent()
+          || found.where() != AliasLookup.Where.OUTSIDE
+              && contents.has(other)
+              && wanted.definition().alias(other).isEmpty();
     }
 
     private void select(PooledSet set) {
