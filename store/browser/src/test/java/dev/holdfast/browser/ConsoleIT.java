@@ -183,7 +183,7 @@ class ConsoleIT {
       assertThat(region(page, "Names")).containsText("name-8.eu.example.");
       assertThat(region(page, "Names")).containsText(ExampleData.HOSTILE);
       assertThat(page.locator("main img")).hasCount(0);
-      assertThat(region(page, "Next steps")).containsText("holdfast plan submit FILE --enact");
+      assertThat(region(page, "Next steps")).containsText("holdfast records give-back NAME");
       assertThat(region(page, "Planners")).containsText("planner-1");
       page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "console-drift.png")));
 
