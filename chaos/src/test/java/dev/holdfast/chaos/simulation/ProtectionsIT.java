@@ -8,6 +8,8 @@ import dev.holdfast.testing.TestSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// With all protections switched on, fail-over, containment, truth and progress hold. [MutantsIT]
 /// shows that such runs find bugs.
@@ -17,6 +19,14 @@ class ProtectionsIT {
   @Test
   void theSameSeedsGiveTheSameRuns() {
     assertThat(simulate(1, 5).counts()).isEqualTo(simulate(1, 5).counts());
+  }
+
+  /// These seeds have rare orders: files that differ only in a kept type, an ALIAS for one family,
+  /// a guard beside a dead last resort, and two withdrawals in one step.
+  @ParameterizedTest
+  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541})
+  void noPropertyIsBrokenInRareSituations(long seed) {
+    simulate(seed, 1);
   }
 
   @Test

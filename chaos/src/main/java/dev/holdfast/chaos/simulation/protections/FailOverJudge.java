@@ -406,12 +406,18 @@ final class FailOverJudge {
     }
 
     /// Whether a guard forbids the removal of one more address. That excuses only an answer which
-    /// has all good members of a pool. A move to another pool is no removal for `velocity`.
+    /// has all good members of a pool, or the record's own value if its policy asks for that. A
+    /// move to another pool is no removal for `velocity`.
     private boolean isOfGuard() {
+      boolean hasLastResort =
+          record.policy() == Stated.Policy.FALLBACK
+              && answer.contains(record.own())
+              && isOfPolicy(List.of(record.own()));
       if (!type.isAddress()
-          || Stream.concat(record.pools().stream(), Stream.of(List.of(record.own())))
-              .map(pool -> pool.stream().filter(this::isGood).toList())
-              .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
+          || !hasLastResort
+              && Stream.concat(record.pools().stream(), Stream.of(List.of(record.own())))
+                  .map(pool -> pool.stream().filter(this::isGood).toList())
+                  .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
         return false;
       }
       GuardSettings guards = world.guards(name.owner());

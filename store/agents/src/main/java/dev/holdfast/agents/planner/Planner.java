@@ -310,7 +310,7 @@ public final class Planner {
   }
 
   private void withdraw() {
-    for (long generation : withdrawals) {
+    for (long generation : List.copyOf(withdrawals)) {
       withdraw(List.of(generation), "it names what has left the plan files");
       withdrawals.remove(generation);
     }
