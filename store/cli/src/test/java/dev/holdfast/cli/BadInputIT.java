@@ -48,7 +48,7 @@ class BadInputIT {
         put(2, "it has no A-label form: 'ü@x'", "ü@x.bad.test.", "60 A 1.2.3.4"),
         put(2, "'\\256' is not three digits", "a\\256.bad.test.", "60 A 1.2.3.4"),
         put(2, "a backslash stands at the end", "a\\", "60 A 1.2.3.4"),
-        put(2, "the same as record_sets[0].values[0]", "www.bad.test.", "60 A 1.2.3.4 1.2.3.4"),
+        put(2, "VALUE: '1.2.3.4' is given twice", "www.bad.test.", "60 A 1.2.3.4 1.2.3.4"),
         put(
             2,
             "'-1' is not a whole number of seconds from 0 to 2147483647",
@@ -91,9 +91,7 @@ class BadInputIT {
         Arguments.of("Missing required option: '--for=TIME'", "--rule never-empty --at a."),
         Arguments.of("Missing required option: '--at=NAME'", "--rule never-empty --for 5m"),
         Arguments.of("write its A-label form 'xn--tda.'", "--rule never-empty --at ü. --for 5m"),
-        Arguments.of(
-            "endpoints[1]: a. stands in endpoints[0] already",
-            "--rule never-empty --at a.,A --for 5m"));
+        Arguments.of("--at: a. is given twice", "--rule never-empty --at a.,A --for 5m"));
   }
 
   @ParameterizedTest

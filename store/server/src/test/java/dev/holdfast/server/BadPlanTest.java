@@ -143,7 +143,7 @@ class BadPlanTest {
                             .build())),
         bad(
             "endpoints[1]",
-            "stands in endpoints[0] already",
+            "api.example. is given twice",
             node ->
                 node.plans()
                     .enactPlan(

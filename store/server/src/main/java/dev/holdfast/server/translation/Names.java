@@ -3,9 +3,9 @@ package dev.holdfast.server.translation;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.record.DomainName;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /// Domain names in requests.
 public final class Names {
@@ -30,15 +30,12 @@ public final class Names {
   /// Names of endpoints, no two equal, at most as many as one call may name.
   public static List<DomainName> readDistinct(Field field, List<String> texts, int least) {
     field.count(texts.size(), least, Limits.NAMES_PER_CALL, "names");
-    Map<DomainName, Integer> seen = new HashMap<>();
+    Set<DomainName> seen = new HashSet<>();
     List<DomainName> names = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {
       DomainName name = endpoint(field.at(i), texts.get(i));
-      Integer earlier = seen.putIfAbsent(name, i);
-      if (earlier != null) {
-        throw field
-            .at(i)
-            .invalid("%s stands in %s already".formatted(name, field.at(earlier).path()));
+      if (!seen.add(name)) {
+        throw field.at(i).invalid(name + " is given twice");
       }
       names.add(name);
     }
