@@ -22,9 +22,10 @@ class ProtectionsIT {
   }
 
   /// These seeds have rare orders: files that differ only in a kept type, an ALIAS for one family,
-  /// a guard beside a dead last resort, and two withdrawals in one step.
+  /// a guard beside a dead last resort, two withdrawals in one step, and a text that comes and goes
+  /// before a roll-back.
   @ParameterizedTest
-  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541})
+  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541, 5457, 5527})
   void noPropertyIsBrokenInRareSituations(long seed) {
     simulate(seed, 1);
   }

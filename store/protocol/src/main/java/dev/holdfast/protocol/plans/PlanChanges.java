@@ -6,6 +6,7 @@ import dev.holdfast.endpoint.Live;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.NewNames;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Wanted;
@@ -43,7 +44,8 @@ public record PlanChanges(
                 (owner, endpoint) -> {
                   if (author(state, endpoint) == generation
                       || state.has(Feature.DEFINITIONS)
-                          && undone(endpoint, generation).isPresent()) {
+                          && (undone(endpoint, generation).isPresent()
+                              || isAsAddedBelowWildcard(state.zones().at(owner), generation))) {
                     found.current.add(owner);
                   } else if (wasChangedBy(endpoint, plan)) {
                     found.replaced.add(owner);
@@ -90,6 +92,23 @@ public record PlanChanges(
       later = earlier;
     }
     return Optional.empty();
+  }
+
+  /// Whether the plan has brought the name's first records, and other record sets have only come
+  /// and gone since.
+  private static boolean isAsAddedBelowWildcard(NameState name, long generation) {
+    List<Live> history = name.endpoint().orElseThrow().history();
+    if (history.isEmpty()
+        || history.size() >= name.zone().orElseThrow().settings().historyLimit()) {
+      return false;
+    }
+    Wanted first = history.getLast().wanted();
+    return history.getLast().change().generation() == generation
+        && first.isSameAs(name.wanted())
+        && history.stream()
+            .flatMap(past -> past.wanted().differing(first).stream())
+            .noneMatch(first::has)
+        && NewNames.wildcardOver(name, generation).isPresent();
   }
 
   /// Whether nothing was wanted at the name before the plan, as far as its history shows.
