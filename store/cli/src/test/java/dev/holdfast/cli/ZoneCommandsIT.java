@@ -41,10 +41,13 @@ class ZoneCommandsIT {
     Cli changed = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
     Cli repeated = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
 
+    long serial = Long.parseLong(created.lines().getFirst().replaceAll("\\D", ""));
     assertThat(created.err()).hasLineCount(1).contains("ns.soa.test. has no address");
-    assertThat(created.out()).contains("SOA ns.soa.test. a\\.b.example.com. 1 3600 7 604800 60");
-    assertThat(changed.out()).contains("was changed", "a\\.b.example.com. 3 3600 7 604800 300");
-    assertThat(repeated.out()).contains("is unchanged", " 3 3600 ");
+    assertThat(created.out())
+        .contains("SOA ns.soa.test. a\\.b.example.com. %d 3600 7 604800 60".formatted(serial));
+    assertThat(changed.out())
+        .contains("was changed", "a\\.b.example.com. %d 3600 7 604800 300".formatted(serial + 2));
+    assertThat(repeated.out()).contains("is unchanged", " %d 3600 ".formatted(serial + 2));
     assertThat(LiveNodes.done("zone", "export", "soa.test.").out())
         .contains("192.0.2.1", "ns.invalid.", "300");
   }

@@ -10,16 +10,16 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.ImportZoneRequest;
 import dev.holdfast.v1.ImportZoneResponse;
+import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.Soa;
 import dev.holdfast.v1.Zone;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Changes the SOA record of a zone, by an import that has no names.
+/// Changes the SOA record of a zone, by an import that changes no name.
 @Command(
     name = "set-soa",
     description = {
@@ -67,7 +67,7 @@ final class SetSoa extends ClusterCommand {
     primary.map(it -> SoaOptions.name("--primary", it)).ifPresent(soa::setPrimaryNameServer);
     ttlSeconds.ifPresent(soa::setTtlSeconds);
     refuseIfSignedElsewhere(zone, client);
-    long plan = client.plans().submit(reason, List::of).getGeneration();
+
     ImportZoneResponse response =
         client
             .zones()
@@ -77,7 +77,7 @@ final class SetSoa extends ClusterCommand {
                     .setZone(name)
                     .setSoa(soa)
                     .setSerial(zone.getSerial())
-                    .setGeneration(plan)
+                    .addEndpoints(absentName(zone))
                     .build());
     String result =
         response.getZone().getSoa().equals(zone.getSoa()) ? "is unchanged" : "was changed";
@@ -87,6 +87,13 @@ final class SetSoa extends ClusterCommand {
             "The SOA record of zone %s %s.".formatted(zone.getName(), result)
                 + SoaOptions.line(response.getZone()));
     return ExitCode.DONE;
+  }
+
+  /// An import needs a name. Repeating the apex would overtake the plans that wait there, and could
+  /// undo a fail-over, so this states that a name which nobody has stays without records.
+  private static PlannedEndpoint absentName(Zone zone) {
+    String parent = zone.getName().equals(".") ? "" : zone.getName();
+    return PlannedEndpoint.newBuilder().setName("_holdfast-set-soa." + parent).build();
   }
 
   private static void refuseIfSignedElsewhere(Zone zone, HoldfastClient client) {
