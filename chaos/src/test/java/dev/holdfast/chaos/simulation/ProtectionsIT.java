@@ -25,7 +25,7 @@ class ProtectionsIT {
   /// a guard beside a dead last resort, two withdrawals in one step, and a text that comes and goes
   /// before a roll-back.
   @ParameterizedTest
-  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541, 5457, 5527})
+  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541, 5457, 5527, 6211})
   void noPropertyIsBrokenInRareSituations(long seed) {
     simulate(seed, 1);
   }

@@ -89,8 +89,16 @@ final class Proposals {
     return wanted.definition().aliases().isEmpty()
         || answers().unchecked(name, wanted.definition()).isEmpty()
             && !Collections.disjoint(
-                Answer.valuesIn(name.contents()),
+                atTypesOfAliases(name.contents(), wanted.definition()),
                 Answer.valuesIn(answers().edited(name, wanted, _ -> false).contents()));
+  }
+
+  /// Static addresses of the other family show nothing about the target of an ALIAS.
+  private static List<Rdata> atTypesOfAliases(RecordSets contents, Definition definition) {
+    return definition.aliases().stream()
+        .flatMap(alias -> contents.find(alias.type()).stream())
+        .flatMap(set -> set.answered().stream())
+        .toList();
   }
 
   private Endpoint restated(NameState name, Definition definition) {
