@@ -18,10 +18,14 @@ final class NioDatagramSocket implements DatagramSocket {
 
   private final DatagramChannel channel;
   private final InetSocketAddress address;
+  private final Thread thread;
 
-  private NioDatagramSocket(DatagramChannel channel) throws IOException {
+  private NioDatagramSocket(DatagramChannel channel, DatagramResponder responder)
+      throws IOException {
     this.channel = channel;
     this.address = (InetSocketAddress) channel.getLocalAddress();
+    this.thread =
+        RepeatedWork.thread("answering DNS over UDP", channel::isOpen, () -> answer(responder));
   }
 
   static DatagramSocket open(
@@ -31,8 +35,8 @@ final class NioDatagramSocket implements DatagramSocket {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, bufferOctets);
       channel.setOption(StandardSocketOptions.SO_SNDBUF, bufferOctets);
       channel.bind(address);
-      NioDatagramSocket socket = new NioDatagramSocket(channel);
-      RepeatedWork.start("answering DNS over UDP", channel::isOpen, () -> socket.answer(responder));
+      NioDatagramSocket socket = new NioDatagramSocket(channel, responder);
+      socket.thread.start();
       return socket;
     } catch (IOException | RuntimeException unavailable) {
       channel.close();
@@ -79,6 +83,10 @@ final class NioDatagramSocket implements DatagramSocket {
   public void close() {
     try {
       channel.close();
+      // The port is free only when the thread has left its call.
+      thread.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -261,15 +261,16 @@ class DnsServerTest {
     }
   }
 
-  @Test
-  void releasesItsPortWhenClosed() throws IOException {
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.dns.server.SocketKind#available")
+  void releasesItsPortWhenClosed(SocketKind sockets) throws IOException {
     for (int i = 0; i < 20; i++) {
-      DnsServer front = start(options(), SocketKind.best());
+      DnsServer front = start(options(), sockets);
       InetSocketAddress address = front.addresses().getFirst();
 
       front.close();
 
-      try (DnsServer next = start(DnsServerOptions.on(address), SocketKind.best())) {
+      try (DnsServer next = start(DnsServerOptions.on(address), sockets)) {
         assertThat(addressIn(DnsClient.overTcp(address, query("www.example. A"))))
             .isEqualTo("192.0.2.80");
         assertThat(next.addresses()).containsExactly(address);
