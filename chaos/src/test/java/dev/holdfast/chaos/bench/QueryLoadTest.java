@@ -18,10 +18,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The load of the DNS benchmark counts right, wrong and lost answers of a real server.
+/// The load of the DNS benchmark counts right, wrong and lost answers of a real server. It needs
+/// Linux, so only the slower tests include it.
+@Tag("thorough")
 class QueryLoadTest {
 
   private static final Duration SHORT = Duration.ofMillis(300);
