@@ -37,6 +37,11 @@ class RestartEndToEnd {
     terminal.done(
         "up", "--detach", "--trace", "--base-port", Integer.toString(terminal.basePort()));
     terminal.done("records", "put", "kept.eu.example.", "60", "A", "192.0.2.3");
+    // The example's plan has a pool, and the check follows such an enactment only as recorded.
+    Path plan =
+        Files.writeString(
+            folder.resolve("eu.example.yaml"), "plain: {type: A, value: 192.0.2.4}\n");
+    terminal.done("plan", "submit", plan.toString(), "--enact");
     terminal.done("down");
     theSpecificationExplainsTheRecordedTraces();
     somebodyDeletesTheLogs();
