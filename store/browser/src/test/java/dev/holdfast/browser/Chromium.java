@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ClientCertificate;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -22,6 +23,8 @@ final class Chromium implements AutoCloseable {
 
   private static final Path PROGRAM = Path.of("/usr/bin/chromium");
   private static final String AXE = "META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
+
+  private static final int TIMEOUT_MILLIS = 60_000;
 
   private static final String VIOLATIONS =
       """
@@ -56,7 +59,8 @@ final class Chromium implements AutoCloseable {
   private Page open(String address, Browser.NewPageOptions options) {
     // The system does not trust the authorities of tests.
     Page page = browser.newPage(options.setIgnoreHTTPSErrors(true));
-    page.setDefaultTimeout(60_000);
+    page.setDefaultTimeout(TIMEOUT_MILLIS);
+    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     page.onPageError(problems::add);
     page.onConsoleMessage(message -> {
       // Chromium logs each failed request; a page that shows the failure is right.

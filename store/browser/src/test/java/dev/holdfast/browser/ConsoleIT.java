@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.from;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.holdfast.chaos.cluster.Cluster;
@@ -74,7 +73,7 @@ class ConsoleIT {
 
   @BeforeAll
   static void start() throws InterruptedException {
-    PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
+
     // The example data fill the usual heap of a small node. The last -Xmx counts.
     ClusterOptions small = ClusterOptions.small("console");
     List<String> jvm = Stream.concat(small.jvm().stream(), Stream.of("-Xmx384m")).toList();
