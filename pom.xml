@@ -35,6 +35,9 @@
 
     <!-- What a JVM that runs Holdfast is told: Netty's native transport and the shaded Netty of gRPC need both. -->
     <holdfast.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</holdfast.jvm>
+    <!-- By itself, -DskipTests would skip only the unit tests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- Only .ci/run waits for the tests with these tags. Some of them need other DNS servers on the machine. -->
     <tests.excluded>thorough | long | full-only</tests.excluded>
     <!-- JVMs that run a module's tests side by side, each with nodes and ports of its own. More than two where tests mostly
@@ -574,6 +577,7 @@
             </includes>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <runOrder>${integration.order}</runOrder>
+            <skipITs>${skipITs}</skipITs>
           </configuration>
           <executions>
             <execution>
