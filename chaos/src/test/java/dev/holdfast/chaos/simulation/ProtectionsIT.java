@@ -22,10 +22,11 @@ class ProtectionsIT {
   }
 
   /// These seeds have rare orders: files that differ only in a kept type, an ALIAS for one family,
-  /// a guard beside a dead last resort, two withdrawals in one step, and a text that comes and goes
-  /// before a roll-back.
+  /// a guard beside a dead last resort, two withdrawals in one step, a text that comes and goes
+  /// before a roll-back, a person's plan behind a return, an answer from two pools, and a planner
+  /// whose peer had newer files for a moment.
   @ParameterizedTest
-  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541, 5457, 5527, 6211})
+  @ValueSource(longs = {2146, 2924, 3785, 4357, 4460, 4541, 5457, 5527, 6211, 8721, 9523, 9993})
   void noPropertyIsBrokenInRareSituations(long seed) {
     simulate(seed, 1);
   }

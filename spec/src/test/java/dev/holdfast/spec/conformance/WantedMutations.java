@@ -92,7 +92,7 @@ final class WantedMutations {
             "Refresh",
             edit(
                 "protocol/write/RemovalLimit.java",
-                "!Collections.disjoint(",
+                "!leavesPoolOf(",
                 "!java.util.Objects.equals(")),
         Mutation.in(
             "Wanted_velocity",

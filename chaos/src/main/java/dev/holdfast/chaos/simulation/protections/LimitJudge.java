@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Edits change no more names of one zone than its guard, its budget and its stage allow. The judge
@@ -116,7 +117,10 @@ final class LimitJudge {
   }
 
   /// No guard and no stage holds up files that take the last edit of a name back.
-  void judgeRest(View view, PlanFiles files) {
+  ///
+  /// @param waitsForPerson the names whose newest plan is a person's. Enactors write only that plan
+  ///   there, and it always counts
+  void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
     files
         .entries()
         .forEach((owner, entry) -> {
@@ -125,6 +129,7 @@ final class LimitJudge {
                   .differences(view.at(owner))
                   .equals(View.differences(view.at(owner).wanted(), replaced.get(owner).wanted))
               && !edits.isByHand(owner)
+              && !waitsForPerson.test(owner)
               && !world.isFrozen(owner)
               && !files.differences(view.at(owner)).isEmpty()) {
             throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);

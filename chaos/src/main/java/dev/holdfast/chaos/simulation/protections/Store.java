@@ -243,8 +243,18 @@ final class Store {
   void judgeRest(Optional<PlanFiles> files) {
     world.count(Situation.REST);
     failOvers.judgeRest(view, index.abnormal());
-    files.ifPresent(it -> limits.forEach(judge -> judge.judgeRest(view, it)));
+    files.ifPresent(it -> limits.forEach(judge -> judge.judgeRest(view, it, this::waitsForPerson)));
     files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
+  }
+
+  private boolean waitsForPerson(DomainName owner) {
+    return state.plans().sealedNewestFirst().stream()
+        .filter(plan -> plan.contents().covers(owner))
+        .findFirst()
+        .filter(plan ->
+            plans.get(plan.generation()).isManual()
+                && plan.generation() > state.zones().at(owner).generation())
+        .isPresent();
   }
 
   private Set<DomainName> drift() {

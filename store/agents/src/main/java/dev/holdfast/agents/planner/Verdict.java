@@ -59,9 +59,13 @@ record Verdict(Action action, Optional<Drift> drift) {
     return action instanceof Action.None && drift.isEmpty();
   }
 
-  /// Whether the name waits for a plan, or for the store to accept one.
+  /// Whether the name waits for a plan, or for the store to accept one. The plan of a planner with
+  /// newer files counts too, because those files may have become the same as these.
   boolean isWaiting() {
     return !(action instanceof Action.None)
-        || drift.filter(it -> it.cause() == Drift.Cause.NOT_PROPOSED).isPresent();
+        || drift
+            .filter(it ->
+                it.cause() == Drift.Cause.NOT_PROPOSED || it.cause() == Drift.Cause.NEWER_FILES)
+            .isPresent();
   }
 }

@@ -11,6 +11,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Fact;
+import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.NameState;
 import java.time.Instant;
@@ -73,7 +74,9 @@ final class RemovalLimit {
     int entering = (int) after.stream().filter(it -> !before.contains(it)).count();
     List<Rdata> lost =
         bestFirst(
-            limited.stream().flatMap(this::lostWithinPools).filter(it -> !after.contains(it)));
+            limited.stream()
+                .flatMap(was -> lostWithinPools(definition.pooled(was.type()).orElseThrow(), was))
+                .filter(it -> !after.contains(it)));
     List<Rdata> kept = lost.subList(0, excess(lost.size() - entering, before.size(), removals));
     limited.forEach(was -> keep(was, kept));
 
@@ -89,15 +92,28 @@ final class RemovalLimit {
   }
 
   /// The dead and drained addresses of those variants that do not move to another pool.
-  private Stream<Rdata> lostWithinPools(RecordSet was) {
+  private Stream<Rdata> lostWithinPools(PooledSet set, RecordSet was) {
     Optional<RecordSet> next = contents.find(was.type());
     return IntStream.rangeClosed(0, was.variants().size())
-        .filter(it ->
-            next.isEmpty()
-                || !Collections.disjoint(was.variant(it).rdata(), next.get().variant(it).rdata()))
         .boxed()
-        .flatMap(it -> was.variant(it).answered().stream())
+        .flatMap(number ->
+            was.variant(number).answered().stream()
+                .filter(it ->
+                    next.isEmpty()
+                        || !leavesPoolOf(it, set, was.variant(number), next.get().variant(number))))
         .filter(it -> answer.facts().getOrDefault(it, Fact.NONE).isOut());
+  }
+
+  /// After an edit, an answer can have addresses of several pools. So it can leave the pool of one
+  /// address, and still keep others.
+  private static boolean leavesPoolOf(Rdata address, PooledSet set, RecordSet was, RecordSet next) {
+    return Collections.disjoint(was.rdata(), next.rdata())
+        || Stream.concat(
+                set.allPools().stream()
+                    .map(pool -> pool.members().stream().map(Pool.Member::value).toList()),
+                Stream.of(set.lastResort().rdata()))
+            .filter(pool -> pool.contains(address))
+            .allMatch(pool -> Collections.disjoint(pool, next.rdata()));
   }
 
   /// Those that are still wanted: healthy ones first, then drained ones, then dead ones.
