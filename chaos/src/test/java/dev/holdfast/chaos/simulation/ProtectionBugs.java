@@ -41,7 +41,7 @@ final class ProtectionBugs {
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
                 FAIL_OVER,
-                edit(WRITE + "RemovalLimit.java", "!leavesPoolOf(", "it >= 0 || leavesPoolOf("),
+                edit(WRITE + "RemovalLimit.java", "!leavesPoolOf(", "number >= 0 || leavesPoolOf("),
                 edit(WRITE + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
             .from(86),
         Mutation.of(

@@ -93,7 +93,7 @@ final class WantedMutations {
             edit(
                 "protocol/write/RemovalLimit.java",
                 "!leavesPoolOf(",
-                "!java.util.Objects.equals(")),
+                "number >= 0 || leavesPoolOf(")),
         Mutation.in(
             "Wanted_velocity",
             "a drain that takes the last working address",
