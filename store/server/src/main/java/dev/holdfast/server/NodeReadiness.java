@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /// the data on its disk may be outdated. It waits until it has caught up, or until it has had no
 /// leader for `dns.start_wait`. If leaders come and go, for example because another node keeps
 /// crashing, it waits until its time without a leader adds up to [#WAITS] times that setting.
+///
+/// A node without data, such as one that is about to join, would refuse the queries of all zones.
+/// So its wait only begins when it has some.
 public final class NodeReadiness {
 
   private static final int WAITS = 4;
@@ -128,6 +131,12 @@ public final class NodeReadiness {
   }
 
   private boolean mayAnswerDns(NodeStanding now, boolean led, List<String> found) {
+    if (!dnsHasBegun && durable.get().state().revision() == 0) {
+      ledNanos = lookedNanos;
+      leaderless = Duration.ZERO;
+      found.add("DNS waits for the node to catch up, because it has no data to answer from");
+      return false;
+    }
     if (!dnsHasBegun && (led || !hasWaited())) {
       found.add(
           "DNS waits for the node to catch up before its first answers, until it has heard of no leader for %d s (dns.start_wait)"

@@ -2,7 +2,16 @@ package dev.holdfast.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.zone.Serial;
+import dev.holdfast.zone.Soa;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,9 +44,33 @@ class NodeReadinessTest {
     return readiness.answersDns();
   }
 
+  private void receiveAZone() {
+    DomainName server = DomainName.of("ns.invalid.");
+    Command create =
+        new Command.CreateZone(
+            DomainName.of("example."),
+            new Soa(60, server, server, 1, 1, 1, 1),
+            Serial.FIRST,
+            RecordSets.of(RecordSet.of(RecordType.NS, 60, Rdata.of(server.toWire()))));
+    replica.submit(Request.of("test", create)).join();
+  }
+
+  @Test
+  void theWaitOfANewNodeBeginsWithItsFirstData() {
+    replica.loseTheLeader(Duration.ofMinutes(1));
+    assertThat(answersAfter(Duration.ofHours(1))).isFalse();
+    assertThat(readiness.obstacles()).anyMatch(it -> it.contains("no data"));
+
+    receiveAZone();
+
+    assertThat(answersAfter(WAIT.minusSeconds(1))).isFalse();
+    assertThat(answersAfter(Duration.ofSeconds(1))).isTrue();
+  }
+
   /// Another node is in a crash loop: each time it is up there is a leader for a moment.
   @Test
   void dnsAnswersInTimeDespiteFrequentLeaderChanges() {
+    receiveAZone();
     int rounds = 0;
     boolean answers = false;
     while (!answers && rounds < 100) {

@@ -181,7 +181,7 @@ final class Keys {
           "How long a starting node waits for a leader to bring it up to date. It answers"
               + " SERVFAIL meanwhile, and afterwards from the data on its disk. Each message"
               + " from a leader starts the wait anew. Once the node answers, only `dns.max_age`"
-              + " can stop it.");
+              + " can stop it. A node without data keeps waiting.");
   static final Key<Integer> DNS_THREADS =
       key(
           "dns.threads",
