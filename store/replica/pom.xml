@@ -15,7 +15,7 @@
   <description>Raft by Apache Ratis: log in, outcomes out, snapshots, read confirmation, storage checks.</description>
 
   <properties>
-    <tests.jvms>5</tests.jvms>
+    <tests.jvms>4</tests.jvms>
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
   </properties>
 

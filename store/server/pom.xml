@@ -15,7 +15,7 @@
   <description>A node: gRPC services, configuration, metrics and health.</description>
 
   <properties>
-    <tests.jvms>5</tests.jvms>
+    <tests.jvms>4</tests.jvms>
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
   </properties>
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,9 +43,11 @@ public final class Cluster implements AutoCloseable {
   /// The timeout for everything that a test waits for, on a busy machine.
   public static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private static final ReplicaConfig.Timing TIMING =
+  /// A leader steps down if it hears nothing for the longer timeout. On a busy machine, one pause
+  /// of this JVM can last a second.
+  static final ReplicaConfig.Timing TIMING =
       new ReplicaConfig.Timing(
-          Duration.ofMillis(400), Duration.ofMillis(800), Duration.ofSeconds(10));
+          Duration.ofMillis(1500), Duration.ofSeconds(3), Duration.ofSeconds(10));
 
   /// Small limits, so that a test reaches them soon.
   public static final ReplicaConfig.Retention SMALL =
@@ -200,8 +203,10 @@ public final class Cluster implements AutoCloseable {
         .orElseThrow();
   }
 
+  /// Gives the request an id, as a client does, so that it survives a change of leader.
   public Committed submit(Command command) {
-    return submit(Story.request(command));
+    Request.Key key = new Request.Key(UUID.randomUUID().toString(), Digest.ofContent(new byte[0]));
+    return submit(new Request(Optional.of(key), "tester", "", command));
   }
 
   private Optional<Committed> attempt(Request request) {

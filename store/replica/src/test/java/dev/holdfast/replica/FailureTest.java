@@ -76,7 +76,7 @@ class FailureTest {
     assertThat(again.failedEntry().map(FailedEntry::index)).contains(failed.index());
     assertThat(again.durable().index()).isEqualTo(failed.index() - 1);
     assertThat(again.durable().state().zones().all()).hasSize(1);
-    assertThat(again.durable().state().requests().bySequence()).isEmpty();
+    assertThat(again.durable().state().requests().find("broken")).isEmpty();
     assertThat(cluster.halts).isEmpty();
   }
 

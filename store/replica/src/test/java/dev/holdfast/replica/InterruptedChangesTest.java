@@ -52,7 +52,7 @@ class InterruptedChangesTest {
   private static final int ENTRIES = 8;
 
   /// Several election timeouts.
-  private static final Duration PAUSE = Duration.ofSeconds(3);
+  private static final Duration PAUSE = Cluster.TIMING.electionMax().multipliedBy(3);
 
   private enum Order {
     PROMOTE_FIRST,
@@ -225,7 +225,9 @@ class InterruptedChangesTest {
       }
       assertThat(cluster.hashes()).isEqualTo(written);
       for (RatisReplica node : cluster.all()) {
-        assertThat(node.members().configuration().voters().keySet()).isEqualTo(running());
+        waitFor(
+            "the new voters at " + id(node),
+            () -> node.members().configuration().voters().keySet().equals(running()));
       }
       waitFor("a write", () -> cluster.submit(Story.put(Story.endpoint(1), 1)) != null);
       assertThat(cluster.halts)

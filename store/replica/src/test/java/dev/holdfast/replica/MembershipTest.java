@@ -303,11 +303,14 @@ class MembershipTest {
     cluster.stop(lost);
     await()
         .atMost(Cluster.TIMEOUT)
-        .untilAsserted(() ->
-            assertRefused(
-                "would-lose-quorum",
-                () ->
-                    leading().change(new MembershipChange.Remove(other), Optional.empty()).join()));
+        .until(() ->
+            leading().progress().stream()
+                .anyMatch(it ->
+                    it.id().equals(lost)
+                        && it.sinceHeard().compareTo(Cluster.TIMING.electionMax()) > 0));
+    assertRefused(
+        "would-lose-quorum",
+        () -> leading().change(new MembershipChange.Remove(other), Optional.empty()).join());
     cluster.memberNeverStarted("n5");
 
     ThrowingCallable addition =

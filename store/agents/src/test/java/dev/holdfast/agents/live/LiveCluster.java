@@ -97,7 +97,7 @@ public final class LiveCluster {
             node: %s
             data: data-%s
             initialise: true
-            replication: {election_timeout_min: 300ms, election_timeout_max: 600ms, free_space_min: 1MiB}
+            replication: {election_timeout_min: 1500ms, election_timeout_max: 3s, free_space_min: 1MiB}
             limits: {watch_entries: %d}
             members:
             """
