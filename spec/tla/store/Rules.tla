@@ -15,6 +15,9 @@ ASSUME Without \subseteq
       "roll-back draws", "retired stay", "zone floor", "request table",
       "forgotten told",
       "variants judged", "variant targets", "variants kept",
+      "retiring needs permission", "apex is kept", "target is kept",
+      "retiring has budget", "retiring waits", "all planners agree",
+      "whole list counts", "departure disputes", "restored is kept",
       "decide in store", "needed only", "spare wanted",
       "spare claimed", "spare held", "report forward", "only changes",
       "frozen in write", "frozen in deletion", "roll-back freezes",
@@ -623,4 +626,34 @@ AlgorithmSignsLast == "algorithm signs last" \notin Without
 
 \* A wait counts only time that a leader has seen pass on its monotonic clock.
 SteadyTimeCounts == "steady time counts" \notin Without
+
+-----------------------------------------------------------------------------
+(* Retiring names *)
+
+\* A name is deleted without an override only under a standing permission.
+RetiringNeedsPermission == "retiring needs permission" \notin Without
+
+\* The permission to retire names does not cover the apex.
+ApexIsKept == "apex is kept" \notin Without
+
+\* The permission does not cover the target of a live alias.
+TargetIsKept == "target is kept" \notin Without
+
+\* Deletions under the permission are counted in a window.
+RetiringHasBudget == "retiring has budget" \notin Without
+
+\* An orphan is retired only after the delay.
+RetiringWaits == "retiring waits" \notin Without
+
+\* A name is an orphan only if all its planners report it.
+AllPlannersAgree == "all planners agree" \notin Without
+
+\* No name is retired while a planner lacks more names than the budget.
+WholeListCounts == "whole list counts" \notin Without
+
+\* A name that a departed planner still had is not retired.
+DepartureDisputes == "departure disputes" \notin Without
+
+\* A retired name that was brought back by hand is no orphan.
+RestoredIsKept == "restored is kept" \notin Without
 =============================================================================

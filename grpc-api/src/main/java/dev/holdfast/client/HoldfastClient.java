@@ -101,6 +101,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new RollOutClient(calls);
   }
 
+  public RetirementClient retirements() {
+    return new RetirementClient(calls);
+  }
+
   public PlannerClient planners() {
     return new PlannerClient(calls);
   }

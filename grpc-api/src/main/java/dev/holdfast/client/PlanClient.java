@@ -13,17 +13,20 @@ import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.ListPlansResponse;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OpenPlanResponse;
+import dev.holdfast.v1.OrphanList;
 import dev.holdfast.v1.PageRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PreviewRollBackResponse;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
 import dev.holdfast.v1.SealPlanRequest;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -195,5 +198,12 @@ public final class PlanClient {
 
   private static PageRequest largest(String token) {
     return PageRequest.newBuilder().setPageSize(Limits.PAGE_SIZE_MAX).setPageToken(token).build();
+  }
+
+  /// What a plan of these endpoints would do, and what would become of the orphans. Nothing is
+  /// stored.
+  public DiffPlanResponse preview(
+      Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
+    return new PreviewCall(calls, endpoints, orphans, read).run();
   }
 }

@@ -98,6 +98,7 @@ public final class HistoryText {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

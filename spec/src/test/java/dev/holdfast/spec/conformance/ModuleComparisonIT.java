@@ -16,7 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class ModuleComparisonIT {
   private static final Set<String> LARGEST =
-      Set.of("Wanted", "Wanted_regions", "Wanted_expiry", "ZoneGuard", "ZoneGuard_budget");
+      Set.of(
+          "Retirement",
+          "Wanted",
+          "Wanted_regions",
+          "Wanted_expiry",
+          "ZoneGuard",
+          "ZoneGuard_budget");
   private static final int WIDTH = TestSize.choose(40, ModuleComparison.ALL_STATES);
 
   @ParameterizedTest
@@ -47,7 +53,9 @@ class ModuleComparisonIT {
     "RollOut_commands,    EnactPlan FailOver ReportGate ApproveStage AbortRollOut ResumeRollOut",
     "RollOut_mixed,       EnactPlan ReportGate",
     "RollOut_calm,        EnactPlan ReportGate",
-    "Drains,              Drain Undrain"
+    "Drains,              Drain Undrain",
+    "Retirement,          Delete",
+    "Retirement_together, Delete"
   })
   void specAndMachineTakeTheSameSteps(String configuration, String acceptedAndRefused) {
     compare(configuration, acceptedAndRefused);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Goal: the commands of the README and the tutorial print what these pages show.
+/// Goal: the commands of the README, the tutorial and the page on git print what these pages show.
 @Tag("thorough")
 class ManualEndToEnd {
 
@@ -51,6 +51,10 @@ class ManualEndToEnd {
 
   @AfterEach
   void nothingIsLeftRunning() throws Exception {
+    Path planners = folder.resolve("planners.pid");
+    for (String id : Files.exists(planners) ? Files.readAllLines(planners) : List.<String>of()) {
+      ProcessHandle.of(Long.parseLong(id)).ifPresent(ProcessHandle::destroyForcibly);
+    }
     terminal.end();
   }
 
@@ -72,6 +76,19 @@ class ManualEndToEnd {
     }
   }
 
+  @Test
+  void thePageOnGitChecksReviewsDeploysAndDeletes() throws Exception {
+    List<Transcript> page = transcripts("docs/git.md");
+    assertThat(page).hasSizeGreaterThan(20);
+    assignments.append(
+        "export GIT_CONFIG_GLOBAL=/dev/null EMAIL=test@example.invalid GIT_AUTHOR_NAME=test GIT_COMMITTER_NAME=test; ");
+    compare(
+        page.getFirst(), run(page.getFirst().command() + " --base-port " + terminal.basePort()));
+    for (Transcript step : page.subList(1, page.size())) {
+      follow(step);
+    }
+  }
+
   /// The commands of a page, with the ports of this test's cluster.
   private List<Transcript> transcripts(String page) throws IOException {
     return Transcript.in(
@@ -82,7 +99,9 @@ class ManualEndToEnd {
   private void follow(Transcript step) throws Exception {
     String command = step.command();
     // A reader repeats a query until the change has arrived, and a transfer until it succeeds.
-    if (command.startsWith("dig ") || command.contains("cluster transfer")) {
+    if (command.startsWith("dig ")
+        || command.contains("cluster transfer")
+        || command.contains("drift shop")) {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))

@@ -30,6 +30,7 @@ import dev.holdfast.cli.outside.TargetCommands;
 import dev.holdfast.cli.override.OverrideCommands;
 import dev.holdfast.cli.plan.PlanCommands;
 import dev.holdfast.cli.records.RecordCommands;
+import dev.holdfast.cli.retire.RetireCommands;
 import dev.holdfast.cli.rollout.RollOutCommands;
 import dev.holdfast.cli.zone.ZoneCommands;
 import java.util.ArrayList;
@@ -123,6 +124,7 @@ final class Holdfast {
                 GuardCommands.class,
                 OverrideCommands.class,
                 RollOutCommands.class,
+                RetireCommands.class,
                 AccessCommands.class)),
         new Task(
             "Set up and maintain a cluster",

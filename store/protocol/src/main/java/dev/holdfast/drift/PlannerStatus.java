@@ -1,9 +1,12 @@
 package dev.holdfast.drift;
 
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /// What one planner has reported.
 ///
@@ -34,12 +37,45 @@ public record PlannerStatus(
   ///
   /// @param problem why the newest files are not in force; empty if they are
   /// @param since when the problem began or ended
-  public record ZoneFiles(String problem, Instant since) {}
+  public record ZoneFiles(
+      String problem, Instant since, @Since(Feature.RETIREMENT) Optional<Orphans> orphans) {
+
+    public ZoneFiles(String problem, Instant since) {
+      this(problem, since, Optional.empty());
+    }
+
+    public Orphans listed() {
+      return orphans.orElse(Orphans.NONE);
+    }
+  }
 
   /// @param since when the name was first reported, with whatever cause
   public record Drifting(Drift drift, Instant since) {}
 
   public boolean isSilent(Instant now) {
     return !now.isBefore(reportedAt.plus(SILENT_AFTER));
+  }
+
+  /// The files in which the planner would have `owner`, a name of the store's zone `apex`.
+  public Optional<ZoneFiles> filesOf(DomainName owner, DomainName apex) {
+    for (int labels = owner.labelCount(); labels >= apex.labelCount(); labels--) {
+      ZoneFiles files = zones.get(owner.ancestor(labels));
+      if (files != null) {
+        return Optional.of(files);
+      }
+    }
+    return Optional.empty();
+  }
+
+  public PlannerStatus withOrphans(DomainName zone, Orphans list) {
+    ZoneFiles files = zones.get(zone);
+    return new PlannerStatus(
+        reportedAt,
+        summary,
+        zones.plus(
+            zone,
+            new ZoneFiles(
+                files.problem, files.since, Optional.of(list).filter(it -> !it.isEmpty()))),
+        names);
   }
 }

@@ -97,7 +97,13 @@ public enum Feature {
   /// The store keeps what each name wants, selects its answer, and undoes edits by record set.
   DEFINITIONS(7),
   /// A planner reports only where it may plan, and shared limits leave room for other callers.
-  FAIR_SHARES(7);
+  FAIR_SHARES(7),
+
+  /// Planners report the names that have left their files, and a standing permission deletes names.
+  RETIREMENT(7),
+
+  /// A gate can have bounds for its values, and enactors try it before the first roll-out.
+  GATE_CHECKS(7);
 
   private final int format;
 

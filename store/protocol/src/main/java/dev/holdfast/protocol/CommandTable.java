@@ -14,6 +14,7 @@ import dev.holdfast.protocol.plans.RollBackTransition;
 import dev.holdfast.protocol.plans.TargetTransitions;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
+import dev.holdfast.protocol.reports.OrphanTransitions;
 import dev.holdfast.protocol.reports.PlannerTransitions;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
@@ -56,6 +57,8 @@ final class CommandTable {
       case Command.ReportBackends report -> BackendTransitions.reportBackends(state, report);
       case Command.ReportPlanner report -> PlannerTransitions.reportPlanner(state, report);
       case Command.ForgetPlanner forget -> PlannerTransitions.forgetPlanner(state, forget);
+      case Command.ReportOrphans report -> OrphanTransitions.reportOrphans(state, report, change);
+      case Command.SetRetirement set -> OrphanTransitions.setRetirement(state, set, change);
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
@@ -121,6 +124,8 @@ final class CommandTable {
       case Command.ReportBackends report -> few("planner " + report.planner());
       case Command.ReportPlanner report -> few("planner " + report.planner());
       case Command.ForgetPlanner forget -> few("planner " + forget.planner());
+      case Command.ReportOrphans report -> few("planner " + report.planner());
+      case Command.SetRetirement set -> few(set.suffix());
       case Command.Freeze freeze -> held(freeze.held());
       case Command.Unfreeze unfreeze -> held(unfreeze.held());
       case Command.Drain drain ->

@@ -18,6 +18,7 @@ import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.Provenances;
+import dev.holdfast.record.DomainName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -119,8 +120,12 @@ public final class Protocol {
   ///
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome, boolean changed) {
+    List<DomainName> retired =
+        outcome instanceof Outcome.OrphansReported it ? it.retired() : List.of();
     if (outcome instanceof Outcome.BackendsReported(int upOrDown) && upOrDown == 0
         || outcome instanceof Outcome.PlannerReported
+        || outcome instanceof Outcome.GateTried
+        || request.command() instanceof Command.ReportOrphans && retired.isEmpty()
         || outcome instanceof Outcome.Refreshed && !changed) {
       return after;
     }
@@ -137,7 +142,9 @@ public final class Protocol {
             request.caller(),
             request.reason(),
             command.getClass().getSimpleName(),
-            CommandTable.subjects(request.command()),
+            retired.isEmpty()
+                ? CommandTable.subjects(request.command())
+                : CommandTable.few(retired, DomainName::toString),
             !(outcome instanceof Outcome.Refused),
             outcome.summary(),
             after.has(Feature.REFUSAL_CAUSES)

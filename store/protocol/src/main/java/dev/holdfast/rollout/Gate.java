@@ -1,14 +1,24 @@
 package dev.holdfast.rollout;
 
+import dev.holdfast.format.Feature;
+import dev.holdfast.format.Since;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Optional;
 import java.util.Set;
 
 /// What decides whether a stage of a roll-out has passed.
 ///
 /// @param url the only address that enactors contact for this zone; empty for an approval
 /// @param query empty unless the gate is a Prometheus server
-public record Gate(Kind kind, String url, String query) {
+/// @param atLeast the lowest value of the query that passes, as a decimal number
+/// @param atMost the highest one
+public record Gate(
+    Kind kind,
+    String url,
+    String query,
+    @Since(Feature.GATE_CHECKS) Optional<String> atLeast,
+    @Since(Feature.GATE_CHECKS) Optional<String> atMost) {
 
   public static final Gate APPROVAL = new Gate(Kind.APPROVAL, "", "");
 
@@ -20,11 +30,24 @@ public record Gate(Kind kind, String url, String query) {
     APPROVAL,
     /// A URL must answer with a status of 2xx.
     HTTP,
-    /// A query must have a result, and none of its values may be 0.
+    /// A query must have a result whose values are all within the bounds. Without bounds, none may
+    /// be 0.
     PROMETHEUS
   }
 
+  public Gate(Kind kind, String url, String query) {
+    this(kind, url, query, Optional.empty(), Optional.empty());
+  }
+
   public Gate {
+    if (kind != Kind.PROMETHEUS && (atLeast.isPresent() || atMost.isPresent())) {
+      throw new IllegalArgumentException("only a Prometheus gate has bounds");
+    }
+    if (atLeast.map(Gate::bound).orElse(Double.NEGATIVE_INFINITY)
+        > atMost.map(Gate::bound).orElse(Double.POSITIVE_INFINITY)) {
+      throw new IllegalArgumentException(
+          "the lower bound is above the upper one, so no value could pass");
+    }
     if (kind == Kind.APPROVAL && !url.isEmpty()) {
       throw new IllegalArgumentException("a gate that an operator approves has no URL");
     }
@@ -43,6 +66,18 @@ public record Gate(Kind kind, String url, String query) {
           "the query has %d characters; at most %d are allowed"
               .formatted(query.length(), QUERY_CHARACTERS));
     }
+  }
+
+  private static double bound(String text) {
+    double value = Double.parseDouble(text);
+    if (!Double.isFinite(value)) {
+      throw new IllegalArgumentException("a bound must be a finite number, not " + text);
+    }
+    return value;
+  }
+
+  public boolean hasBounds() {
+    return atLeast.isPresent() || atMost.isPresent();
   }
 
   public static Gate http(String url) {

@@ -5,6 +5,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Live;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.Spending;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
@@ -119,6 +120,16 @@ public record Zone(
   /// Whether the store counts how much each sealed plan would change here.
   public boolean countsPlans() {
     return limitsChanges() || isStaged();
+  }
+
+  /// The permission with the longest suffix that covers `owner`. None covers the apex, or the
+  /// delegation of another zone of the store.
+  public Optional<Retirement> retirementAt(DomainName owner) {
+    return owner.equals(name) || owner.isOuterSide()
+        ? Optional.empty()
+        : settings.retirements().reversed().stream()
+            .filter(it -> owner.isWithin(it.suffix()))
+            .findFirst();
   }
 
   /// How many deleted names the zone remembers.

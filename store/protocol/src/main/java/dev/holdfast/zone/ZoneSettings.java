@@ -1,10 +1,15 @@
 package dev.holdfast.zone;
 
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /// The settings of a zone.
@@ -14,18 +19,28 @@ import org.pcollections.TreePMap;
 /// @param historyLimit how many earlier contents each endpoint keeps, 0 to [#MAX_HISTORY]
 /// @param signing present if the nodes sign the zone
 /// @param rollOutPolicy present if plans change the zone in stages
+/// @param gateTrial what the policy's gate has answered before the first roll-out
+/// @param retirements in the order of their suffixes
 public record ZoneSettings(
     GuardSettings guards,
     TreePMap<DomainName, GuardSettings> guardsAt,
     int historyLimit,
     Optional<Signing> signing,
-    Optional<RollOutPolicy> rollOutPolicy) {
+    Optional<RollOutPolicy> rollOutPolicy,
+    Optional<GateAnswer> gateTrial,
+    List<Retirement> retirements) {
 
   public static final int MAX_HISTORY = 100;
 
   public static final ZoneSettings DEFAULT =
       new ZoneSettings(
-          GuardSettings.NONE, TreePMap.empty(), 10, Optional.empty(), Optional.empty());
+          GuardSettings.NONE,
+          TreePMap.empty(),
+          10,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of());
 
   public ZoneSettings {
     checkHistory(historyLimit);
@@ -47,7 +62,8 @@ public record ZoneSettings(
   }
 
   public ZoneSettings withGuards(GuardSettings changed) {
-    return new ZoneSettings(changed, guardsAt, historyLimit, signing, rollOutPolicy);
+    return new ZoneSettings(
+        changed, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, retirements);
   }
 
   public ZoneSettings withGuardsAt(DomainName owner, GuardSettings changed) {
@@ -56,18 +72,42 @@ public record ZoneSettings(
         changed.equals(GuardSettings.NONE) ? guardsAt.minus(owner) : guardsAt.plus(owner, changed),
         historyLimit,
         signing,
-        rollOutPolicy);
+        rollOutPolicy,
+        gateTrial,
+        retirements);
   }
 
   public ZoneSettings withHistoryLimit(int changed) {
-    return new ZoneSettings(guards, guardsAt, changed, signing, rollOutPolicy);
+    return new ZoneSettings(
+        guards, guardsAt, changed, signing, rollOutPolicy, gateTrial, retirements);
   }
 
   public ZoneSettings withSigning(Optional<Signing> changed) {
-    return new ZoneSettings(guards, guardsAt, historyLimit, changed, rollOutPolicy);
+    return new ZoneSettings(
+        guards, guardsAt, historyLimit, changed, rollOutPolicy, gateTrial, retirements);
   }
 
   public ZoneSettings withRollOutPolicy(Optional<RollOutPolicy> changed) {
-    return new ZoneSettings(guards, guardsAt, historyLimit, signing, changed);
+    return new ZoneSettings(
+        guards, guardsAt, historyLimit, signing, changed, Optional.empty(), retirements);
+  }
+
+  public ZoneSettings withGateTrial(Optional<GateAnswer> changed) {
+    return new ZoneSettings(
+        guards, guardsAt, historyLimit, signing, rollOutPolicy, changed, retirements);
+  }
+
+  public ZoneSettings withRetirements(List<Retirement> changed) {
+    return new ZoneSettings(
+        guards, guardsAt, historyLimit, signing, rollOutPolicy, gateTrial, List.copyOf(changed));
+  }
+
+  /// @param changed empty to remove the permission of this suffix
+  public ZoneSettings withRetirement(DomainName suffix, Optional<Retirement> changed) {
+    return withRetirements(
+        Stream.concat(
+                retirements.stream().filter(it -> !it.suffix().equals(suffix)), changed.stream())
+            .sorted(Comparator.comparing(Retirement::suffix))
+            .toList());
   }
 }

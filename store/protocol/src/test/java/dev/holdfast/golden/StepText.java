@@ -93,6 +93,9 @@ final class StepText {
       case Outcome.Drained _,
           Outcome.Refreshed _,
           Outcome.GivenBack _,
+          Outcome.OrphansReported _,
+          Outcome.RetirementSet _,
+          Outcome.GateTried _,
           Outcome.Undrained _,
           Outcome.RollOutPolicySet _,
           Outcome.RollOutMoved _ ->

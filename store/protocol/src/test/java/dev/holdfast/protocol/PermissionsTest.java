@@ -13,6 +13,7 @@ import dev.holdfast.access.Grant;
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.NeverEmpty;
@@ -62,7 +63,8 @@ class PermissionsTest {
               Command.SealPlan.class,
               Command.AbandonPlan.class,
               Command.ReportBackends.class,
-              Command.ReportPlanner.class),
+              Command.ReportPlanner.class,
+              Command.ReportOrphans.class),
           ENACTOR,
           List.of(
               Command.EnactPlan.class,
@@ -80,6 +82,7 @@ class PermissionsTest {
               Command.Drain.class,
               Command.Undrain.class,
               Command.GiveBack.class,
+              Command.SetRetirement.class,
               Command.ApproveStage.class,
               Command.AbortRollOut.class,
               Command.ResumeRollOut.class,
@@ -173,6 +176,8 @@ class PermissionsTest {
         drainOfZone(),
         new Command.Undrain(drain),
         new Command.GiveBack(List.of(INSIDE)),
+        new Command.SetRetirement(INSIDE, Optional.empty()),
+        new Command.ReportOrphans("p", Orphans.Report.of(ZONE, List.of(), false)),
         new Command.SetRollOutPolicy(ZONE, Optional.empty()),
         new Command.ReportGate(
             ZONE, 1, new GateAnswer(GateAnswer.Verdict.PASSED, "", Instant.EPOCH)),

@@ -1,7 +1,10 @@
 package dev.holdfast.replica;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
@@ -14,6 +17,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Capacity;
@@ -26,10 +30,12 @@ import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The part of [FormatStory] for format 7 and later. It leaves definitions in live records, in
 /// histories, in a waiting plan, in the copy of a roll-out and in the mark of a change by hand.
@@ -74,6 +80,7 @@ final class FormatSevenStory {
     long olderThanTheFailOver = plan(pooled(WWW, 1, 2, 3, 4));
     failOverAndDrain();
     changesByHand();
+    retireAndTryGate();
     submit.apply(
         new Command.SetRollOutPolicy(
             ZONE,
@@ -95,6 +102,53 @@ final class FormatSevenStory {
             Optional.empty(),
             true));
     submit.apply(new Command.Refresh(List.of(API, MAIL, WWW)));
+  }
+
+  /// Leaves a permission with a spent budget, an orphan, and the trial of a gate with bounds.
+  private void retireAndTryGate() {
+    DomainName zone = DomainName.of("retiring.example.");
+    List<DomainName> names = Stream.of("a", "b").map(it -> DomainName.of(it + "." + zone)).toList();
+    submit.apply(
+        new Command.CreateZone(
+            zone,
+            new Soa(60, WWW, WWW, 1, 1, 1, 1),
+            Serial.FIRST,
+            RecordSets.of(RecordSet.of(RecordType.NS, 60, Rdata.of(WWW.toWire())))));
+    submit.apply(
+        new Command.PutRecordSets(
+            names.stream().map(it -> new Command.Put(it, FormatStory.addresses(60, 1))).toList(),
+            List.of(),
+            List.of()));
+    submit.apply(
+        new Command.SetRetirement(
+            zone, Optional.of(new Retirement.Terms(Duration.ofDays(1), 1, Duration.ofDays(1)))));
+    names.forEach(it ->
+        submit.apply(
+            new Command.DeleteRecordSets(
+                List.of(new Command.Deletion(it, Optional.empty())), List.of(), List.of())));
+    submit.apply(
+        new Command.ReportPlanner(
+            "planner-7",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(zone, "")),
+            List.of(),
+            List.of(),
+            List.of()));
+    submit.apply(new Command.ReportOrphans("planner-7", Orphans.Report.of(zone, names, false)));
+    Gate gate =
+        new Gate(
+            Gate.Kind.PROMETHEUS,
+            "http://127.0.0.1:1",
+            "up",
+            Optional.of("0.5"),
+            Optional.of("1.0"));
+    submit.apply(
+        new Command.SetRollOutPolicy(
+            zone, Optional.of(new RollOutPolicy(List.of(100), Duration.ofDays(1), gate))));
+    submit.apply(
+        new Command.ReportGate(
+            zone, 0, new GateAnswer(GateAnswer.Verdict.PASSED, "1 value", Instant.EPOCH)));
   }
 
   private void changesByHand() {

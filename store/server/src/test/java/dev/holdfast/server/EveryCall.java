@@ -225,6 +225,19 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             Where.ANYWHERE,
             "planner: 'planner-1'"),
         of("PlannerService/ReportPlanner", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
+        of("RetirementService/SetRetirement", Role.OPERATOR, Where.ZONE, "suffix: 'example.'"),
+        of("RetirementService/ListRetirements", Role.READER, Where.ANYWHERE, ""),
+        of("RetirementService/ListLiveNames", Role.READER, Where.ANYWHERE, "zone: 'example.'"),
+        of(
+            "RetirementService/ReportOrphans",
+            Role.PLANNER,
+            Where.ANYWHERE,
+            "planner: 'planner-1' orphans { zone: 'example.' }"),
+        of(
+            "PlanService/PreviewPlan",
+            Role.READER,
+            Where.ZONE,
+            "endpoints { name: 'api.example.' }"),
         of("PlannerService/ForgetPlanner", Role.OPERATOR, Where.STORE, "planner: 'planner-1'"),
         of("BackendService/UpdateBackends", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
         of("BackendService/GetAgreedHealth", Role.PLANNER, Where.ANYWHERE, "planner: 'planner-1'"),
@@ -264,6 +277,8 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           Map.entry("PlannerService/FollowDefinitions", OWN_SCOPES),
           Map.entry("BackendService/ListBackends", "the zone asked for, otherwise the store"),
           Map.entry("DrainService/ListDrains", OWN_SCOPES),
+          Map.entry("RetirementService/ListRetirements", OWN_SCOPES),
+          Map.entry("RetirementService/ListLiveNames", OWN_SCOPES),
           Map.entry("DrainService/WatchDrains", OWN_SCOPES),
           Map.entry("DrainService/SurveyDrain", OWN_SCOPES));
 

@@ -159,6 +159,7 @@ public final class AsWantedOrListed implements CommandListener {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

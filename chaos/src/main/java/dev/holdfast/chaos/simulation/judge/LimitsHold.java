@@ -51,6 +51,7 @@ final class LimitsHold implements Promise {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

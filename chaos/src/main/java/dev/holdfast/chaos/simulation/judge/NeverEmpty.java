@@ -70,6 +70,7 @@ final class NeverEmpty implements Promise {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -13,6 +13,7 @@ public final class Counterparts {
       case "ZoneGuard" -> new ZoneGuardMachine(constants);
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);
+      case "Retirement" -> new RetirementMachine(constants);
       case "RollOut" -> new RollOutMachine(constants);
       default -> throw new IllegalArgumentException("no counterpart has the module " + module);
     };

@@ -55,7 +55,7 @@ public final class Enactor {
 
   /// Works until its thread is interrupted.
   public void run() throws InterruptedException {
-    try (GatePoller gates = new GatePoller(client, options.recheck())) {
+    try (GatePoller gates = new GatePoller(client, options.recheck(), options.gateTokens())) {
       gates.start();
       new RepeatedWork("The enactor", () -> follow(gates)).runUntilInterrupted();
     }

@@ -1,7 +1,9 @@
 package dev.holdfast.agents.enactor;
 
 import dev.holdfast.contract.Limits;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /// The options of an enactor.
 ///
@@ -10,10 +12,12 @@ import java.time.Duration;
 /// @param sliceSize how many endpoints one call writes, unless the enactor is atomic
 /// @param keepPlans how many of the newest sealed plans clean-up keeps, even if they are not in use
 /// @param recheck how often the enactor checks for remaining work while no event arrives
-public record EnactorOptions(boolean atomic, int sliceSize, int keepPlans, Duration recheck) {
+/// @param gateTokens by the URL of a gate, the file with the bearer token for it
+public record EnactorOptions(
+    boolean atomic, int sliceSize, int keepPlans, Duration recheck, Map<String, Path> gateTokens) {
 
   public static final EnactorOptions DEFAULT =
-      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30));
+      new EnactorOptions(false, Limits.NAMES_PER_CALL, 5, Duration.ofSeconds(30), Map.of());
 
   public EnactorOptions {
     if (sliceSize < 1 || sliceSize > Limits.NAMES_PER_CALL) {
@@ -30,18 +34,18 @@ public record EnactorOptions(boolean atomic, int sliceSize, int keepPlans, Durat
   }
 
   public EnactorOptions withAtomic(boolean changed) {
-    return new EnactorOptions(changed, sliceSize, keepPlans, recheck);
+    return new EnactorOptions(changed, sliceSize, keepPlans, recheck, gateTokens);
   }
 
   public EnactorOptions withSliceSize(int changed) {
-    return new EnactorOptions(atomic, changed, keepPlans, recheck);
+    return new EnactorOptions(atomic, changed, keepPlans, recheck, gateTokens);
   }
 
   public EnactorOptions withKeepPlans(int changed) {
-    return new EnactorOptions(atomic, sliceSize, changed, recheck);
+    return new EnactorOptions(atomic, sliceSize, changed, recheck, gateTokens);
   }
 
   public EnactorOptions withRecheck(Duration changed) {
-    return new EnactorOptions(atomic, sliceSize, keepPlans, changed);
+    return new EnactorOptions(atomic, sliceSize, keepPlans, changed, gateTokens);
   }
 }

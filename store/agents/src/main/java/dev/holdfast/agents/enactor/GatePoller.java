@@ -20,6 +20,7 @@ import dev.holdfast.v1.RollOutPolicy;
 import dev.holdfast.v1.RollOutResult;
 import dev.holdfast.v1.ZoneRollOut;
 import io.grpc.Status;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,8 +52,12 @@ final class GatePoller implements AutoCloseable {
   /// roll-out, because each report is an entry in the audit log.
   private record Report(long rollOut, int stage, RollOutPolicy policy, GateVerdict verdict) {}
 
+  private record Trial(RollOutPolicy policy, GateVerdict verdict, long atNanos) {}
+
   private final HoldfastClient client;
   private final Duration recheck;
+  private final Map<String, Path> tokens;
+  private final Map<String, Trial> trials = new ConcurrentHashMap<>();
   private final Semaphore news = new Semaphore(0);
   private final ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<String> beingAsked = ConcurrentHashMap.newKeySet();
@@ -67,7 +72,8 @@ final class GatePoller implements AutoCloseable {
   private boolean failsToList;
 
   /// @param recheck how often to look for a policy while no zone has one
-  GatePoller(HoldfastClient client, Duration recheck) {
+  GatePoller(HoldfastClient client, Duration recheck, Map<String, Path> tokens) {
+    this.tokens = tokens;
     this.client = client;
     this.recheck = recheck;
     this.thread = RepeatedWork.thread("The polling of gates", () -> isOpen, this::turn);
@@ -111,6 +117,11 @@ final class GatePoller implements AutoCloseable {
         .keySet()
         .retainAll(running.stream().map(ZoneRollOut::getZone).collect(Collectors.toSet()));
     running.forEach(this::startAsking);
+    List<ZoneRollOut> untried = zones.stream().filter(ZoneRollOut::getTakesTrial).toList();
+    trials
+        .keySet()
+        .retainAll(untried.stream().map(ZoneRollOut::getZone).collect(Collectors.toSet()));
+    untried.stream().filter(this::isTrialDue).forEach(this::startAsking);
     return !zones.isEmpty();
   }
 
@@ -131,17 +142,57 @@ final class GatePoller implements AutoCloseable {
     if (!isOpen || !beingAsked.add(zone.getZone())) {
       return;
     }
-    GateProbe used = probe.orElseGet(() -> new GateProbe(GateProbe.TIMEOUT));
+    GateProbe used = probe.orElseGet(() -> new GateProbe(GateProbe.TIMEOUT, tokens));
     probe = Optional.of(used);
     asking.execute(() -> {
       try {
-        report(zone, used.ask(zone.getPolicy()));
+        GateAnswer answer = used.ask(zone.getPolicy());
+        if (isRunning(zone)) {
+          report(zone, answer);
+        } else {
+          reportTrial(zone, answer);
+        }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       } finally {
         beingAsked.remove(zone.getZone());
       }
     });
+  }
+
+  private boolean isTrialDue(ZoneRollOut zone) {
+    Trial last = trials.get(zone.getZone());
+    return last == null
+        || !last.policy().equals(zone.getPolicy())
+        || System.nanoTime() - last.atNanos() >= recheck.toNanos();
+  }
+
+  private void reportTrial(ZoneRollOut zone, GateAnswer answer) {
+    Trial last =
+        trials.put(
+            zone.getZone(), new Trial(zone.getPolicy(), answer.getVerdict(), System.nanoTime()));
+    if (!isOpen
+        || last != null
+            && last.policy().equals(zone.getPolicy())
+            && zone.getTrial().getVerdict() == answer.getVerdict()) {
+      return;
+    }
+    try {
+      client
+          .rollOuts()
+          .reportGate(
+              ReportGateRequest.newBuilder()
+                  .setZone(zone.getZone())
+                  .setAnswer(answer.toBuilder().setAskedAt(zone.getReadAt()))
+                  .build());
+    } catch (RefusedException _) {
+      log.debug("A roll-out of {} has begun while its gate was tried.", zone.getZone());
+    } catch (HoldfastException failure) {
+      if (isOpen && failingToReport.add(zone.getZone())) {
+        log.warn(
+            "Cannot report the trial of the gate of {}. {}", zone.getZone(), failure.getMessage());
+      }
+    }
   }
 
   private void report(ZoneRollOut zone, GateAnswer answer) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
@@ -19,8 +20,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +44,7 @@ final class GateProbe implements AutoCloseable {
   private static final int SHOWN_BYTES = 200;
 
   private final Duration timeout;
+  private final Map<String, Path> tokens = new HashMap<>();
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -47,8 +53,14 @@ final class GateProbe implements AutoCloseable {
           .build();
 
   /// @param timeout for the whole answer, from the connection to the end of the body
-  GateProbe(Duration timeout) {
+  /// @param tokens by the URL of a gate, the file with the bearer token that only this gate gets
+  GateProbe(Duration timeout, Map<String, Path> tokens) {
     this.timeout = timeout;
+    tokens.forEach((url, file) -> this.tokens.put(withoutFinalSlash(url), file));
+  }
+
+  private static String withoutFinalSlash(String url) {
+    return url.replaceFirst("/$", "");
   }
 
   /// The verdict and the text of the gate's answer.
@@ -76,29 +88,39 @@ final class GateProbe implements AutoCloseable {
   private GateAnswer exchange(RollOutPolicy policy) throws IOException, InterruptedException {
     boolean isQuery = policy.getGate() == GateKind.GATE_KIND_PROMETHEUS;
     URI address = URI.create(isQuery ? queryUrl(policy) : policy.getGateUrl());
+    HttpRequest.Builder request = HttpRequest.newBuilder(address);
+    Path tokenFile = tokens.get(withoutFinalSlash(policy.getGateUrl()));
+    if (tokenFile != null) {
+      request.header("Authorization", "Bearer " + GateToken.read(tokenFile));
+    }
     HttpResponse<InputStream> response =
-        http.send(
-            HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofInputStream());
+        http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     try (InputStream in = response.body()) {
+      int status = response.statusCode();
+      if (tokenFile != null && (status == 401 || status == 403)) {
+        return unclear("HTTP %d: the gate refuses the enactor's token".formatted(status));
+      }
       byte[] body = in.readNBytes(isQuery ? MOST_BYTES + 1 : SHOWN_BYTES);
-      return isQuery ? ofQuery(response.statusCode(), body) : ofUrl(response.statusCode(), body);
+      // All readers of the zone see the text, and a page could repeat the token.
+      String text = text(status, tokenFile == null ? body : new byte[0]);
+      return isQuery ? ofQuery(policy, status, body, text) : ofUrl(status, text);
     }
   }
 
   private static String queryUrl(RollOutPolicy policy) {
-    return policy.getGateUrl().replaceFirst("/$", "")
+    return withoutFinalSlash(policy.getGateUrl())
         + "/api/v1/query?query="
         + URLEncoder.encode(policy.getGateQuery(), StandardCharsets.UTF_8);
   }
 
-  private static GateAnswer ofUrl(int status, byte[] body) {
+  private static GateAnswer ofUrl(int status, String text) {
     GateVerdict verdict =
         switch (status / 100) {
           case 2 -> GateVerdict.GATE_VERDICT_PASSED;
           case 4, 5 -> GateVerdict.GATE_VERDICT_FAILED;
           default -> GateVerdict.GATE_VERDICT_UNCLEAR;
         };
-    return answer(verdict, text(status, body));
+    return answer(verdict, text);
   }
 
   private static String text(int status, byte[] body) {
@@ -109,28 +131,54 @@ final class GateProbe implements AutoCloseable {
 
   /// An error of the server and missing data are no evidence about the roll-out, so they are
   /// unclear.
-  private static GateAnswer ofQuery(int status, byte[] body) {
+  private static GateAnswer ofQuery(RollOutPolicy policy, int status, byte[] body, String text) {
     if (status != 200) {
-      return unclear(text(status, body));
+      return unclear(text);
     }
     if (body.length > MOST_BYTES) {
       return unclear("the result has more than %d bytes".formatted(MOST_BYTES));
     }
     List<Double> values;
     try {
-      values = values(JsonParser.parseString(new String(body, StandardCharsets.UTF_8)));
+      JsonElement response = JsonParser.parseString(new String(body, StandardCharsets.UTF_8));
+      values = values(response);
+      // Prometheus and Thanos mark a partial result with warnings, and VictoriaMetrics with a flag.
+      JsonObject fields = response.getAsJsonObject();
+      if (fields.get("warnings") instanceof JsonArray warnings && !warnings.isEmpty()) {
+        return unclear("the result may be partial: " + warnings);
+      }
+      if (new JsonPrimitive(true).equals(fields.get("isPartial"))) {
+        return unclear("the result is partial");
+      }
     } catch (JsonParseException | NumberFormatException _) {
-      return unclear("no result of an instant query: " + text(status, body));
+      return unclear("no result of an instant query: " + text);
     }
-    long zeros = values.stream().filter(value -> value == 0).count();
-    if (zeros > 0) {
-      return answer(
-          GateVerdict.GATE_VERDICT_FAILED, "%d of %d values are 0".formatted(zeros, values.size()));
-    }
-    if (values.isEmpty() || values.contains(Double.NaN)) {
+    return judged(policy, values);
+  }
+
+  /// A ratio without traffic is NaN, which is outside no bound, and holds the stage.
+  private static GateAnswer judged(RollOutPolicy policy, List<Double> values) {
+    boolean hasBounds = policy.hasGateAtLeast() || policy.hasGateAtMost();
+    long failing =
+        values.stream().filter(value -> hasBounds ? isOutside(policy, value) : value == 0).count();
+    if (failing == 0 && (values.isEmpty() || values.contains(Double.NaN))) {
       return unclear(values.isEmpty() ? "the query has no result" : "a value is NaN");
     }
-    return answer(GateVerdict.GATE_VERDICT_PASSED, "0 of %d values are 0".formatted(values.size()));
+    DoubleSummaryStatistics range =
+        values.stream().filter(it -> !it.isNaN()).mapToDouble(it -> it).summaryStatistics();
+    String what =
+        hasBounds
+            ? "outside the bounds; the lowest is %s, the highest %s"
+                .formatted(range.getMin(), range.getMax())
+            : "0";
+    return answer(
+        failing > 0 ? GateVerdict.GATE_VERDICT_FAILED : GateVerdict.GATE_VERDICT_PASSED,
+        "%d of %d values are %s".formatted(failing, values.size(), what));
+  }
+
+  private static boolean isOutside(RollOutPolicy policy, double value) {
+    return policy.hasGateAtLeast() && value < policy.getGateAtLeast()
+        || policy.hasGateAtMost() && value > policy.getGateAtMost();
   }
 
   /// The values of a scalar, `[TIME, "1"]`, or of a vector, `[{"value": [TIME, "1"]}]`.
@@ -163,7 +211,11 @@ final class GateProbe implements AutoCloseable {
   }
 
   private static GateAnswer answer(GateVerdict verdict, String text) {
-    return GateAnswer.newBuilder().setVerdict(verdict).setText(Drift.line(text)).build();
+    return GateAnswer.newBuilder()
+        .setVerdict(verdict)
+        .setText(Drift.line(text))
+        .setUsedBounds(true)
+        .build();
   }
 
   @Override

@@ -76,7 +76,7 @@ final class FolderLog {
   static void left(List<DomainName> names) {
     if (!names.isEmpty()) {
       log.warn(
-          "Live, but no longer in the plan files; to retire one, write [] after its name: {}",
+          "Live, but no longer in the plan files; 'holdfast drift' shows what becomes of them: {}",
           shown(names));
     }
   }

@@ -406,7 +406,8 @@ public final class WatchedFolder implements AutoCloseable {
     Optional<PlannedContents> contents =
         state.hasFiles() ? state.contents().or(before::contents) : Optional.empty();
     zone.state =
-        new WatchedZone.State(state.hasFiles(), contents, state.problems(), state.awaited());
+        new WatchedZone.State(
+            state.hasFiles(), contents, state.problems(), state.awaited(), state.ignored());
     touched.add(zone.name);
     if (state.hasFiles() && !before.hasFiles()) {
       combined.expect(zone.name);
@@ -506,7 +507,9 @@ public final class WatchedFolder implements AutoCloseable {
       zone.logged = problems;
       FolderLog.zone(zone.name, problems, isRead);
     }
-    return new FolderContents.Zone(isRead, problems.stream().findFirst());
+    return new FolderContents.Zone(
+        isRead,
+        problems.stream().findFirst().or(() -> zone.state.ignored().map(PlanProblem::toString)));
   }
 
   private void logLeftNames(PlannedContents contents) {

@@ -70,6 +70,9 @@ final class WatchedSource {
       return;
     }
     isReadDue |= completeness.update(path, stamp);
+    for (Path included : layout.included()) {
+      isReadDue |= completeness.update(included, around.stamp(included));
+    }
     if (!isReadDue) {
       return;
     }
@@ -114,6 +117,7 @@ final class WatchedSource {
     if (!read.equals(layout)) {
       use(read);
       FolderLog.warn(read.remarks());
+      read.included().forEach(file -> around.events().watch(file.getParent()));
     }
     return true;
   }

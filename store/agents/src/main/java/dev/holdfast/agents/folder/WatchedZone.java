@@ -49,11 +49,22 @@ final class WatchedZone implements AutoCloseable {
   /// @param contents the newest good ones
   /// @param problems why the newest files are not these contents, a line for each
   /// @param awaited a file that was written in place or deleted, and has not settled
+  /// @param ignored a file whose names may be live, and that is not read. The other files are in
+  ///   force
   record State(
       boolean hasFiles,
       Optional<PlannedContents> contents,
       List<String> problems,
-      Optional<Path> awaited) {
+      Optional<Path> awaited,
+      Optional<PlanProblem> ignored) {
+
+    State(
+        boolean hasFiles,
+        Optional<PlannedContents> contents,
+        List<String> problems,
+        Optional<Path> awaited) {
+      this(hasFiles, contents, problems, awaited, Optional.empty());
+    }
 
     static final State UNREAD = new State(true, Optional.empty(), List.of(), Optional.empty());
     static final State NO_FILES = new State(false, Optional.empty(), List.of(), Optional.empty());
@@ -63,7 +74,8 @@ final class WatchedZone implements AutoCloseable {
       return hasFiles == other.hasFiles
           && contents.orElse(null) == other.contents.orElse(null)
           && problems.equals(other.problems)
-          && awaited.equals(other.awaited);
+          && awaited.equals(other.awaited)
+          && ignored.equals(other.ignored);
     }
   }
 
@@ -308,13 +320,19 @@ final class WatchedZone implements AutoCloseable {
   }
 
   private State state() {
+    Optional<PlanProblem> ignored =
+        skipped.stream()
+            .filter(SplitZone::isMisnamed)
+            .sorted()
+            .findFirst()
+            .flatMap(SplitZone::remarkIfSkipped);
     Instant now = around.clock().instant();
     if (completeness.incomplete().isEmpty()) {
       waitingSince =
           isReadDue && unusable.isEmpty()
               ? waitingSince.or(() -> Optional.of(now))
               : Optional.empty();
-      if (planFiles.isEmpty() && unusable.isEmpty()) {
+      if (planFiles.isEmpty() && unusable.isEmpty() && ignored.isEmpty()) {
         return State.NO_FILES;
       }
     } else if (waitingSince.isEmpty()) {
@@ -333,7 +351,7 @@ final class WatchedZone implements AutoCloseable {
               "%s: it has kept changing for more than %d s; write it under another name, then rename it"
                   .formatted(awaited.orElse(accessed), longest.toSeconds()));
     }
-    return new State(true, contents, problems.isEmpty() ? errors : problems, awaited);
+    return new State(true, contents, problems.isEmpty() ? errors : problems, awaited, ignored);
   }
 
   private Optional<Duration> again() {

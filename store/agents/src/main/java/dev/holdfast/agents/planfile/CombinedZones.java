@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Combines the contents of zones that are read one by one. The work for a change is proportional
 /// to that change.
@@ -263,7 +264,7 @@ public final class CombinedZones {
       List<Claim> sides = claims(owner);
       Optional<PlannedContents> plain = takePlain(owner, sides).map(Claim::contents);
       endpoints.set(owner, plain.map(zone -> zone.endpoints().get(owner)));
-      kept.set(owner, plain.map(zone -> zone.kept().get(owner)));
+      kept.set(owner, plain.or(() -> innermost(owner)).map(zone -> zone.kept().get(owner)));
       pools.set(owner, plain.map(zone -> zone.pools().get(owner)));
       for (Claim side : sides) {
         Delegation.remarks(owner, side.zone(), side.contents())
@@ -280,6 +281,13 @@ public final class CombinedZones {
       }
     }
     contents = contents.withTables(endpoints.result(), kept.result(), pools.result());
+  }
+
+  private Optional<PlannedContents> innermost(DomainName owner) {
+    return Stream.concat(Stream.of(owner), zonesAround(owner).reversed().stream())
+        .filter(accepted::containsKey)
+        .findFirst()
+        .map(accepted::get);
   }
 
   /// Removes and returns the claim of the innermost zone around `owner`, if that zone has one. The

@@ -122,7 +122,10 @@ final class ContentsBuilder {
     if (keepsNameServers && !apex.has(RecordType.NS)) {
       keep(zone, RecordType.NS);
     }
-    kept.keySet().removeIf(owner -> endpoints.getOrDefault(owner, RecordSets.NONE).isEmpty());
+    skipped.forEach(owner -> kept.putIfAbsent(owner, new LinkedHashSet<>()));
+    kept.keySet()
+        .removeIf(owner ->
+            endpoints.containsKey(owner) ? endpoints.get(owner).isEmpty() : owner.equals(zone));
     // A configuration of octoDNS among the plan files is named like a zone, but is none.
     boolean isZone = keepsNameServers || !endpoints.isEmpty();
     return new PlannedContents(

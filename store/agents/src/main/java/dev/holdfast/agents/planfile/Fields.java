@@ -2,22 +2,19 @@ package dev.holdfast.agents.planfile;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// A YAML mapping with a fixed set of keys. Its errors name the key that is missing or unknown, or
 /// whose value is of the wrong kind.
 ///
 /// @param key the path of the mapping in its file, such as `www.values[1]`
 record Fields(String key, YamlTree.Mapping mapping) {
-
-  private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(ms|s|m)");
 
   /// @param key the path of `tree` in its file
   /// @throws YamlProblem if `tree` is not a mapping
@@ -39,7 +36,7 @@ record Fields(String key, YamlTree.Mapping mapping) {
 
   /// This mapping without the given keys.
   Fields without(Collection<String> names) {
-    if (names.stream().noneMatch(this::has)) {
+    if (Collections.disjoint(mapping.entries().keySet(), names)) {
       return this;
     }
     SequencedMap<String, YamlTree> others = new LinkedHashMap<>(mapping.entries());
@@ -103,21 +100,24 @@ record Fields(String key, YamlTree.Mapping mapping) {
   /// The text under the first of `names` that is present. The names are synonyms, and one of them
   /// is required.
   String text(List<String> names) {
-    return names.stream()
-        .filter(this::has)
-        .findFirst()
-        .map(this::text)
-        .orElseThrow(
-            () -> new YamlProblem(mapping.line(), key, "it lacks '" + names.getFirst() + "'"));
+    for (String name : names) {
+      if (has(name)) {
+        return text(name);
+      }
+    }
+    throw new YamlProblem(mapping.line(), key, "it lacks '" + names.getFirst() + "'");
   }
 
   /// The text under `name`, or `otherwise` if that key is missing or has no value.
   String text(String name, String otherwise) {
-    return given(name).map(tree -> tree.asText(YamlPath.below(key, name))).orElse(otherwise);
+    return given(name).isPresent() ? text(name) : otherwise;
   }
 
   private String text(String name) {
-    return mapping.entries().get(name).asText(YamlPath.below(key, name));
+    YamlTree tree = mapping.entries().get(name);
+    return tree instanceof YamlTree.Text text
+        ? text.text()
+        : tree.asText(YamlPath.below(key, name));
   }
 
   /// A whole number from 0 to [Integer#MAX_VALUE]. It may also be written `3_600`, as in YAML 1.1,
@@ -127,6 +127,9 @@ record Fields(String key, YamlTree.Mapping mapping) {
       return OptionalInt.empty();
     }
     String written = text(name);
+    if (!written.isEmpty() && leadingDigits(written) == written.length()) {
+      return OptionalInt.of(Integer.parseInt(written));
+    }
     String text = written.strip().replaceFirst("\\.0*$", "").replaceAll("(?<=[0-9])_(?=[0-9])", "");
     if (!text.matches("[0-9]{1,10}") || Long.parseLong(text) > Integer.MAX_VALUE) {
       throw new YamlProblem(
@@ -175,14 +178,15 @@ record Fields(String key, YamlTree.Mapping mapping) {
     if (written.isEmpty()) {
       return Optional.empty();
     }
-    Matcher parts = TIME.matcher(written);
-    if (!parts.matches()) {
+    int digits = leadingDigits(written);
+    String unit = written.substring(digits);
+    if (digits == 0 || !List.of("ms", "s", "m").contains(unit)) {
       throw problem(
           name, "'%s' is not a duration; write it as 500ms, 10s or 5m".formatted(written));
     }
-    long number = Long.parseLong(parts.group(1));
+    long number = Long.parseLong(written, 0, digits, 10);
     Duration time =
-        switch (parts.group(2)) {
+        switch (unit) {
           case "ms" -> Duration.ofMillis(number);
           case "s" -> Duration.ofSeconds(number);
           default -> Duration.ofMinutes(number);
@@ -194,6 +198,17 @@ record Fields(String key, YamlTree.Mapping mapping) {
               .formatted(written, least.toMillis(), most.toMinutes()));
     }
     return Optional.of(time);
+  }
+
+  /// Counts at most nine digits, which always fit into an int.
+  private static int leadingDigits(String text) {
+    int digits = 0;
+    while (digits < Math.min(9, text.length())
+        && text.charAt(digits) >= '0'
+        && text.charAt(digits) <= '9') {
+      digits++;
+    }
+    return digits;
   }
 
   private static String listed(Collection<String> names) {

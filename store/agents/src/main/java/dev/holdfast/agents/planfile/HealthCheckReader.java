@@ -6,6 +6,7 @@ import dev.holdfast.wanted.HealthCheck.Protocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Reads `octodns.healthcheck` of a record with pools, together with the additional options under
 /// `holdfast`. The defaults are those of octoDNS.
@@ -20,6 +21,8 @@ final class HealthCheckReader {
   private static final String HOST = "host";
   private static final String PATH = "path";
   private static final String PORT = "port";
+  private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]+");
+  private static final Pattern REQUEST_PATH = Pattern.compile("/[!-~]*");
 
   /// The protocols that octoDNS supports with some providers, and Holdfast does not.
   private static final Set<String> OTHER_PROTOCOLS = Set.of("ICMP", "UDP");
@@ -80,8 +83,9 @@ final class HealthCheckReader {
     if (options.has(HOST) && options.text(HOST, "").isEmpty()) {
       return Options.HOST_OF_BACKEND;
     }
-    String host = Idn.toAscii(options.text(HOST, owner.toString())).replaceFirst("\\.$", "");
-    if (!host.matches("[A-Za-z0-9._-]+")) {
+    String host = Idn.toAscii(options.text(HOST, owner.toString()));
+    host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    if (!HOST_NAME.matcher(host).matches()) {
       throw options.problem(
           HOST,
           "'%s' cannot be the host of a health check; write the name of one host".formatted(host));
@@ -96,7 +100,7 @@ final class HealthCheckReader {
 
   static String path(Fields options, String otherwise) {
     String path = options.text(PATH, otherwise);
-    if (!path.matches("/[!-~]*")) {
+    if (!REQUEST_PATH.matcher(path).matches()) {
       throw options.problem(
           PATH,
           "'%s' is not a path; begin it with / and use only ASCII characters without spaces"

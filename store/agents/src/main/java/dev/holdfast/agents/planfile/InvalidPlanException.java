@@ -12,14 +12,23 @@ public final class InvalidPlanException extends RuntimeException {
   private final long total;
 
   InvalidPlanException(List<PlanProblem> problems, long total) {
-    super(message(problems, total));
+    super(message(first(problems), total));
     this.problems = List.copyOf(problems);
     this.total = total;
   }
 
-  /// The problems in the order in which they were found; at most [PlanProblems#LIMIT] are kept.
+  /// The problems in the order in which they were found; at most [PlanProblems#LIMIT].
   public List<PlanProblem> problems() {
+    return first(problems);
+  }
+
+  /// The problems for a report that is not cut to the size of a screen.
+  List<PlanProblem> all() {
     return problems;
+  }
+
+  private static List<PlanProblem> first(List<PlanProblem> all) {
+    return all.subList(0, Math.min(all.size(), PlanProblems.LIMIT));
   }
 
   /// How many problems were found, those beyond the limit included.

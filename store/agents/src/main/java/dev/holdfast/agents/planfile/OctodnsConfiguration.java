@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
 /// @param zones the zones that are listed by name
 /// @param aliases for each zone with the key `alias`, the zone whose files it shares
 /// @param wildcards the entries whose names begin with `*`, in the order of the file
+/// @param included the files that the configuration includes
 record OctodnsConfiguration(
     Map<DomainName, Zone> zones,
     Map<DomainName, DomainName> aliases,
     List<Wildcard> wildcards,
-    List<PlanProblem> remarks) {
+    List<PlanProblem> remarks,
+    List<Path> included) {
 
   /// A larger file is taken for a plan file, so that such a file is not parsed twice.
   private static final int MAX_BYTES = 8 << 20;
@@ -30,12 +32,13 @@ record OctodnsConfiguration(
   /// An entry below `zones`.
   ///
   /// @param problems the parts of the entry that are invalid or not supported
-  /// @param withoutFiles what to report if the sources have no file of the zone
+  /// @param withoutFiles for each source that needs a file of the zone, what to report if it has
+  ///   none
   record Zone(
       List<Provider> sources,
       boolean isLenient,
       List<PlanProblem> problems,
-      List<PlanProblem> withoutFiles) {}
+      Map<Provider, PlanProblem> withoutFiles) {}
 
   /// @param regex must be found in the name of a zone, which has its final dot
   record Wildcard(String regex, Zone zone) {
@@ -63,9 +66,11 @@ record OctodnsConfiguration(
     private static final String EXTENSION = ".yaml";
 
     boolean isZoneFile(Path entry) {
-      return readsZoneFiles
-          && stem(entry, EXTENSION).isPresent()
-          && !sharedFile.equals(Optional.of(entry));
+      return readsZoneFiles && stem(entry, EXTENSION).isPresent() && !isShared(entry);
+    }
+
+    boolean isShared(Path entry) {
+      return sharedFile.equals(Optional.of(entry));
     }
 
     boolean isSplitZone(Path entry) {
@@ -114,7 +119,9 @@ record OctodnsConfiguration(
       return false;
     }
     try {
-      return YamlPlanFile.tree(path).orElse(null) instanceof YamlTree.Mapping root && is(root);
+      return YamlPlanFile.tree(path, YamlIncludes.of(path, path, _ -> {})).orElse(null)
+              instanceof YamlTree.Mapping root
+          && is(root);
     } catch (YamlProblem _) {
       return true;
     }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -32,6 +33,7 @@ final class OctodnsConfigurationReader {
       Set.of(
           "octodns.processor.acme.AcmeManagingProcessor",
           "octodns.processor.acme.AcmeMangingProcessor",
+          "octodns.processor.ownership.OwnershipProcessor",
           "octodns.processor.restrict.TtlRestrictionFilter",
           "octodns.processor.spf.SpfDnsLookupProcessor");
 
@@ -77,18 +79,25 @@ final class OctodnsConfigurationReader {
 
   static OctodnsConfiguration read(PlanSource source) throws IOException {
     try {
-      YamlTree tree = YamlPlanFile.tree(source.path()).orElse(new YamlTree.Nothing(0));
-      return new OctodnsConfigurationReader(source, Fields.of(tree, "")).read();
+      List<Path> included = new ArrayList<>();
+      YamlTree tree =
+          YamlPlanFile.tree(
+                  source.path(),
+                  YamlIncludes.of(source.path(), source.octodnsRoot(), included::add))
+              .orElse(new YamlTree.Nothing(0));
+      return new OctodnsConfigurationReader(source, Fields.of(tree, "")).read(included);
     } catch (YamlProblem problem) {
       throw new InvalidPlanException(List.of(problem.in(source.path().toString())), 1);
     }
   }
 
-  private OctodnsConfiguration read() {
+  private OctodnsConfiguration read(List<Path> included) {
     Fields manager = root.child("manager");
     if (manager.flag("include_meta")) {
-      throw manager.problem(
-          "include_meta", "it adds the record octodns-meta, which Holdfast does not; remove it");
+      remarks.add(
+          manager
+              .problem("include_meta", "Holdfast does not add the record octodns-meta")
+              .in(file));
     }
     boolean addsDots = checkProcessors(manager, "processors");
     addsDots |= checkProcessors(manager, "post_processors");
@@ -111,7 +120,7 @@ final class OctodnsConfigurationReader {
       }
     }
     checkAliases(all);
-    return new OctodnsConfiguration(zones, aliases, wildcards, remarks.all());
+    return new OctodnsConfiguration(zones, aliases, wildcards, remarks.all(), included);
   }
 
   private static DomainName zoneName(String text, Fields place, String key) {
@@ -127,7 +136,7 @@ final class OctodnsConfigurationReader {
     if (!isDryRun(entry)) {
       aliases.put(zone, zoneName(entry.text(List.of("alias")), entry, "alias"));
     } else {
-      zones.put(zone, new Zone(List.of(), false, List.of(), List.of()));
+      zones.put(zone, new Zone(List.of(), false, List.of(), Map.of()));
     }
   }
 
@@ -158,7 +167,7 @@ final class OctodnsConfigurationReader {
     boolean isLenient = addsDots;
     try {
       if (isDryRun(entry)) {
-        return new Zone(List.of(), false, List.of(), List.of());
+        return new Zone(List.of(), false, List.of(), Map.of());
       }
       entry.required("sources");
       for (String name : names(entry, "sources")) {
@@ -174,7 +183,7 @@ final class OctodnsConfigurationReader {
       problems.add(problem.in(file));
     }
     return new Zone(
-        sources, isLenient, problems, problems.isEmpty() ? withoutFiles(entry, sources) : problems);
+        sources, isLenient, problems, problems.isEmpty() ? withoutFiles(entry, sources) : Map.of());
   }
 
   private boolean isDryRun(Fields entry) {
@@ -188,17 +197,21 @@ final class OctodnsConfigurationReader {
     return isDryRun;
   }
 
-  private List<PlanProblem> withoutFiles(Fields entry, List<Provider> sources) {
-    return sources.stream()
-        .filter(provider -> !provider.mayLackZones())
-        .map(provider ->
+  private Map<Provider, PlanProblem> withoutFiles(Fields entry, List<Provider> sources) {
+    Map<Provider, PlanProblem> problems = new LinkedHashMap<>();
+    for (Provider provider : sources) {
+      if (!provider.mayLackZones()) {
+        problems.put(
+            provider,
             new PlanProblem(
                 file,
                 entry.mapping().line(),
                 entry.key(),
-                "%s has no file of this zone; run the command in the folder in which you run octoDNS, or add --octodns-root"
-                    .formatted(provider.folder().toAbsolutePath())))
-        .toList();
+                "%s has no file of this zone; add the file, or 'ignore_missing_zones: true' to its provider. If this is the wrong folder, add --octodns-root"
+                    .formatted(provider.folder().toAbsolutePath())));
+      }
+    }
+    return problems;
   }
 
   private Provider provider(Fields zone, String name) {
@@ -208,8 +221,7 @@ final class OctodnsConfigurationReader {
           "sources",
           "the source '%s' is not supported, because it is not below 'providers'".formatted(name));
     }
-    Fields provider = providers.child(name);
-    String type = provider.text(List.of("class"));
+    String type = providers.child(name).text(List.of("class"));
     boolean isSplit = type.equals(SPLIT_PROVIDER);
     if (!isSplit && !type.equals(YAML_PROVIDER)) {
       throw zone.problem(
@@ -217,7 +229,8 @@ final class OctodnsConfigurationReader {
           "the source '%s' (%s) is not supported; write its records to YAML files with octodns-dump"
               .formatted(name, type));
     }
-    provider.without(KEYS_WITHOUT_EFFECT).allowOnly(PROVIDER_KEYS, "a YamlProvider");
+    Fields provider = withEnvironment(providers.child(name).without(KEYS_WITHOUT_EFFECT));
+    provider.allowOnly(PROVIDER_KEYS, "a YamlProvider");
     provider.required("directory");
     Path folder =
         path(source.octodnsRoot(), provider, "directory")
@@ -234,7 +247,9 @@ final class OctodnsConfigurationReader {
             provider.number("default_ttl").orElse(source.options().defaultTtlSeconds()),
             false,
             source.skipsInvalid(),
-            provider.flag("populate_should_replace")));
+            provider.flag("populate_should_replace"),
+            source.keepsNameServers(),
+            source.octodnsRoot()));
   }
 
   private static Optional<Path> path(Path base, Fields provider, String key) {
@@ -245,19 +260,26 @@ final class OctodnsConfigurationReader {
     }
   }
 
-  /// A text that may be switched off with `false`, or come from the environment as `env/NAME` or
-  /// `env/NAME/DEFAULT`.
+  /// A text that may be switched off with `false`.
   private static Optional<String> setting(Fields provider, String key) {
-    String text = provider.text(key, "");
-    if (!text.startsWith("env/")) {
-      return Optional.of(text).filter(given -> !given.matches("(?i)|false|no|off"));
-    }
-    String[] parts = text.split("/", 3);
-    String value = System.getenv(parts[1]);
-    if (value == null && parts.length < 3) {
-      throw provider.problem(key, "the environment variable %s is not set".formatted(parts[1]));
-    }
-    return Optional.of(value == null ? parts[2] : value);
+    return Optional.of(provider.text(key, "")).filter(given -> !given.matches("(?i)|false|no|off"));
+  }
+
+  /// Replaces each value of the form `env/NAME` or `env/NAME/DEFAULT`.
+  private static Fields withEnvironment(Fields provider) {
+    SequencedMap<String, YamlTree> values = new LinkedHashMap<>(provider.mapping().entries());
+    values.replaceAll((key, given) -> {
+      if (!(given instanceof YamlTree.Text(int line, String text)) || !text.startsWith("env/")) {
+        return given;
+      }
+      String[] parts = text.split("/", 3);
+      String value = System.getenv(parts[1]);
+      if (value == null && parts.length < 3) {
+        throw provider.problem(key, "the environment variable %s is not set".formatted(parts[1]));
+      }
+      return new YamlTree.Text(line, value == null ? parts[2] : value);
+    });
+    return new Fields(provider.key(), new YamlTree.Mapping(provider.mapping().line(), values));
   }
 
   /// Refuses the processors in the list `key` that Holdfast lacks.

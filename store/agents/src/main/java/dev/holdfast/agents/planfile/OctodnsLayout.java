@@ -46,8 +46,11 @@ final class OctodnsLayout extends PlanLayout {
   @Override
   public List<DomainName> zonesOf(Path entry) {
     return providers.stream()
-        .flatMap(
-            provider -> provider.zoneOf(entry).filter(zone -> isReadFrom(zone, provider)).stream())
+        .flatMap(provider ->
+            (provider.isShared(entry)
+                    ? configuration.zones().keySet().stream()
+                    : provider.zoneOf(entry).stream())
+                .filter(zone -> isReadFrom(zone, provider)))
         .flatMap(
             zone -> Stream.concat(Stream.of(zone), copies.getOrDefault(zone, List.of()).stream()))
         .distinct()
@@ -71,7 +74,8 @@ final class OctodnsLayout extends PlanLayout {
 
   @Override
   public boolean isNamedAsPlanFile(Path entry) {
-    return providers.stream().anyMatch(provider -> provider.isZoneFile(entry));
+    return providers.stream()
+        .anyMatch(provider -> provider.isZoneFile(entry) || provider.isShared(entry));
   }
 
   @Override
@@ -88,7 +92,10 @@ final class OctodnsLayout extends PlanLayout {
   public List<PlanProblem> missing(Set<DomainName> found) {
     return configuration.zones().entrySet().stream()
         .filter(zone -> !found.contains(zone.getKey()))
-        .flatMap(zone -> zone.getValue().withoutFiles().stream())
+        .flatMap(zone ->
+            Stream.concat(
+                zone.getValue().problems().stream(),
+                zone.getValue().withoutFiles().values().stream()))
         .toList();
   }
 
@@ -96,18 +103,36 @@ final class OctodnsLayout extends PlanLayout {
   @Override
   Rules rules(DomainName zone, SortedSet<Path> files) {
     return candidates(configuration.aliases().getOrDefault(zone, zone))
-        .map(ZoneRules::new)
-        .filter(rules -> files.stream().anyMatch(file -> rules.options(file).isPresent()))
+        .filter(entry ->
+            entry.sources().stream()
+                .anyMatch(source ->
+                    files.stream().anyMatch(file -> source.has(file) || source.isShared(file))))
         .findFirst()
+        .map(entry -> new ZoneRules(entry, problems(zone, entry, files)))
         .orElseThrow();
   }
 
-  private record ZoneRules(Zone entry) implements Rules {
+  /// As in octoDNS, a source without a file stops the zone. Reading only the other sources would
+  /// delete its records.
+  private static List<PlanProblem> problems(DomainName zone, Zone entry, SortedSet<Path> files) {
+    List<PlanProblem> problems = new ArrayList<>(entry.problems());
+    entry
+        .withoutFiles()
+        .forEach((source, problem) -> {
+          if (source.sharedFile().isEmpty() && files.stream().noneMatch(source::has)) {
+            problems.add(
+                new PlanProblem(problem.file(), problem.line(), "zones." + zone, problem.reason()));
+          }
+        });
+    return problems;
+  }
 
-    @Override
-    public List<PlanProblem> problems() {
-      return entry.problems();
-    }
+  @Override
+  public List<Path> included() {
+    return configuration.included();
+  }
+
+  private record ZoneRules(Zone entry, List<PlanProblem> problems) implements Rules {
 
     @Override
     public List<Input> inputs(DomainName zone, SortedSet<Path> files) {

@@ -1,19 +1,26 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.zonefile.OutOfHeapException;
+import dev.holdfast.dns.zonefile.Place;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /// Reads all plan files of a [PlanSource] once. Its [PlanLayout] finds the files of each zone,
 /// [ZoneFiles] reads them, and [CombinedZones] joins the zones.
@@ -27,7 +34,37 @@ public final class PlanFolder {
   private final List<Path> included = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
 
-  private PlanFolder(PlanSource source) throws IOException {
+  private final PlanSource source;
+  private final ZoneFiles.Observer observer;
+  private final CombinedZones combined = new CombinedZones(remarks::add);
+
+  /// The checksum of each file, from before it was read.
+  private final Map<Path, Long> checksums = new HashMap<>();
+
+  /// @param places receives the file and line of each name
+  PlanFolder(PlanSource source, BiConsumer<DomainName, Place> places) throws IOException {
+    if (!Files.exists(source.path())) {
+      throw new NoSuchFileException(source.path().toString());
+    }
+    this.source = source;
+    this.observer =
+        new ZoneFiles.Observer() {
+          @Override
+          public void included(Path file) {
+            included.add(file);
+            checksums.computeIfAbsent(file, PlanFolder::checksum);
+          }
+
+          @Override
+          public void entry(DomainName owner, String file, int line) {
+            places.accept(owner, new Place(file, line));
+          }
+
+          @Override
+          public void remarks(List<PlanProblem> all) {
+            remarks.addAll(all);
+          }
+        };
     this.isConfigured = PlanLayout.isConfiguration(source.path());
     this.layout = isConfigured ? PlanLayout.ofConfiguration(source) : PlanLayout.ofFolder(source);
   }
@@ -42,12 +79,53 @@ public final class PlanFolder {
   /// @throws InvalidPlanException if something in them is invalid or not supported
   /// @throws IOException if they cannot be read
   public static PlannedContents read(PlanSource source) throws IOException {
-    Path place = source.path();
-    if (!Files.exists(place)) {
-      throw new NoSuchFileException(place.toString());
+    return of(source).read();
+  }
+
+  /// The files, for one call of [#read()].
+  public static PlanFolder of(PlanSource source) throws IOException {
+    return new PlanFolder(source, (_, _) -> {});
+  }
+
+  /// Whether a new reading would find the same files with the same bytes. That takes a small part
+  /// of the time of parsing them.
+  public boolean isUnchanged() throws IOException {
+    PlanFolder again = of(source);
+    again.listAll();
+    return (!isConfigured || layout.equals(again.layout))
+        && files.equals(again.files)
+        && checksums.entrySet().stream().allMatch(it -> it.getValue() == checksum(it.getKey()));
+  }
+
+  /// Returns -1 for a file that cannot be read. The reading itself reports that.
+  private static long checksum(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return -1;
     }
+    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+      return in.transferTo(OutputStream.nullOutputStream()) << Integer.SIZE
+          | in.getChecksum().getValue();
+    } catch (IOException _) {
+      return -1;
+    }
+  }
+
+  /// The zones without errors and all remarks, also after a reading that has failed.
+  PlannedContents readSoFar() {
+    combined.combine();
+    return combined.contents().withNotes(included, ignored, remarks);
+  }
+
+  /// All zones that have files.
+  Set<DomainName> zones() {
+    return files.keySet();
+  }
+
+  /// See [#read(PlanSource)].
+  public PlannedContents read() throws IOException {
+    Path place = source.path();
     try {
-      return new PlanFolder(source).readAll(place);
+      return readAll(place);
     } catch (OutOfHeapException | OutOfMemoryError _) {
       throw new InvalidPlanException(
           List.of(new PlanProblem(place.toString(), 0, "", OutOfHeapException.reason())), 1);
@@ -56,11 +134,11 @@ public final class PlanFolder {
 
   private PlannedContents readAll(Path place) throws IOException {
     remarks.addAll(layout.remarks());
-    for (Path top : layout.tops()) {
-      list(top);
-    }
+    listAll();
+    files
+        .values()
+        .forEach(own -> own.forEach(file -> checksums.computeIfAbsent(file, PlanFolder::checksum)));
     layout.missing(files.keySet()).forEach(problems::add);
-    CombinedZones combined = new CombinedZones(remarks::add);
     for (Map.Entry<DomainName, SortedSet<Path>> zone : files.entrySet()) {
       readZone(zone.getKey(), zone.getValue())
           .ifPresent(contents -> combined.offer(zone.getKey(), Optional.of(contents)));
@@ -78,12 +156,18 @@ public final class PlanFolder {
       throws IOException {
     try {
       PlannedContents contents =
-          ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), included::add).contents();
-      remarks.addAll(contents.remarks());
+          ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), observer).contents();
+
       return Optional.of(contents);
     } catch (InvalidPlanException invalid) {
       problems.addAll(invalid);
       return Optional.empty();
+    }
+  }
+
+  private void listAll() throws IOException {
+    for (Path top : layout.tops()) {
+      list(top);
     }
   }
 

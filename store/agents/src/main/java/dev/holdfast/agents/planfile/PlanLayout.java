@@ -42,6 +42,11 @@ public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
 
   public abstract boolean isNamedAsSplitZone(Path entry);
 
+  /// The files that the configuration includes.
+  public List<Path> included() {
+    return List.of();
+  }
+
   /// The remarks on the configuration.
   public abstract List<PlanProblem> remarks();
 

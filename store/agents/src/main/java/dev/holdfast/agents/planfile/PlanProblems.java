@@ -4,18 +4,21 @@ import dev.holdfast.dns.zonefile.InvalidZoneFileException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the problems of plan files. It keeps the first [#LIMIT] problems, and only counts the
+/// Collects the problems of plan files. It keeps the first [#KEPT] problems, and only counts the
 /// others.
 final class PlanProblems {
 
+  /// How many problems the message of an error shows.
   static final int LIMIT = 100;
+
+  private static final int KEPT = 10_000;
 
   private final List<PlanProblem> kept = new ArrayList<>();
   private long total;
 
   void add(PlanProblem problem) {
     total++;
-    if (kept.size() < LIMIT) {
+    if (kept.size() < KEPT) {
       kept.add(problem);
     }
   }
@@ -31,8 +34,8 @@ final class PlanProblems {
   }
 
   void addAll(InvalidPlanException invalid) {
-    invalid.problems().forEach(this::add);
-    total += invalid.total() - invalid.problems().size();
+    invalid.all().forEach(this::add);
+    total += invalid.total() - invalid.all().size();
   }
 
   void throwIfAny() {

@@ -9,8 +9,19 @@ import java.util.OptionalInt;
 /// @param octodnsRoot the folder in which octoDNS runs; the paths of its configuration start there
 /// @param defaultTtlSeconds for record sets without a TTL, where no configuration has `default_ttl`
 /// @param skipsInvalid whether a YAML entry with an error is left out with a remark
+/// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones
+///   stay
 public record PlanSource(
-    Path path, Path octodnsRoot, OptionalInt defaultTtlSeconds, boolean skipsInvalid) {
+    Path path,
+    Path octodnsRoot,
+    OptionalInt defaultTtlSeconds,
+    boolean skipsInvalid,
+    boolean keepsNameServers) {
+
+  public PlanSource(
+      Path path, Path octodnsRoot, OptionalInt defaultTtlSeconds, boolean skipsInvalid) {
+    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, false);
+  }
 
   public static PlanSource of(Path path) {
     return new PlanSource(path, Path.of(""), OptionalInt.empty(), false);
@@ -18,11 +29,20 @@ public record PlanSource(
 
   public PlanSource absolute() {
     return new PlanSource(
-        path.toAbsolutePath(), octodnsRoot.toAbsolutePath(), defaultTtlSeconds, skipsInvalid);
+        path.toAbsolutePath(),
+        octodnsRoot.toAbsolutePath(),
+        defaultTtlSeconds,
+        skipsInvalid,
+        keepsNameServers);
   }
 
   YamlOptions options() {
     return new YamlOptions(
-        defaultTtlSeconds.orElse(YamlOptions.DEFAULT_TTL_SECONDS), false, skipsInvalid, false);
+        defaultTtlSeconds.orElse(YamlOptions.DEFAULT_TTL_SECONDS),
+        false,
+        skipsInvalid,
+        false,
+        keepsNameServers,
+        path);
   }
 }

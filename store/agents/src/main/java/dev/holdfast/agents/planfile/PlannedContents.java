@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
 ///
 /// @param endpoints the record sets by owner name, in canonical order. Empty [RecordSets] retire
 ///   the endpoint
-/// @param kept by owner name, the types whose live record sets must stay
+/// @param kept by owner name, the types whose live record sets must stay. A name that is only here
+///   stays as a whole
 /// @param pools by owner name, the records whose values the store selects. `endpoints` has their
 ///   [DynamicRecord#stated] record sets
 /// @param zones the zones that the files describe
@@ -75,6 +77,36 @@ public record PlannedContents(
   /// Whether the files name no endpoint at all. Such contents change nothing.
   public boolean isEmpty() {
     return endpoints.isEmpty();
+  }
+
+  /// Whether the files have an entry for the name, even one that is skipped or only keeps live
+  /// records.
+  public boolean mentions(DomainName owner) {
+    return endpoints.containsKey(owner) || kept.containsKey(owner);
+  }
+
+  /// Whether the files of `zone` have a name beside its apex.
+  public boolean hasNamesBelow(DomainName zone) {
+    return endpoints.tailMap(zone, false).keySet().stream()
+        .takeWhile(owner -> owner.isWithin(zone))
+        .anyMatch(owner ->
+            !owner.isOuterSide() && Delegation.zoneOf(owner, this).equals(Optional.of(zone)));
+  }
+
+  /// These contents without the NS records of the zone's apex, so that the live ones stay.
+  public PlannedContents keepingNameServers(DomainName zone) {
+    RecordSets apex = endpoints.getOrDefault(zone, RecordSets.NONE);
+    if (!apex.has(RecordType.NS)) {
+      return this;
+    }
+    if (apex.size() == 1) {
+      return withTables(endpoints.minus(zone), kept.minus(zone), pools);
+    }
+    SequencedSet<RecordType> types =
+        new LinkedHashSet<>(kept.getOrDefault(zone, new LinkedHashSet<>()));
+    types.add(RecordType.NS);
+    return withTables(
+        endpoints.plus(zone, apex.without(RecordType.NS)), kept.plus(zone, types), pools);
   }
 
   /// These contents, restricted to the endpoints `owners`.

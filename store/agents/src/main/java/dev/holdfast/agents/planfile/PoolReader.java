@@ -8,10 +8,12 @@ import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Pool;
 import dev.holdfast.wanted.PooledSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /// Reads octoDNS's `dynamic`: pools of addresses or names, their fallbacks, and the rules that name
 /// the first pool for each client.
@@ -57,10 +59,10 @@ final class PoolReader {
     SequencedMap<String, Pool> all = new LinkedHashMap<>();
     pools.pools.mapping().entries().keySet().forEach(name -> all.put(name, pools.pool(name)));
     RuleReader.Rules stated = RuleReader.read(dynamic);
-    List<PooledSet.Rule> rules =
-        stated.conditional().stream()
-            .map(rule -> new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)))
-            .toList();
+    List<PooledSet.Rule> rules = new ArrayList<>();
+    for (RuleReader.Rule rule : stated.conditional()) {
+      rules.add(new PooledSet.Rule(rule.clients(), pools.chain(rule.fields(), all)));
+    }
     List<Pool> chain = pools.chain(stated.catchAll(), all);
     if (isOfNames) {
       own.refuseCapacity();
@@ -73,7 +75,7 @@ final class PoolReader {
 
   /// The file, line and key of a record, for the planner's log.
   static String source(Fields record, PlanRemarks.OnFile remarks) {
-    return "%s:%d: %s".formatted(remarks.file(), record.mapping().line(), record.key());
+    return remarks.file() + ":" + record.mapping().line() + ": " + record.key();
   }
 
   /// Returns the pool that the rule names, followed by its chain of fallbacks.
@@ -110,13 +112,15 @@ final class PoolReader {
     pool.allowOnly(List.of(VALUES, FALLBACK), "a pool");
     String key = YamlPath.below(pool.key(), VALUES);
     List<Pool.Member> members = new ArrayList<>();
+    Set<Rdata> distinct = new HashSet<>();
     for (YamlTree value : pool.required(VALUES).asList(key)) {
       members.add(member(Fields.of(value, YamlPath.item(key, members.size()))));
+      distinct.add(members.getLast().value());
     }
     if (members.isEmpty()) {
       throw pool.problem(VALUES, "the list is empty");
     }
-    if (members.stream().map(Pool.Member::value).distinct().count() < members.size()) {
+    if (distinct.size() < members.size()) {
       throw pool.problem(
           VALUES,
           lastResort.type().isAddress() ? "an address is given twice" : "a name is given twice");

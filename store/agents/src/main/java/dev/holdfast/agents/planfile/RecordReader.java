@@ -2,17 +2,20 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.agents.health.TargetResolver;
 import dev.holdfast.dns.text.TypeText;
+import dev.holdfast.dns.textfile.NearestKey;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads one record set: `{type: A, ttl: 60, values: [192.0.2.1, 192.0.2.2]}`, with or without
 /// weights.
@@ -20,10 +23,23 @@ final class RecordReader {
 
   private static final List<String> KEYS = List.of("type", "ttl", "value", "values");
 
-  /// Keys for notes, which are accepted and ignored. octoDNS ignores every unknown key. Holdfast
-  /// ignores only these, because they cannot be a misspelling of one of [#KEYS].
+  /// The keys that other readers handle.
+  private static final List<String> SECTIONS =
+      List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY);
+
+  /// Keys for notes, which are ignored without a remark.
   private static final List<String> NOTES =
       List.of("comment", "comments", "description", "note", "notes");
+
+  /// The keys that have an effect here, or one level further down.
+  private static final List<String> MEANINGFUL =
+      Stream.of(
+              KEYS,
+              SECTIONS,
+              List.of(
+                  "pools", "rules", "healthcheck", "ignored", "excluded", "included", "lenient"))
+          .flatMap(List::stream)
+          .toList();
 
   private final DomainName zone;
   private final DomainName owner;
@@ -69,10 +85,7 @@ final class RecordReader {
     HoldfastOptions.refuseWithoutPools(fields);
     Optional<AliasReader.Kind> alias = AliasReader.Kind.of(fields);
     RecordType type = alias.isPresent() ? RecordType.CNAME : type();
-    fields
-        .without(NOTES)
-        .without(List.of(OctodnsOptions.KEY, PoolReader.KEY, HoldfastOptions.KEY))
-        .allowOnly(KEYS, "a record set");
+    checkKeys();
     int ttlSeconds = fields.number("ttl").orElse(options.defaultTtlSeconds());
     ValueReader reader = new ValueReader(zone, type, remarks, options);
     if (alias.isPresent()) {
@@ -88,6 +101,40 @@ final class RecordReader {
     } catch (InvalidRecordException problem) {
       throw new YamlProblem(fields.mapping().line(), fields.key(), problem.getMessage());
     }
+  }
+
+  /// octoDNS ignores every unknown key, and people use such keys for notes. A key that may be a
+  /// misspelt or misplaced setting is an error here, because ignoring it would change the answer.
+  private void checkKeys() {
+    for (String name : fields.mapping().entries().keySet()) {
+      if (KEYS.contains(name) || SECTIONS.contains(name) || NOTES.contains(name)) {
+        continue;
+      }
+      String lower = name.toLowerCase(Locale.ROOT);
+      if (NearestKey.of(lower, MEANINGFUL).isPresent()
+          || MEANINGFUL.stream()
+              .anyMatch(key -> lower.contains(key) || hasSameLetters(lower, key))) {
+        throw fields.problem(
+            name, "a record set has no such key; it has type, ttl, value and values");
+      }
+      // In {value: a, b}, the text after the comma becomes a key without a value.
+      if (fields.required(name) instanceof YamlTree.Nothing) {
+        throw fields.problem(
+            name,
+            "a record set has no such key; if it is a part of a value, write quotes or brackets around that value");
+      }
+      remarks
+          .all()
+          .accept(
+              fields
+                  .problem(
+                      name, "the key '%s' is taken for a note, and has no effect".formatted(name))
+                  .in(remarks.file()));
+    }
+  }
+
+  private static boolean hasSameLetters(String one, String other) {
+    return Arrays.equals(one.chars().sorted().toArray(), other.chars().sorted().toArray());
   }
 
   private RecordType type() {

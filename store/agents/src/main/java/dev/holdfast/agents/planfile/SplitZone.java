@@ -39,6 +39,12 @@ public final class SplitZone {
         : Optional.empty();
   }
 
+  /// Whether this file of a split zone's folder is left out although it is no hidden draft. An
+  /// earlier release read such files, so their names may be live.
+  public static boolean isMisnamed(Path file) {
+    return isNamedAsYaml(file) && !isRead(file) && !name(file).startsWith(".");
+  }
+
   /// Returns a remark if `folder` contains YAML files, and so may be meant as a split zone although
   /// it is not named like one.
   public static Optional<PlanProblem> remarkIfMisnamed(Path folder) {

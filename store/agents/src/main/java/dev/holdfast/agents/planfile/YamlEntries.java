@@ -3,24 +3,23 @@ package dev.holdfast.agents.planfile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.exceptions.ComposerException;
 
-/// The entries of a YAML plan file. Each entry is parsed on its own, so the whole file is never in
-/// memory, and an entry whose text has not changed is not parsed again.
+/// The entries of a YAML plan file. A few entries are parsed at a time, so the whole file is never
+/// in memory, and an entry whose text has not changed is not parsed again.
 ///
 /// An entry begins at each line that starts with a name without indentation, or with `? ` and the
-/// name, as in dumps of octoDNS. A file in any other style, or with aliases between its entries, is
-/// called irregular, and must be parsed as one document.
+/// name, as in dumps of octoDNS. A file in any other style, or with includes or aliases between its
+/// entries, is called irregular, and must be parsed as one document.
 final class YamlEntries {
 
   static final YamlEntries NONE = new YamlEntries();
@@ -33,6 +32,9 @@ final class YamlEntries {
   /// How far ahead the previous entries are searched for an unchanged one. If more entries than
   /// this are deleted in a row, the entries after them are parsed again.
   private static final int LOOK_AHEAD = 1000;
+
+  /// A parser costs about as much as an entry, so one parser reads entries with so many characters.
+  private static final int BATCH_CHARACTERS = 16 << 10;
 
   private final List<PlannedEntry> entries = new ArrayList<>();
   private final List<PlannedEntry> added = new ArrayList<>();
@@ -101,7 +103,13 @@ final class YamlEntries {
 
     private final YamlEntryReader reader;
     private final YamlEntries before;
+
+    /// The entries that wait to be parsed, and from `start` on the current one.
     private final StringBuilder text = new StringBuilder();
+
+    private int start;
+    private int firstWaitingLine;
+    private final List<Long> waitingHashes = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
     private int line;
 
@@ -128,6 +136,7 @@ final class YamlEntries {
         }
       }
       finish();
+      parseWaiting();
       removed.addAll(before.entries.subList(next, before.entries.size()));
     }
 
@@ -143,7 +152,7 @@ final class YamlEntries {
         return false;
       }
       boolean isValueOfKey = line.equals(":") || line.startsWith(": ");
-      if (isValueOfKey && !text.isEmpty() && text.charAt(0) == '?') {
+      if (isValueOfKey && text.length() > start && text.charAt(start) == '?') {
         return false;
       }
       if (!line.startsWith("? ")
@@ -157,22 +166,27 @@ final class YamlEntries {
     }
 
     private void finish() throws IOException, IrregularException {
-      if (text.isEmpty()) {
+      if (text.length() == start) {
         return;
       }
       long hash = HASH_START;
-      for (int i = 0; i < text.length(); i++) {
+      for (int i = start; i < text.length(); i++) {
         hash = (hash ^ text.charAt(i)) * HASH_FACTOR;
       }
       int same = indexOfSame(hash);
       if (same >= 0) {
+        parseWaiting();
         removed.addAll(before.entries.subList(next, same));
         add(hash, before.entries.get(same));
         next = same + 1;
       } else {
-        parse(hash);
+        firstWaitingLine = waitingHashes.isEmpty() ? firstLine : firstWaitingLine;
+        waitingHashes.add(hash);
+        start = text.length();
+        if (start >= BATCH_CHARACTERS) {
+          parseWaiting();
+        }
       }
-      text.setLength(0);
     }
 
     private int indexOfSame(long hash) {
@@ -185,16 +199,30 @@ final class YamlEntries {
       return -1;
     }
 
-    private void parse(long hash) throws IOException, IrregularException {
-      if (!(document() instanceof YamlTree.Mapping entry) || entry.entries().size() != 1) {
-        throw new IrregularException(Optional.empty());
+    /// Parses the waiting entries, and drops all text.
+    private void parseWaiting() throws IOException, IrregularException {
+      if (!waitingHashes.isEmpty()) {
+        if (!(document() instanceof YamlTree.Mapping batch)
+            || batch.entries().size() != waitingHashes.size()
+            || OctodnsConfiguration.is(batch)) {
+          throw new IrregularException(Optional.empty());
+        }
+        Iterator<Long> hash = waitingHashes.iterator();
+        for (Map.Entry<String, YamlTree> entry : batch.entries().entrySet()) {
+          take(entry.getKey(), entry.getValue(), hash.next());
+        }
       }
-      String name = entry.entries().firstEntry().getKey();
-      if (!names.add(name) || OctodnsConfiguration.is(entry)) {
+      waitingHashes.clear();
+      text.setLength(0);
+      start = 0;
+    }
+
+    private void take(String name, YamlTree tree, long hash) throws IrregularException {
+      if (!names.add(name)) {
         throw new IrregularException(Optional.empty());
       }
       try {
-        PlannedEntry read = reader.read(name, entry.entries().get(name));
+        PlannedEntry read = reader.read(name, tree);
         add(hash, read);
         added.add(read);
       } catch (YamlProblem problem) {
@@ -204,12 +232,12 @@ final class YamlEntries {
 
     private YamlTree document() throws IOException, IrregularException {
       try {
-        return YamlReader.read(new StringReader(text.toString()), firstLine - 1)
+        return YamlReader.readEntries(text.substring(0, start), firstWaitingLine - 1)
             .orElseThrow(() -> new IrregularException(Optional.empty()));
       } catch (YamlProblem problem) {
-        // The composer fails at an alias whose anchor is in another entry, which is no error.
-        boolean mayBeAlias = problem.getCause() instanceof ComposerException;
-        throw new IrregularException(mayBeAlias ? Optional.empty() : Optional.of(problem));
+        throw new IrregularException(Optional.of(problem));
+      } catch (YamlReader.NeedsWholeFileException _) {
+        throw new IrregularException(Optional.empty());
       }
     }
   }

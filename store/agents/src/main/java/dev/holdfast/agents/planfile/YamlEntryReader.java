@@ -16,12 +16,17 @@ final class YamlEntryReader {
   private final String file;
   private final DomainName zone;
   private final YamlOptions options;
+
+  /// What follows a relative name in the whole one.
+  private final String end;
+
   private PlanRemarks.OnFile remarks;
 
   YamlEntryReader(String file, DomainName zone, YamlOptions options) {
     this.file = file;
     this.options = options;
     this.zone = zone;
+    this.end = zone.isRoot() ? "." : "." + zone;
   }
 
   /// @throws YamlProblem if the entry is invalid or not supported
@@ -52,7 +57,7 @@ final class YamlEntryReader {
   /// The key under which the file has this endpoint.
   String key(DomainName owner) {
     String name = owner.toString();
-    String end = zone.isRoot() ? "." : "." + zone;
+
     return YamlPath.below(
         "", owner.equals(zone) ? "" : name.substring(0, name.length() - end.length()));
   }
@@ -87,18 +92,19 @@ final class YamlEntryReader {
     }
     // Check the name on its own first: a backslash at its end would escape the dot before the zone.
     String ascii = Idn.toAscii(name);
-    DomainName.of(ascii);
-    return DomainName.of(zone.isRoot() ? ascii : ascii + "." + zone);
+    if (ascii.indexOf('\\') >= 0) {
+      DomainName.of(ascii);
+    }
+    return DomainName.of(ascii + end);
   }
 
   /// Whether the name's last dot ends a label and is not, as `\.`, part of one.
   private static boolean endsInDot(String name) {
-    String front = name.replaceAll("\\\\.", "");
-    return front.endsWith(".");
+    return name.endsWith(".") && name.replaceAll("\\\\.", "-").endsWith(".");
   }
 
   private void remarkDoubledZone(DomainName owner, String name, int line, String key) {
-    if (!zone.isRoot() && (name + ".").toLowerCase(Locale.ROOT).endsWith("." + zone)) {
+    if (!zone.isRoot() && (name + ".").toLowerCase(Locale.ROOT).endsWith(end)) {
       remarks.add(
           line,
           key,

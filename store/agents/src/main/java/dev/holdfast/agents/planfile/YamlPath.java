@@ -11,6 +11,6 @@ final class YamlPath {
   }
 
   static String item(String key, int index) {
-    return "%s[%d]".formatted(key, index);
+    return key + "[" + index + "]";
   }
 }

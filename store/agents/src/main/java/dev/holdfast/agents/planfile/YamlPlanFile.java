@@ -29,6 +29,7 @@ final class YamlPlanFile {
   private final PlanRemarks allRemarks;
   private final PlanRemarks.OnFile remarks;
   private final YamlEntryReader reader;
+  private final ZoneFiles.Observer observer;
   private boolean isConfiguration;
 
   private YamlPlanFile(
@@ -36,8 +37,10 @@ final class YamlPlanFile {
       DomainName zone,
       ContentsBuilder contents,
       PlanProblems problems,
-      PlanRemarks remarks) {
+      PlanRemarks remarks,
+      ZoneFiles.Observer observer) {
     this.source = source;
+    this.observer = observer;
     this.contents = contents;
     this.problems = problems;
     this.allRemarks = remarks;
@@ -55,9 +58,10 @@ final class YamlPlanFile {
       YamlEntries before,
       ContentsBuilder contents,
       PlanProblems problems,
-      PlanRemarks remarks)
+      PlanRemarks remarks,
+      ZoneFiles.Observer observer)
       throws IOException {
-    YamlPlanFile file = new YamlPlanFile(source, zone, contents, problems, remarks);
+    YamlPlanFile file = new YamlPlanFile(source, zone, contents, problems, remarks, observer);
     try {
       YamlEntries entries = file.read(before);
       if (!file.isConfiguration) {
@@ -87,8 +91,9 @@ final class YamlPlanFile {
   }
 
   /// Parses any YAML file as one document; empty if it has only comments.
-  static Optional<YamlTree> tree(Path path) throws IOException {
-    return YamlFile.read(path, new PlanRemarks.OnFile(path.toString(), _ -> {}));
+  static Optional<YamlTree> tree(Path path, YamlIncludes includes) throws IOException {
+    requireSize(path, YamlReader.MAX_OCTETS);
+    return YamlFile.read(path, includes, new PlanRemarks.OnFile(path.toString(), _ -> {}));
   }
 
   private YamlEntries read(YamlEntries before) throws IOException {
@@ -103,7 +108,9 @@ final class YamlPlanFile {
       if (irregular.problem().isPresent() && Files.size(path) > MOST_OCTETS_AT_ONCE) {
         throw irregular.problem().get();
       }
-      YamlFile.read(path, remarks).ifPresent(this::readNames);
+      YamlFile.read(
+              path, YamlIncludes.of(path, source.options().root(), observer::included), remarks)
+          .ifPresent(this::readNames);
       return YamlEntries.NONE;
     }
   }
@@ -158,6 +165,7 @@ final class YamlPlanFile {
     try {
       entry.remarks().forEach(remarks.all());
       entry.addTo(contents, source);
+      observer.entry(entry.owner(), remarks.file(), entry.line());
     } catch (InvalidRecordException problem) {
       problems.add(
           new PlanProblem(
@@ -176,11 +184,12 @@ final class YamlPlanFile {
     private YamlFile() {}
 
     /// @throws YamlProblem if it is not YAML, or its encoding is not known
-    static Optional<YamlTree> read(Path file, PlanRemarks.OnFile remarks) throws IOException {
+    static Optional<YamlTree> read(Path file, YamlIncludes includes, PlanRemarks.OnFile remarks)
+        throws IOException {
       try (InputStream in = open(file)) {
         FileEncoding encoding = FileEncoding.detect(in);
         try {
-          return YamlReader.read(encoding.reader(in));
+          return YamlReader.read(encoding.reader(in), includes);
         } catch (CharacterCodingException notInIt) {
           if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
             throw new YamlProblem(
@@ -191,7 +200,7 @@ final class YamlPlanFile {
           }
         }
       }
-      return readByCodePage(file, remarks);
+      return readByCodePage(file, includes, remarks);
     }
 
     /// @param before the file's entries at the previous reading
@@ -208,10 +217,11 @@ final class YamlPlanFile {
       return new BufferedInputStream(new HeapWatch(Files.newInputStream(file)));
     }
 
-    private static Optional<YamlTree> readByCodePage(Path file, PlanRemarks.OnFile remarks)
-        throws IOException {
+    private static Optional<YamlTree> readByCodePage(
+        Path file, YamlIncludes includes, PlanRemarks.OnFile remarks) throws IOException {
       try (InputStream in = open(file)) {
-        Optional<YamlTree> tree = YamlReader.read(new java.io.InputStreamReader(in, CODE_PAGE));
+        Optional<YamlTree> tree =
+            YamlReader.read(new java.io.InputStreamReader(in, CODE_PAGE), includes);
         tree.ifPresent(YamlFile::requireAscii);
         remarks.add(0, "", "it is not UTF-8, but only its comments are affected");
         return tree;

@@ -11,10 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.Consumer;
 
 /// Reads all plan files of one zone, and combines their contents. The SOA of a zone file is left
 /// out, because it belongs to the zone and not to a plan.
@@ -24,29 +24,41 @@ final class ZoneFiles {
   private final ContentsBuilder contents;
   private final PlanProblems problems = new PlanProblems();
   private final PlanRemarks remarks = new PlanRemarks();
-  private final Consumer<Path> includes;
+  private final Observer observer;
+
+  /// Follows a reading.
+  interface Observer {
+
+    /// Called before the file is read.
+    void included(Path file);
+
+    /// Called with the place of each name.
+    default void entry(DomainName owner, String file, int line) {}
+
+    /// Called at the end, even if the files have errors.
+    default void remarks(List<PlanProblem> all) {}
+  }
 
   /// @param entries the entries of each YAML file
   /// @param shared the endpoints that appear in several files
   record Read(PlannedContents contents, Map<String, YamlEntries> entries, Set<DomainName> shared) {}
 
-  private ZoneFiles(DomainName zone, Consumer<Path> includes) {
+  private ZoneFiles(DomainName zone, Observer observer) {
     this.zone = zone;
     this.contents = new ContentsBuilder(zone);
-    this.includes = includes;
+    this.observer = observer;
   }
 
   /// @param before the entries that the YAML files had at the previous reading
-  /// @param includes receives each included file before it is read
   /// @throws InvalidPlanException if something in the files is invalid or not supported
   static Read read(
       DomainName zone,
       SortedSet<Path> files,
       PlanLayout.Rules rules,
       Map<String, YamlEntries> before,
-      Consumer<Path> includes)
+      Observer observer)
       throws IOException {
-    return new ZoneFiles(zone, includes).read(files, rules, before);
+    return new ZoneFiles(zone, observer).read(files, rules, before);
   }
 
   private Read read(SortedSet<Path> files, PlanLayout.Rules rules, Map<String, YamlEntries> before)
@@ -54,10 +66,11 @@ final class ZoneFiles {
     rules.problems().forEach(problems::add);
     problems.throwIfAny();
     Map<String, YamlEntries> entries = new HashMap<>();
-    for (PlanLayout.Input input : rules.inputs(zone, files)) {
+    List<PlanLayout.Input> inputs = rules.inputs(zone, files);
+    for (PlanLayout.Input input : inputs) {
       String file = input.file().toString();
       if (input.isIncluded()) {
-        includes.accept(input.file());
+        observer.included(input.file());
         readYaml(input, YamlEntries.NONE);
       } else if (PlanFileName.isZoneFile(input.file())) {
         readZoneFile(input);
@@ -65,23 +78,33 @@ final class ZoneFiles {
         entries.put(file, readYaml(input, before.getOrDefault(file, YamlEntries.NONE)));
       }
     }
+    observer.remarks(remarks.all());
     problems.throwIfAny();
     PlannedContents read =
         contents.build(files.stream().map(Path::toString).toList(), remarks.all());
     PlanSize.problem(read.endpoints()).ifPresent(reason -> problem(files.first(), reason));
     problems.throwIfAny();
-    return new Read(read, entries, contents.shared());
+    return new Read(
+        inputs.stream().anyMatch(it -> it.options().keepsNameServers())
+            ? read.keepingNameServers(zone)
+            : read,
+        entries,
+        contents.shared());
   }
 
   private YamlEntries readYaml(PlanLayout.Input input, YamlEntries before) throws IOException {
-    return YamlPlanFile.read(input, zone, before, contents, problems, remarks);
+    return YamlPlanFile.read(input, zone, before, contents, problems, remarks, observer);
   }
 
   private void readZoneFile(PlanLayout.Input input) throws IOException {
     Path file = input.file();
     try {
       ZoneFile read =
-          ZoneFileReader.readPlan(file, zone, named -> includes.accept(located(file, named)));
+          ZoneFileReader.readPlan(
+              file,
+              zone,
+              named -> observer.included(located(file, named)),
+              (owner, place) -> observer.entry(owner, place.file(), place.line()));
       if (!read.apex().equals(zone)) {
         problem(
             file,

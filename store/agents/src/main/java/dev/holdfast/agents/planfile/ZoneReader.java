@@ -33,6 +33,9 @@ public final class ZoneReader {
   /// The files that have changed since `last` was made.
   private final Set<Path> outdated = new HashSet<>();
 
+  /// A change of one of these files also concerns the files that include it.
+  private final Set<Path> included = new HashSet<>();
+
   private Set<DomainName> shared = Set.of();
   private PlannedContents last = PlannedContents.NONE;
   private long entriesRead;
@@ -98,7 +101,16 @@ public final class ZoneReader {
     files.forEach(inputs::planFile);
     Map<String, YamlEntries> known = new HashMap<>(entries);
     known.putAll(fresh);
-    ZoneFiles.Read read = ZoneFiles.read(zone, files, rules, known, inputs::included);
+    ZoneFiles.Read read =
+        ZoneFiles.read(
+            zone,
+            files,
+            rules,
+            known,
+            file -> {
+              included.add(file);
+              inputs.included(file);
+            });
     inputs.complete();
     entries = read.entries();
     shared = read.shared();
@@ -120,6 +132,7 @@ public final class ZoneReader {
       boolean isPresent = files.contains(file);
       Optional<YamlOptions> options = rules.options(file);
       if (before == YamlEntries.NONE
+          || included.contains(file)
           || options.isEmpty()
           || PlanFileName.isZoneFile(file)
           || before == null && !isPresent) {

@@ -135,6 +135,12 @@ public final class Planner {
     this.lastFullComparison = clock.instant();
   }
 
+  /// The part of this planner that finds the names which have left its files. It has steps of its
+  /// own.
+  public OrphanReport orphans(OrphanReport.Store calls) {
+    return new OrphanReport(known.planner(), () -> files, calls, clock);
+  }
+
   /// Reports the results of checks, and reads which backends the store wants.
   ///
   /// @return whether more work is waiting

@@ -21,13 +21,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a [Planner] on a folder and a cluster, with a thread for each of its three steps.
+/// Runs a [Planner] on a folder and a cluster, with a thread for each of its steps.
 public final class PlannerLoop implements AutoCloseable {
 
   /// How often the planner reads which backends the store wants.
   private static final Duration HEALTH_PAUSE = Duration.ofMillis(500);
 
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
+  private static final Duration ORPHANS_PAUSE = Duration.ofSeconds(1);
 
   /// A planner with a step that takes longer stops reporting, so that it raises the same alert as
   /// one that is gone. A plan of a million names takes about a minute.
@@ -48,6 +49,7 @@ public final class PlannerLoop implements AutoCloseable {
   private final Step files;
   private final Step failOver;
   private final Step reports;
+  private final Step orphans;
   private boolean isStuck;
 
   /// The same as the next constructor, for plan files that are read without any flags.
@@ -87,6 +89,7 @@ public final class PlannerLoop implements AutoCloseable {
       List<InetSocketAddress> resolvers) {
     this(
         new ClusterStore(client),
+        new ClusterOrphans(client),
         name,
         plans,
         interval,
@@ -98,6 +101,7 @@ public final class PlannerLoop implements AutoCloseable {
 
   PlannerLoop(
       PlannerStore store,
+      OrphanReport.Store orphanStore,
       String name,
       PlanSource plans,
       Duration interval,
@@ -119,6 +123,17 @@ public final class PlannerLoop implements AutoCloseable {
             planner::followHealth,
             () -> health.awaitChange(HEALTH_PAUSE));
     this.reports = new Step("Reporting drift", this::report, () -> Thread.sleep(REPORT_PAUSE));
+    OrphanReport orphanReport = planner.orphans(orphanStore);
+    this.orphans =
+        new Step(
+            "Reporting the names that have left the files",
+            () -> {
+              if (store.storesDefinitions()) {
+                orphanReport.step();
+              }
+              return false;
+            },
+            () -> Thread.sleep(ORPHANS_PAUSE));
   }
 
   /// Works until its thread is interrupted.
@@ -127,7 +142,8 @@ public final class PlannerLoop implements AutoCloseable {
     List<Thread> others =
         List.of(
             RepeatedWork.start(failOver.name, running::get, failOver::take),
-            RepeatedWork.start(reports.name, running::get, reports::take));
+            RepeatedWork.start(reports.name, running::get, reports::take),
+            RepeatedWork.start(orphans.name, running::get, orphans::take));
     try {
       new RepeatedWork(files.name, files::take).runUntilInterrupted();
     } finally {

@@ -14,18 +14,23 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The verdicts on the answers of a real HTTP server.
 class GateProbeTest {
 
   private final List<String> asked = new CopyOnWriteArrayList<>();
-  private final GateProbe probe = new GateProbe(Duration.ofMinutes(1));
+  private final GateProbe probe = new GateProbe(Duration.ofMinutes(1), Map.of());
+  private final List<String> credentials = new CopyOnWriteArrayList<>();
   private HttpServer server;
   private volatile int status;
   private volatile String body = "";
@@ -38,6 +43,7 @@ class GateProbeTest {
         "/",
         exchange -> {
           asked.add(exchange.getRequestURI().toString());
+          credentials.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
           exchange.getResponseHeaders().add("Location", "/elsewhere");
           exchange.sendResponseHeaders(status, 0);
           exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
@@ -91,10 +97,40 @@ class GateProbeTest {
         .startsWith("HTTP 500: a  [2Jx")
         .hasSize(210);
     body = "";
-    try (GateProbe hasty = new GateProbe(Duration.ofMillis(100))) {
+    try (GateProbe hasty = new GateProbe(Duration.ofMillis(100), Map.of())) {
       assertThat(hasty.ask(gate(GateKind.GATE_KIND_HTTP).build()).getVerdict())
           .isEqualTo(GATE_VERDICT_UNCLEAR);
     }
+  }
+
+  @Test
+  void aPartialResultHoldsTheStage() throws Exception {
+    status = 200;
+    for (String mark : List.of("\"warnings\": [\"remote_read: 404\"]", "\"isPartial\": true")) {
+      body = "{%s, \"data\": {\"result\": [1, \"1\"]}}".formatted(mark);
+      assertThat(
+              probe
+                  .ask(gate(GateKind.GATE_KIND_PROMETHEUS).setGateQuery("up").build())
+                  .getVerdict())
+          .isEqualTo(GATE_VERDICT_UNCLEAR);
+    }
+  }
+
+  @Test
+  void aTokenGoesOnlyToItsGateAndIsNeverShown(@TempDir Path folder) throws Exception {
+    RollOutPolicy own = gate(GateKind.GATE_KIND_HTTP).build();
+    Path file = Files.writeString(folder.resolve("token"), "secret\r\n");
+    try (GateProbe sending =
+        new GateProbe(Duration.ofMinutes(1), Map.of(own.getGateUrl() + "/", file))) {
+      status = 200;
+      body = "you have sent secret";
+      assertThat(sending.ask(own).getText()).isEqualTo("HTTP 200");
+      sending.ask(own.toBuilder().setGateUrl(own.getGateUrl() + "/other").build());
+      status = 401;
+      Files.writeString(file, "renewed");
+      assertThat(sending.ask(own).getVerdict()).isEqualTo(GATE_VERDICT_UNCLEAR);
+    }
+    assertThat(credentials).containsExactly("Bearer secret", "null", "Bearer renewed");
   }
 
   @Test

@@ -11,10 +11,12 @@ import dev.holdfast.process.Program;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
+import dev.holdfast.v1.GateVerdict;
 import dev.holdfast.v1.RollOutPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,11 @@ class PrometheusGateTest {
       assertThat(ask("up{job=\"self\"} + 1 > bool 5").getVerdict()).isEqualTo(GATE_VERDICT_FAILED);
       assertThat(ask("1").getVerdict()).isEqualTo(GATE_VERDICT_PASSED);
       assertThat(ask("0").getVerdict()).isEqualTo(GATE_VERDICT_FAILED);
+      assertThat(bounded("0")).isEqualTo(GATE_VERDICT_PASSED);
+      assertThat(bounded("0.1")).isEqualTo(GATE_VERDICT_PASSED);
+      assertThat(bounded("0.2")).isEqualTo(GATE_VERDICT_FAILED);
+      assertThat(bounded("up - 2 or vector(0)")).isEqualTo(GATE_VERDICT_FAILED);
+      assertThat(bounded("(up - up) / (up - up)")).isEqualTo(GATE_VERDICT_UNCLEAR);
       assertThat(ask("up > 5").getText()).isEqualTo("the query has no result");
       assertThat(ask("0 / 0").getText()).isEqualTo("a value is NaN");
       assertThat(ask("up[1m]").getVerdict()).isEqualTo(GATE_VERDICT_UNCLEAR);
@@ -63,10 +70,18 @@ class PrometheusGateTest {
     assertThat(ask("1").getVerdict()).isEqualTo(GATE_VERDICT_UNCLEAR);
   }
 
+  private GateVerdict bounded(String query) throws InterruptedException {
+    return ask(query, RollOutPolicy.newBuilder().setGateAtLeast(0).setGateAtMost(0.1)).getVerdict();
+  }
+
   private GateAnswer ask(String query) throws InterruptedException {
-    try (GateProbe probe = new GateProbe(Duration.ofMinutes(1))) {
+    return ask(query, RollOutPolicy.newBuilder());
+  }
+
+  private GateAnswer ask(String query, RollOutPolicy.Builder policy) throws InterruptedException {
+    try (GateProbe probe = new GateProbe(Duration.ofMinutes(1), Map.of())) {
       return probe.ask(
-          RollOutPolicy.newBuilder()
+          policy
               .setGate(GateKind.GATE_KIND_PROMETHEUS)
               .setGateUrl("http://" + address)
               .setGateQuery(query)

@@ -185,10 +185,64 @@ class OctodnsConfigurationTest {
         PlanFolder.read(new PlanSource(root, root, OptionalInt.empty(), true));
 
     assertThat(records(contents)).containsExactly("www.eu.example. 3600 A 192.0.2.1");
+    assertThat(contents.mentions(DomainName.of("b.eu.example."))).isTrue();
     assertThat(contents.remarks())
         .satisfiesExactly(
             a -> assertThat(a.toString()).contains("a.yaml:2: a.value: the name is skipped"),
             b -> assertThat(b.toString()).contains("a.yaml:3: b.value: the name is skipped"));
+  }
+
+  @Test
+  void aSourceWithoutItsFileStopsTheZone() throws IOException {
+    write("web/eu.example.yaml", WWW);
+    write("mail/eu.example.yml", "www: {type: TXT, value: text}");
+    String configuration =
+        "providers: {web: {%1$s, directory: web}, mail: {%1$s, directory: mail}}\nzones: {eu.example.: {sources: [web, mail]}}";
+
+    assertThatThrownBy(() -> read(configuration))
+        .hasMessageContaining("mail has no file of this zone");
+    assertThat(
+            records(
+                read(
+                    configuration.replace(
+                        "directory: mail",
+                        "directory: mail, ignore_missing_zones: env/NOT_SET/true"))))
+        .hasSize(1);
+  }
+
+  @Test
+  void aListedZoneMayHaveOnlyTheSharedFile() throws IOException {
+    write("zones/all.yaml", WWW);
+    assertThat(
+            records(
+                read(
+                    "providers: {files: {%s, directory: zones, shared_filename: all.yaml, default_ttl: env/NOT_SET/7}}\nzones: {parked.example.: {sources: [files]}}")))
+        .containsExactly("www.parked.example. 7 A 192.0.2.1");
+  }
+
+  @Test
+  void includesFilesAndOnlyWarnsOfNotesAndOwnership() throws IOException {
+    write("config/zones.yaml", "eu.example.: {sources: [files], processors: [mine]}");
+    write("parts/one.yaml", "[192.0.2.1]");
+    write("parts/two.yaml", "[192.0.2.2]");
+    write("parts/base.yaml", "{type: A, ttl: 5, values: !include [one.yaml, two.yaml]}");
+    write(
+        "zones/eu.example.yaml",
+        "www: {<<: !include ../parts/base.yaml, ttl: 9, metadata: {team: web}}");
+
+    PlannedContents contents =
+        read(
+            """
+            manager: {include_meta: true}
+            processors: {mine: {class: octodns.processor.ownership.OwnershipProcessor}}
+            providers: {files: {%s, directory: zones}}
+            zones: !include zones.yaml
+            """);
+
+    assertThat(records(contents)).containsExactly("www.eu.example. 9 A 192.0.2.1, 192.0.2.2");
+    assertThat(contents.remarks())
+        .extracting(PlanProblem::key)
+        .containsExactly("manager.include_meta", "zones.eu.example..processors", "www.metadata");
   }
 
   /// @param configuration has `%s` for the class of a provider of YAML files

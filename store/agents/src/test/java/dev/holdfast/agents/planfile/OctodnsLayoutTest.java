@@ -237,7 +237,7 @@ class OctodnsLayoutTest {
         "{type: TXT, value: \"v=DMARC1\\; p=none\"}    | write the value in single quotes",
         "{type: TXT, value: '\"a'}                    | does not end in one",
         "{type: TXT, value: “v=spf1 -all”}            | typographic quote (U+201C)",
-        "{type: A, values: !include pool.yaml}        | octoDNS's '!include' is not supported",
+        "{type: A, values: !include pool.yaml}        | the included file pool.yaml does not exist",
         "{type: MX, value: {preference: 1, exchange: mail}} | without its final dot",
         "{type: NS, value: ns1.example.net}           | write 'ns1.example.net.', or 'ns1.example.net.eu.example.'",
         "{type: CAA, value: {flag: 128, tag: issue, value: ca.example}} | it has flags, tag and value",

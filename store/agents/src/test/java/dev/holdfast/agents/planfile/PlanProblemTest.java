@@ -209,7 +209,11 @@ class PlanProblemTest {
 
   @Test
   void refusesYamlAliasesOfThemselves() throws IOException {
-    assertThat(onlyProblem("a: &a [*a]").reason()).contains("nested more than");
+    assertThat(onlyProblem("a: &a [*a]").reason()).contains("would contain itself");
+    assertThat(
+            onlyProblem("a: &web {type: A, value: 192.0.2.1}\nb: &web {<<: *web, ttl: 30}")
+                .toString())
+        .contains(":2: b", "would contain itself");
   }
 
   @Test

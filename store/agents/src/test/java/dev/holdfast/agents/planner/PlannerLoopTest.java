@@ -163,7 +163,14 @@ class PlannerLoopTest {
 
     try (var loop =
         new PlannerLoop(
-            store, name, PlanSource.of(folder), OFTEN, Duration.ZERO, health, now::get)) {
+            store,
+            new ClusterOrphans(client),
+            name,
+            PlanSource.of(folder),
+            OFTEN,
+            Duration.ZERO,
+            health,
+            now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();

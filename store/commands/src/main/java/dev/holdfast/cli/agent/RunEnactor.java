@@ -2,6 +2,7 @@ package dev.holdfast.cli.agent;
 
 import dev.holdfast.agents.enactor.Enactor;
 import dev.holdfast.agents.enactor.EnactorOptions;
+import dev.holdfast.agents.enactor.GateToken;
 import dev.holdfast.agents.enactor.StepHook;
 import dev.holdfast.agents.outside.TargetEnactor;
 import dev.holdfast.cli.connect.ClusterCommand;
@@ -11,8 +12,14 @@ import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.outside.DnsServerOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.rollout.Gate;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -77,6 +84,13 @@ public final class RunEnactor extends ClusterCommand {
           "How often to check for new plans while the store sends no event. Default:"
               + " ${DEFAULT-VALUE}.")
   private Duration recheck;
+
+  @Option(
+      names = "--gate-token",
+      paramLabel = "URL=FILE",
+      description =
+          "Send the bearer token in this file to the gate with exactly this URL, and to no other. Repeat the option for several gates.")
+  private List<String> gateTokens = new ArrayList<>();
 
   @Option(
       names = "--delay-before-write",
@@ -145,17 +159,32 @@ public final class RunEnactor extends ClusterCommand {
     return ExitCode.DONE;
   }
 
-  private EnactorOptions options() {
+  private EnactorOptions options() throws IOException {
     if (split) {
       LoggerFactory.getLogger(RunEnactor.class)
           .warn("--split has no effect: the guard max-endpoints-changed judges whole plans.");
     }
     try {
-      return new EnactorOptions(atomic, slice, keep, recheck);
+      return new EnactorOptions(atomic, slice, keep, recheck, gateTokens());
     } catch (IllegalArgumentException misuse) {
       throw CommandException.usage(
           "The enactor's options are invalid: %s.".formatted(misuse.getMessage()));
     }
+  }
+
+  private Map<String, Path> gateTokens() throws IOException {
+    Map<String, Path> files = new HashMap<>();
+    for (String pair : gateTokens) {
+      int sign = pair.lastIndexOf('=');
+      if (sign < 0) {
+        throw CommandException.usage(
+            "--gate-token needs a URL and a file, as in https://prometheus.example.net=/etc/holdfast/gate.token.");
+      }
+      Path file = Path.of(pair.substring(sign + 1));
+      var _ = GateToken.read(file);
+      files.put(Gate.http(pair.substring(0, sign)).url(), file);
+    }
+    return files;
   }
 
   private StepHook pace() {

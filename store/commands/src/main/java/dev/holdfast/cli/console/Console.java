@@ -11,6 +11,11 @@ import picocli.CommandLine.Model.CommandSpec;
 public record Console(PrintWriter out, PrintWriter err, OutputFormat format) {
 
   public static Console of(CommandSpec spec, OutputFormat format) {
+    if (format == OutputFormat.markdown
+        && !(spec.userObject() instanceof OutputFormat.WithMarkdown)) {
+      throw CommandException.usage(
+          "Only 'holdfast plan diff' writes Markdown. Give --output table or json.");
+    }
     return new Console(spec.commandLine().getOut(), spec.commandLine().getErr(), format);
   }
 

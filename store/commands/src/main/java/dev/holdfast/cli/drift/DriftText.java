@@ -115,6 +115,8 @@ public final class DriftText {
       case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
       case DRIFT_CAUSE_LOOKUP_FAILED -> "lookup of an ALIAS fails";
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
+      case DRIFT_CAUSE_NOT_IN_FILES -> "not in the files";
+      case DRIFT_CAUSE_RETIRING -> "being retired";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
       case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";

@@ -1,6 +1,5 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.SubmittedFiles;
@@ -10,6 +9,7 @@ import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command.Desired;
@@ -23,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,17 +40,17 @@ import picocli.CommandLine.Parameters;
       "If the plan can be enacted, the last line is a 'plan enact' command with a"
           + " digest of this comparison. That command makes exactly the changes that were"
           + " shown, or none.",
-      "Given plan files instead of a generation, the command compares them with the live"
-          + " records. It makes no plan, and so checks no guards or freezes."
+      "Given plan files instead of a generation, the command shows what a plan of them would do, and which live names they lack. It stores nothing, and needs only the role reader. With --output markdown, it prints a comment for a pull request."
     },
     footer = {
       "  holdfast plan diff 17",
       "  holdfast plan diff 17 --atomic",
       "  holdfast plan diff plans/",
+      "  holdfast plan diff plans/ --output markdown",
       "  holdfast plan diff 17 api.eu.example. --override 3",
       "  holdfast plan diff 17 --all --output json"
     })
-final class DiffPlan extends ClusterCommand {
+final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown {
 
   @Parameters(
       index = "0",
@@ -100,25 +102,38 @@ final class DiffPlan extends ClusterCommand {
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
     PlanSource source = fileOptions.source(place);
-    PlanFileReader reader = new PlanFileReader(client, source);
-    PlannedContents files = reader.besideZones(PlanFolder.read(source));
+    PlannedContents files = new PlanFileReader(client, source).read();
     files.remarks().forEach(remark -> console.note(remark.toString()));
     MissingZones.among(files.zones(), client)
         .forEach(zone ->
             console.note(
                 "The store has no zone %s; 'plan submit --create-zones' creates it."
                     .formatted(zone)));
-    DiffPlanResponse diff =
-        FileDiff.of(
-            named(
-                new SubmittedFiles(client, resolvers.addresses(), console::note)
-                    .withDefinitions(files)),
+    List<Desired> endpoints =
+        named(
+            new SubmittedFiles(client, resolvers.addresses(), console::note)
+                .withDefinitions(files));
+    FileReview review =
+        FileReview.of(
+            files,
+            endpoints,
+            names.isEmpty() ? files.zones() : List.of(),
             all,
             reading.message(),
             client);
-    CatchAllWarnings.of(diff.getEndpointsList()).ifPresent(console::note);
-    console.show(diff, () -> DiffText.ofFiles(diff));
-    return ExitCode.DONE;
+    review.unjudged().ifPresent(why -> console.note("The store cannot judge the files: " + why));
+    CatchAllWarnings.of(review.diff().getEndpointsList()).ifPresent(console::note);
+    console.show(
+        review.diff(), () -> text(console, ReviewText.details(review), ReviewText.summary(review)));
+    return review.refusedCount() == 0 && review.diff().getChangeRefusalsCount() == 0
+        ? ExitCode.DONE
+        : ExitCode.REFUSED;
+  }
+
+  private static String text(Console console, List<String> details, String summary) {
+    return console.format() == OutputFormat.markdown
+        ? ReviewText.markdown(summary, details)
+        : Stream.concat(details.stream(), Stream.of(summary)).collect(Collectors.joining("\n"));
   }
 
   private List<Desired> named(List<Desired> files) {
@@ -142,7 +157,14 @@ final class DiffPlan extends ClusterCommand {
       whole.mergeFrom(page).setNextPageToken(page.getNextPageToken());
     } while (!whole.getNextPageToken().isEmpty());
     CatchAllWarnings.of(whole.getEndpointsList()).ifPresent(console::note);
-    console.show(whole, () -> DiffText.of(generation, whole, atomic) + next(whole));
+    console.show(
+        whole,
+        () -> {
+          String text = DiffText.of(generation, whole, atomic) + next(whole);
+          return console.format() == OutputFormat.markdown
+              ? ReviewText.markdown("This is plan %d.".formatted(generation), text.lines().toList())
+              : text;
+        });
     return whole.getWouldRefuseCount() == 0 && whole.getChangeRefusalsCount() == 0
         ? ExitCode.DONE
         : ExitCode.REFUSED;

@@ -19,9 +19,7 @@ public final class DiffText {
 
   /// One endpoint: its name, then what would go and what would come.
   public static String of(EndpointDiff endpoint) {
-    List<String> lines = new ArrayList<>();
-    add(endpoint, lines);
-    return String.join("\n", lines);
+    return String.join("\n", lines(endpoint, outcome(endpoint)));
   }
 
   static boolean isRefusedAsAWhole(DiffPlanResponseOrBuilder diff, boolean atomic) {
@@ -30,7 +28,7 @@ public final class DiffText {
 
   static String of(long generation, DiffPlanResponseOrBuilder diff, boolean atomic) {
     List<String> lines = new ArrayList<>();
-    diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
+    diff.getEndpointsList().forEach(endpoint -> lines.add(of(endpoint)));
     diff.getChangeRefusalsList().stream()
         .map(ErrorReport::line)
         .map("! "::concat)
@@ -56,18 +54,9 @@ public final class DiffText {
     return String.join("\n", lines);
   }
 
-  static String ofFiles(DiffPlanResponseOrBuilder diff) {
+  static List<String> lines(EndpointDiff endpoint, String outcome) {
     List<String> lines = new ArrayList<>();
-    diff.getEndpointsList().forEach(endpoint -> add(endpoint, lines));
-    lines.add(
-        "The files would change %s, and are live already at %d. Guards and freezes were not checked."
-            .formatted(
-                Texts.counted(diff.getWouldEnactCount(), "endpoint"), diff.getAlreadyLiveCount()));
-    return String.join("\n", lines);
-  }
-
-  private static void add(EndpointDiff endpoint, List<String> lines) {
-    lines.add("%s  %s".formatted(endpoint.getName(), outcome(endpoint)));
+    lines.add("%s  %s".formatted(endpoint.getName(), outcome));
     TreeSet<String> live =
         records(endpoint.getLive().getRecordSetsList(), endpoint.getLive().getDefinition());
     TreeSet<String> planned =
@@ -87,9 +76,10 @@ public final class DiffText {
         .map(ErrorReport::line)
         .map("  ! "::concat)
         .forEach(lines::add);
+    return lines;
   }
 
-  private static String outcome(EndpointDiff endpoint) {
+  static String outcome(EndpointDiff endpoint) {
     String live =
         endpoint.hasLive() ? "generation " + endpoint.getLive().getGeneration() : "nothing";
     return switch (endpoint.getOutcome()) {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
 
-/// Compares plan files with the live records. It makes no plan, because an enactor would enact a
-/// sealed one. So it cannot show what the store's rules would refuse.
+/// Compares plan files with the live records. It finds the endpoints that differ, and [FileReview]
+/// lets the store judge those.
 final class FileDiff {
 
   private FileDiff() {}

@@ -6,12 +6,14 @@ import picocli.CommandLine.Command;
 @Command(
     name = "plan",
     description = {
-      "Submits, compares, lists, shows, enacts and abandons plans, and rolls back" + " changes.",
+      "Checks, submits, compares, lists, shows, enacts and abandons plans, and rolls back"
+          + " changes.",
       "A plan contains the desired records of some endpoints (names). Its number is"
           + " called its generation. To enact a plan is to make its records live, and a plan"
           + " never replaces a newer one."
     },
     subcommands = {
+      CheckPlanFiles.class,
       SubmitPlan.class,
       DiffPlan.class,
       ComparePlanAnswers.class,

@@ -33,11 +33,18 @@ public final class PlanFileOptions {
               + " Its live records stay. Default: such an entry is an error.")
   private boolean skipsInvalid;
 
+  @Option(
+      names = "--keep-name-servers",
+      description =
+          "Leave out the NS records at the apex of each file, so that each zone keeps its live name servers.")
+  private boolean keepsNameServers;
+
   public PlanSource source(Path path) {
     return new PlanSource(
         path,
         octodnsRoot,
         defaultTtlSeconds == null ? OptionalInt.empty() : OptionalInt.of(defaultTtlSeconds),
-        skipsInvalid);
+        skipsInvalid,
+        keepsNameServers);
   }
 }

@@ -15,13 +15,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Reads plan files each time that it is asked to.
+/// Returns the plan files as they are at each call. It parses them again only if they have changed.
 final class PlanFileReader implements Supplier<PlannedContents> {
 
   private final HoldfastClient client;
   private final PlanSource source;
 
   private Optional<Set<DomainName>> zones = Optional.empty();
+
+  private Optional<PlanFolder> folder = Optional.empty();
+  private PlannedContents contents = PlannedContents.NONE;
 
   PlanFileReader(HoldfastClient client, PlanSource source) {
     this.client = client;
@@ -31,15 +34,24 @@ final class PlanFileReader implements Supplier<PlannedContents> {
   @Override
   public PlannedContents get() {
     try {
-      return besideZones(PlanFolder.read(source));
+      return read();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
   }
 
+  PlannedContents read() throws IOException {
+    if (folder.isEmpty() || !folder.get().isUnchanged()) {
+      PlanFolder next = PlanFolder.of(source);
+      contents = besideZones(next.read());
+      folder = Optional.of(next);
+    }
+    return contents;
+  }
+
   /// Moves the names that lie within other zones of the store to their side of the cut. A caller
   /// that may not list the zones gets this only at the delegations of its files.
-  PlannedContents besideZones(PlannedContents files) {
+  private PlannedContents besideZones(PlannedContents files) {
     zones = zones.or(() -> Optional.of(listZones()));
     return Delegation.besideZones(files, zones.orElseThrow());
   }

@@ -1,6 +1,6 @@
 package dev.holdfast.cli.plan;
 
-import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.SubmittedFiles;
@@ -13,8 +13,11 @@ import dev.holdfast.cli.console.Progress;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
+import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
@@ -23,6 +26,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +88,7 @@ final class SubmitPlan extends ClusterCommand {
       paramLabel = "NAME-SERVER",
       description =
           "First create the zones of the files that the store lacks, with these name servers."
-              + " NS records at the apex of a file replace them when the plan goes live.")
+              + " A zone that has these name servers keeps them, even if its file has others.")
   private List<String> nameServers = new ArrayList<>();
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
@@ -99,7 +105,7 @@ final class SubmitPlan extends ClusterCommand {
     // Read once before a generation is drawn, so that bad files leave no open plan behind.
     PlanSource source = fileOptions.source(place);
     PlanFileReader files = new PlanFileReader(client, source);
-    PlannedContents contents = files.besideZones(PlanFolder.read(source));
+    PlannedContents contents = files.read();
     progress.clear();
     contents.remarks().forEach(remark -> console.note(remark.toString()));
     refuseEmpty(contents);
@@ -108,8 +114,16 @@ final class SubmitPlan extends ClusterCommand {
       createZones(client, console, contents, why);
     }
     MissingZones.refuseAtCuts(contents, client);
+    List<DomainName> keeping =
+        nameServers.isEmpty() ? List.of() : zonesWithOldNameServers(client, console, contents);
+    if (!keeping.isEmpty() && keepingNameServers(contents, keeping).isEmpty()) {
+      console.note("The files have no other records, so no plan was submitted.");
+      return ExitCode.DONE;
+    }
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
-    Plan plan = new SubmittedFiles(client, resolvers.addresses(), console::note).submit(why, files);
+    Plan plan =
+        new SubmittedFiles(client, resolvers.addresses(), console::note)
+            .submit(why, () -> keepingNameServers(files.get(), keeping));
     progress.clear();
     if (!enact) {
       console.show(SealPlanResponse.newBuilder().setPlan(plan), () -> sealed(plan) + next(plan));
@@ -125,6 +139,57 @@ final class SubmitPlan extends ClusterCommand {
       MissingZones.create(zone, nameServers, why, client);
       console.note("Zone %s was created.".formatted(zone));
     }
+  }
+
+  /// The zones that have the name servers of `--create-zones`, and others in their files. Files
+  /// that were dumped at a provider have that provider's servers.
+  private List<DomainName> zonesWithOldNameServers(
+      HoldfastClient client, Console console, PlannedContents contents) {
+    Set<DomainName> given = nameServers.stream().map(DomainName::of).collect(Collectors.toSet());
+    List<DomainName> zones = new ArrayList<>();
+    for (DomainName zone : new TreeSet<>(contents.zones())) {
+      Set<DomainName> stated = servers(contents.endpoints().getOrDefault(zone, RecordSets.NONE));
+      if (!stated.isEmpty() && !stated.equals(given) && liveServers(client, zone).equals(given)) {
+        zones.add(zone);
+        console.note(
+            "Zone %s keeps the name servers of --create-zones, and not those of its file: %s"
+                .formatted(
+                    zone,
+                    stated.stream().map(DomainName::toString).collect(Collectors.joining(" "))));
+      }
+    }
+    if (!zones.isEmpty()) {
+      console.note(
+          "Remove those NS records from the files, or give --keep-name-servers to planners and to later commands.");
+    }
+    return zones;
+  }
+
+  private static Set<DomainName> liveServers(HoldfastClient client, DomainName zone) {
+    return servers(
+        EndpointMessages.contents(
+            client
+                .recordSets()
+                .read(GetRecordSetsRequest.newBuilder().addNames(zone.toString()).build())
+                .getEndpointsList()
+                .stream()
+                .flatMap(apex -> apex.getRecordSetsList().stream())
+                .toList()));
+  }
+
+  private static Set<DomainName> servers(RecordSets apex) {
+    return apex.find(RecordType.NS).stream()
+        .flatMap(set -> set.rdata().stream())
+        .map(it -> DomainName.fromWire(it.toBytes()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static PlannedContents keepingNameServers(PlannedContents files, List<DomainName> zones) {
+    PlannedContents kept = files;
+    for (DomainName zone : zones) {
+      kept = kept.keepingNameServers(zone);
+    }
+    return kept;
   }
 
   private EnactPlanResponse enact(HoldfastClient client, Plan plan, String why) {

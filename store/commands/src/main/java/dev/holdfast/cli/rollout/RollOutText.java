@@ -40,7 +40,12 @@ final class RollOutText {
     String gate =
         switch (policy.getGate()) {
           case GATE_KIND_APPROVAL -> "an operator's approval";
-          case GATE_KIND_PROMETHEUS -> policy.getGateQuery() + " at " + policy.getGateUrl();
+          case GATE_KIND_PROMETHEUS ->
+              policy.getGateQuery()
+                  + " at "
+                  + policy.getGateUrl()
+                  + (policy.hasGateAtLeast() ? ", at least " + policy.getGateAtLeast() : "")
+                  + (policy.hasGateAtMost() ? ", at most " + policy.getGateAtMost() : "");
           case GATE_KIND_HTTP, GATE_KIND_UNSPECIFIED, UNRECOGNIZED -> policy.getGateUrl();
         };
     return "%s; wait %s; gate %s"
@@ -87,6 +92,12 @@ final class RollOutText {
       lines.add(line("Live", "%s, at step %d".formatted(bar(zone), rollOut.getStep())));
     } else if (zone.hasRollout()) {
       addEnd(rollOut, lines);
+    }
+    if (zone.getTakesTrial()) {
+      lines.add(
+          line(
+              "Trial",
+              zone.hasTrial() ? answer(zone.getTrial()) : "no enactor has asked the gate yet"));
     }
     if (rollOut.hasAnswer()) {
       lines.add(line("Gate", answer(rollOut.getAnswer())));

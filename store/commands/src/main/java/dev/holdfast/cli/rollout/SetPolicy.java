@@ -72,9 +72,20 @@ final class SetPolicy extends ClusterCommand {
       names = "--query",
       paramLabel = "PROMQL",
       description =
-          "A Prometheus query that must have a result. A value of 0 aborts the roll-out, so"
-              + " compare with 'bool'.")
+          "A Prometheus query that must have a result. Give its bounds with --at-least or --at-most. Without bounds, a value of 0 aborts the roll-out.")
   private Optional<String> query = Optional.empty();
+
+  @Option(
+      names = "--at-least",
+      paramLabel = "NUMBER",
+      description = "Abort the roll-out if a value of the query is below this number.")
+  private Optional<Double> atLeast = Optional.empty();
+
+  @Option(
+      names = "--at-most",
+      paramLabel = "NUMBER",
+      description = "Abort the roll-out if a value of the query is above this number.")
+  private Optional<Double> atMost = Optional.empty();
 
   @Option(names = "--approval", description = "Let an operator approve each stage.")
   private boolean approval;
@@ -93,7 +104,7 @@ final class SetPolicy extends ClusterCommand {
       request.setPolicy(policy());
     } else if (approval
         || !stages.isEmpty()
-        || Stream.of(waitingTime, url, query).anyMatch(Optional::isPresent)) {
+        || Stream.of(waitingTime, url, query, atLeast, atMost).anyMatch(Optional::isPresent)) {
       throw CommandException.usage("--off removes the whole policy, and takes no other setting.");
     }
     console.show(
@@ -103,6 +114,7 @@ final class SetPolicy extends ClusterCommand {
                 ? "Plans change zone %s at once.".formatted(zone)
                 : "Plans change zone %s in stages: %s"
                     .formatted(zone, RollOutText.policy(request.getPolicy())));
+    query.flatMap(QueryWarnings::of).ifPresent(console::note);
     return ExitCode.DONE;
   }
 
@@ -115,7 +127,13 @@ final class SetPolicy extends ClusterCommand {
         waitingTime.orElseThrow(() ->
             CommandException.usage("Give the waiting time of each stage, such as --wait 10m."));
     GateKind ofUrl = query.isPresent() ? GateKind.GATE_KIND_PROMETHEUS : GateKind.GATE_KIND_HTTP;
-    return RollOutPolicy.newBuilder()
+    if (query.isEmpty() && (atLeast.isPresent() || atMost.isPresent())) {
+      throw CommandException.usage("--at-least and --at-most need --query.");
+    }
+    RollOutPolicy.Builder policy = RollOutPolicy.newBuilder();
+    atLeast.ifPresent(policy::setGateAtLeast);
+    atMost.ifPresent(policy::setGateAtMost);
+    return policy
         .addAllStagePercents(
             stages.isEmpty()
                 ? List.of(1, 10, 100)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /// Collects a file's records and checks them as a zone: each record against earlier ones when it is
 /// added, and the whole zone at the end.
@@ -37,6 +38,14 @@ final class ZoneCollector {
     this.wanted = wanted;
     this.problems = problems;
     this.remarks = remarks;
+  }
+
+  void places(BiConsumer<DomainName, Place> receiver) {
+    owners.forEach((owner, records) -> {
+      if (!records.sets().isEmpty()) {
+        receiver.accept(owner, records.place());
+      }
+    });
   }
 
   /// Notes that the file has an SOA, which may still prove invalid.

@@ -8,11 +8,14 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Reads zone files. A file is always read to its end, so that all its problems are reported
 /// together; it is used whole or not at all.
 public final class ZoneFileReader {
+
+  private record Planned(DomainName zone, BiConsumer<DomainName, Place> places) {}
 
   private ZoneFileReader() {}
 
@@ -45,11 +48,13 @@ public final class ZoneFileReader {
   /// plan does not change it.
   ///
   /// @param included receives each file that `$INCLUDE` reads
+  /// @param places receives the place of each name
   /// @throws InvalidZoneFileException if a line of it is bad
   /// @throws IOException if it cannot be read
-  public static ZoneFile readPlan(Path file, DomainName zone, Consumer<Path> included)
+  public static ZoneFile readPlan(
+      Path file, DomainName zone, Consumer<Path> included, BiConsumer<DomainName, Place> places)
       throws IOException {
-    return read(file, new Origin.Known(zone), Optional.of(zone), included);
+    return read(file, new Origin.Known(zone), Optional.of(new Planned(zone, places)), included);
   }
 
   /// Reads the zone in `in`, which messages call `name`. A stream cannot include files.
@@ -61,7 +66,7 @@ public final class ZoneFileReader {
   }
 
   private static ZoneFile read(
-      Path file, Origin origin, Optional<DomainName> planned, Consumer<Path> included)
+      Path file, Origin origin, Optional<Planned> planned, Consumer<Path> included)
       throws IOException {
     Includes includes = new Includes.Reported(Includes.beside(file), included);
     try (InputStream in = Files.newInputStream(file)) {
@@ -71,7 +76,7 @@ public final class ZoneFileReader {
 
   /// @param planned the zone whose SOA the file may lack
   private static ZoneFile read(
-      InputStream in, String name, Origin origin, Optional<DomainName> planned, Includes includes)
+      InputStream in, String name, Origin origin, Optional<Planned> planned, Includes includes)
       throws IOException {
     Problems problems = new Problems();
     Remarks remarks = new Remarks();
@@ -80,7 +85,10 @@ public final class ZoneFileReader {
       ReadingContext reading = new ReadingContext(zone, new Ttls(), problems, remarks);
       new EntryInterpreter(name, origin, Optional.empty(), includes, reading)
           .readAll(characters(in));
-      planned.ifPresent(apex -> zone.assumeSoa(new Place(name, 1), apex));
+      planned.ifPresent(plan -> {
+        zone.assumeSoa(new Place(name, 1), plan.zone());
+        zone.places(plan.places());
+      });
       return zone.finish(name).orElseThrow(() -> problems.toException(name));
     } catch (InvalidRecordException noText) {
       problems.add(new Place(name, 1), noText.getMessage());

@@ -69,6 +69,8 @@ final class NeededRoles {
       case Command.ForgetTarget _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.ReportBackends _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
       case Command.ReportPlanner _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.ReportOrphans _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.SetRetirement set -> List.of(Need.at(OPERATOR, List.of(set.suffix())));
       case Command.ForgetPlanner _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.Freeze freeze -> List.of(over(freeze.held()));
       case Command.Unfreeze unfreeze -> List.of(over(unfreeze.held()));

@@ -59,9 +59,30 @@ public final class RollOutTransitions {
     return Transition.of(state.with(state.zones().with(changed)), set);
   }
 
+  /// Whether enactors should try the zone's gate, because no roll-out has used it yet. A trial
+  /// decides nothing.
+  public static boolean takesTrials(State state, Zone zone) {
+    return state.has(Feature.GATE_CHECKS)
+        && zone.rollOut().isEmpty()
+        && zone.settings()
+            .rollOutPolicy()
+            .filter(it -> it.gate().kind() != Gate.Kind.APPROVAL)
+            .isPresent();
+  }
+
   /// A pass must be about the present step, because the gate has not seen later changes. A failure
   /// need only be about the present stage, or a stream of changes would keep it from counting.
   public static Transition reportGate(State state, Command.ReportGate command, Change change) {
+    Optional<Zone> untried =
+        state
+            .zones()
+            .find(command.zone())
+            .filter(zone -> command.step() == 0 && takesTrials(state, zone));
+    if (untried.isPresent()) {
+      Zone tried =
+          untried.get().with(untried.get().settings().withGateTrial(Optional.of(command.answer())));
+      return Transition.of(state.with(state.zones().with(tried)), new Outcome.GateTried());
+    }
     Optional<Zone> found = inPhase(state, command.zone(), RollOut.Phase.RUNNING);
     if (found.isEmpty()) {
       return notIn(state, command.zone(), RollOut.Phase.RUNNING);

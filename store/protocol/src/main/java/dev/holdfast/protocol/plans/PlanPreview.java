@@ -58,9 +58,11 @@ public final class PlanPreview {
   private final List<Refusal> ofWholeChange = new ArrayList<>();
   private int alreadyLive;
   private int overtaken;
+  private State after;
 
   private PlanPreview(State state, Plan.Sealed plan) {
     this.zones = state.zones();
+    this.after = state;
     this.plan = plan;
     this.changes = PlannedChange.reader(state, plan);
   }
@@ -131,6 +133,7 @@ public final class PlanPreview {
   }
 
   private void assignRefusals(List<DomainName> waiting, LiveWriter.Result written) {
+    after = written.state();
     ofWholeChange.addAll(written.ofZones());
     if (written.ofEndpoints().isEmpty()) {
       return;
@@ -189,6 +192,11 @@ public final class PlanPreview {
   /// The refusals that stop all names, and that belong to none of them.
   public List<Refusal> refusalsOfWholeChange() {
     return Collections.unmodifiableList(ofWholeChange);
+  }
+
+  /// The state that the enactment would leave.
+  public State after() {
+    return after;
   }
 
   public int alreadyLiveCount() {

@@ -50,7 +50,9 @@ public final class PlannerTransitions {
     long mostEntries = state.most(Limit.PLANNER_ENTRIES);
     return after.entries() > mostEntries
         ? Transition.refused(state, new Refusal.TooManyPlannerEntries(mostEntries, after.entries()))
-        : Transition.of(state.with(after), new Outcome.PlannerReported());
+        : Transition.of(
+            state.with(OrphanTransitions.afterDepartures(state, after)),
+            new Outcome.PlannerReported());
   }
 
   private static SortedTable<DomainName, ZoneFiles> zones(
@@ -64,7 +66,11 @@ public final class PlannerTransitions {
       boolean lasts = was != null && was.problem().isEmpty() == zone.problem().isEmpty();
       zones =
           zones.plus(
-              zone.zone(), new ZoneFiles(zone.problem(), lasts ? was.since() : state.clock()));
+              zone.zone(),
+              new ZoneFiles(
+                  zone.problem(),
+                  lasts ? was.since() : state.clock(),
+                  was == null ? Optional.empty() : was.orphans()));
     }
     return zones;
   }
@@ -118,7 +124,10 @@ public final class PlannerTransitions {
   public static Transition forgetPlanner(State state, Command.ForgetPlanner command) {
     return state.planners().byKey().containsKey(command.planner())
         ? Transition.of(
-            state.with(state.planners().without(command.planner())), new Outcome.PlannerForgotten())
+            state.with(
+                OrphanTransitions.afterDepartures(
+                    state, state.planners().without(command.planner()))),
+            new Outcome.PlannerForgotten())
         : unknown(state, command.planner());
   }
 

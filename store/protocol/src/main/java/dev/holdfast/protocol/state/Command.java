@@ -5,12 +5,14 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -298,6 +300,20 @@ public sealed interface Command {
     }
   }
 
+  /// Replaces a planner's list of the names that have left its files of one zone, and retires those
+  /// that are due.
+  @Stored(42)
+  @Since(Feature.RETIREMENT)
+  record ReportOrphans(String planner, Orphans.Report report) implements Command, AddsNothing {}
+
+  /// Gives the standing permission to delete the names of one zone at and below `suffix`.
+  ///
+  /// @param terms absent to take the permission back
+  @Stored(43)
+  @Since(Feature.RETIREMENT)
+  record SetRetirement(DomainName suffix, Optional<Retirement.Terms> terms)
+      implements Command, Bookkeeping, Urgent {}
+
   /// Refuses all changes to the store, a zone or endpoints until they are unfrozen. A zone or an
   /// endpoint can be frozen before it exists.
   ///
@@ -367,7 +383,8 @@ public sealed interface Command {
   /// Reports what the gate of a running roll-out has answered. A pass after the waiting time opens
   /// the next stage, and a failure aborts the roll-out.
   ///
-  /// @param step that the enactor read before it asked the gate
+  /// @param step that the enactor read before it asked the gate; 0 for a trial before the first
+  ///   roll-out
   @Stored(36)
   @Since(Feature.ROLL_OUTS)
   record ReportGate(DomainName zone, long step, GateAnswer answer) implements Command, Urgent {}

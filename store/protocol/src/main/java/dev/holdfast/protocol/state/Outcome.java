@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
 import dev.holdfast.guard.DurationText;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Stored;
@@ -80,6 +81,11 @@ public sealed interface Outcome {
       case TargetForgotten _ -> "forgotten";
       case BackendsReported reported -> reported.changed() + " backends went up or down";
       case PlannerReported _ -> "reported";
+      case OrphansReported it ->
+          "%d names retired as generation %d".formatted(it.retired().size(), it.generation());
+      case RetirementSet it ->
+          it.terms().map(Retirement.Terms::text).orElse("no names are retired");
+      case GateTried _ -> "trial recorded";
       case PlannerForgotten _ -> "forgotten";
       case Frozen frozen -> frozen.subjects() + " frozen";
       case Unfrozen unfrozen -> unfrozen.subjects() + " unfrozen";
@@ -233,6 +239,26 @@ public sealed interface Outcome {
   @Stored(39)
   @Since(Feature.DEFINITIONS)
   record GivenBack(List<DomainName> names) implements Outcome {}
+
+  /// @param generation of the deletion, if there was one
+  /// @param settled the reported names that are no orphans, for example because they are deleted
+  /// @param nextDue when the delay of the next name ends
+  @Stored(40)
+  @Since(Feature.RETIREMENT)
+  record OrphansReported(
+      List<DomainName> retired,
+      long generation,
+      List<DomainName> settled,
+      Optional<Instant> nextDue)
+      implements Outcome {}
+
+  @Stored(41)
+  @Since(Feature.RETIREMENT)
+  record RetirementSet(Optional<Retirement.Terms> terms) implements Outcome {}
+
+  @Stored(42)
+  @Since(Feature.GATE_CHECKS)
+  record GateTried() implements Outcome {}
 
   @Stored(36)
   record RollOutPolicySet(DomainName zone, Optional<RollOutPolicy> policy) implements Outcome {

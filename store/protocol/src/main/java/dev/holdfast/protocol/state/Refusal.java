@@ -17,6 +17,7 @@ import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Stage;
 import dev.holdfast.zone.Serial;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -1297,6 +1298,47 @@ public sealed interface Refusal {
     public Text text() {
       return new Text(
           Rule.UNCHECKED, name.toString(), "a result of each new check", checks + " without one");
+    }
+  }
+
+  @Stored(139)
+  @Since(Feature.RETIREMENT)
+  record StillATarget(DomainName name) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.RETIREMENT,
+          name.toString(),
+          "no alias or name server that leads to it",
+          "at least 1");
+    }
+  }
+
+  /// @param names how many the command would delete under the same permission
+  @Stored(140)
+  @Since(Feature.RETIREMENT)
+  record OverRetirementBudget(DomainName name, int budget, Duration window, int left, int names)
+      implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.RETIREMENT,
+          name.toString(),
+          "at most %d more deleted names".formatted(left),
+          String.valueOf(names));
+    }
+  }
+
+  @Stored(141)
+  @Since(Feature.RETIREMENT)
+  record TooManyRetirements(DomainName zone, int most) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.RETIREMENT,
+          "zone " + zone,
+          "at most %d permissions".formatted(most),
+          String.valueOf(most + 1));
     }
   }
 

@@ -119,6 +119,9 @@ public final class Rule {
   /// A plan waits for the results of its new health checks.
   public static final String UNCHECKED = "unchecked";
 
+  /// A deletion is outside the standing permission to retire names.
+  public static final String RETIREMENT = "retirement";
+
   /// The rules that limit how much the store holds at a time. A request that they refuse may pass
   /// later, for example after plans were sealed or cleaned up.
   public static final Set<String> OF_PLENTY =

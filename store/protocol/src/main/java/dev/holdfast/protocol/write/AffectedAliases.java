@@ -94,7 +94,7 @@ public final class AffectedAliases {
   }
 
   /// The endpoints that lead to `owner`, or to a name that it may answer for as a wildcard.
-  private Collection<DomainName> directlyTo(DomainName owner) {
+  Collection<DomainName> directlyTo(DomainName owner) {
     if (!owner.isWildcard()) {
       return aliases.leadingTo(owner);
     }

@@ -2,11 +2,15 @@ package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
+import java.util.List;
 import java.util.function.Function;
 
 /// How a plan differs from what is live at one name, whether or not it may go live there. It
@@ -42,6 +46,14 @@ public record PlannedChange(
                   || name.pools().widens(edit.pools())),
           after);
     };
+  }
+
+  /// Finds the checks for which an endpoint of a plan would wait, because they have no result yet.
+  public static Function<Command.Desired, List<HealthCheck>> uncheckedIn(State state) {
+    Answers answers = new Answers(state);
+    return next ->
+        answers.unchecked(
+            state.zones().at(next.owner()), next.intent().orElse(Intent.NONE).definition());
   }
 
   public boolean isEmpty() {

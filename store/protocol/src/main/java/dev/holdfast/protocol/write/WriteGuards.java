@@ -20,6 +20,7 @@ final class WriteGuards {
   private final ChangeLimit limit;
   private final StageLimit stages;
   private final CountedRemovals removals;
+  private final RetirementLimit retirements;
 
   WriteGuards(State state, long generation, Writer writer, OverrideUse overrides) {
     this.state = state;
@@ -28,6 +29,7 @@ final class WriteGuards {
     this.limit = new ChangeLimit(state, writer);
     this.stages = new StageLimit(state, generation, writer);
     this.removals = new CountedRemovals(state);
+    this.retirements = new RetirementLimit(state, writer);
   }
 
   /// Judges one endpoint of an independent command, after those that are in the draft. Only an
@@ -69,7 +71,7 @@ final class WriteGuards {
   List<Refusal> judgeTogether(Draft draft) {
     Zones after = draft.zones();
     GuardCheck check = new GuardCheck(state, writer, state.zones(), after, overrides, removals);
-    List<Refusal> refusals = new ArrayList<>(check.refusals(draft.changed()));
+    List<Refusal> refusals = retirements.judge(draft, check.refusals(draft.changed()));
     refusals.addAll(
         KnownDs.refusals(state, state.zones(), after, draft.changed().all(), overrides));
     check.keepRemovals();
@@ -90,6 +92,7 @@ final class WriteGuards {
   Zones recordedIn(Draft draft, Change change) {
     Zones changed =
         state.has(Feature.NET_REMOVALS) ? draft.zones() : OldWriteRules.withRemovals(state, draft);
-    return stages.recorded(limit.spent(removals.writtenTo(changed.with(draft.restated()))), change);
+    return stages.recorded(
+        limit.spent(removals.writtenTo(retirements.spent(changed.with(draft.restated())))), change);
   }
 }

@@ -40,6 +40,9 @@ public sealed interface Writer {
   /// A put, a deletion, a transaction, or the apex of a new zone.
   record Direct() implements Writer {}
 
+  /// The deletion of orphans. [RetirementLimit] has its budget.
+  record Retiring() implements Writer {}
+
   /// A roll-back. It only restores contents that the guards have let through before.
   record RollBack() implements Writer {}
 
@@ -68,6 +71,7 @@ public sealed interface Writer {
       case ManualPlan _ -> new Row(Counted.YES, Staged.YES, Guarded.FULLY, ByHand.YES);
       case Import _ -> new Row(Counted.YES, Staged.YES, Guarded.FULLY, ByHand.YES);
       case Direct _ -> new Row(Counted.YES, Staged.NO, Guarded.FULLY, ByHand.YES);
+      case Retiring _ -> new Row(Counted.NO, Staged.NO, Guarded.FULLY, ByHand.NO);
       case RollBack _ -> new Row(Counted.NO, Staged.NO, Guarded.EXCEPT_REMOVALS, ByHand.WHOLE_NAME);
       case Abort _ -> new Row(Counted.NO, Staged.NO, Guarded.ONLY_NEVER_EMPTY, ByHand.NO);
       case Drain _ -> new Row(Counted.AS_FAIL_OVER, Staged.NO, Guarded.FULLY, ByHand.NO);

@@ -17,6 +17,7 @@ import dev.holdfast.format.Since;
 import dev.holdfast.freeze.ZoneFreeze;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.Spending;
 import dev.holdfast.outside.Claim;
 import dev.holdfast.outside.OutsideTarget;
@@ -35,6 +36,7 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.replica.codec.Forms.Fixed32;
 import dev.holdfast.replica.codec.Forms.Fixed64;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
@@ -103,7 +105,9 @@ sealed interface StateRecord {
       @Since(Feature.SIGNING) Optional<Signing> signing,
       @Since(Feature.CHANGE_BUDGET) List<Spending.Step> spent,
       @Since(Feature.FORGETTING_DELETED_NAMES) Optional<Sweep> sweep,
-      @Since(Feature.ROLL_OUTS) Optional<RollOutPolicy> rollOutPolicy)
+      @Since(Feature.ROLL_OUTS) Optional<RollOutPolicy> rollOutPolicy,
+      @Since(Feature.GATE_CHECKS) Optional<GateAnswer> gateTrial,
+      @Since(Feature.RETIREMENT) List<Retirement> retirements)
       implements StateRecord {
 
     static ZoneHead of(Zone zone) {
@@ -120,7 +124,9 @@ sealed interface StateRecord {
           zone.signing(),
           zone.spent().oldestFirst(),
           Optional.of(zone.sweep()).filter(it -> !it.equals(Sweep.NEVER)),
-          zone.settings().rollOutPolicy());
+          zone.settings().rollOutPolicy(),
+          zone.settings().gateTrial(),
+          zone.settings().retirements());
     }
 
     Zone zone() {
@@ -130,7 +136,9 @@ sealed interface StateRecord {
           ZoneSettings.DEFAULT
               .withGuards(guards)
               .withSigning(signing)
-              .withRollOutPolicy(rollOutPolicy);
+              .withRollOutPolicy(rollOutPolicy)
+              .withGateTrial(gateTrial)
+              .withRetirements(retirements);
       return Zone.of(
               name,
               soa,

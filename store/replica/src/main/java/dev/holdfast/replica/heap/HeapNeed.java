@@ -55,6 +55,8 @@ record HeapNeed(long now, long later, int endpoints) {
           };
       case Command.Drain drain ->
           new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
+      case Command.ReportOrphans orphans ->
+          new HeapNeed(simple(octets) + DRAINED * orphans.report().names().size(), 0, 0);
       case Command.Refresh refresh ->
           new HeapNeed(simple(octets) + DRAINED * refresh.names().size(), 0, 0);
       case Command.AbortRollOut abort -> writing(restorable(abort.zone(), state), octets);

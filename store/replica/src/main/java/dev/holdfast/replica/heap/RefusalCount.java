@@ -38,6 +38,7 @@ final class RefusalCount {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

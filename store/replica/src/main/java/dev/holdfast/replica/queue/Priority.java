@@ -52,6 +52,7 @@ public enum Priority {
           Command.CleanUp _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

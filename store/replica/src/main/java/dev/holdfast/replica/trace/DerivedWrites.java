@@ -25,6 +25,7 @@ final class DerivedWrites {
       NameState name = before.zones().at(entry.getKey());
       if (wasSelected(name)
           || wasSelected(entry.getValue())
+          || name.zone().flatMap(zone -> zone.retirementAt(name.owner())).isPresent()
           || yieldsToWildcard(name, entry.getValue())) {
         return true;
       }

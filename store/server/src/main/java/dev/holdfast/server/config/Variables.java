@@ -1,5 +1,6 @@
 package dev.holdfast.server.config;
 
+import dev.holdfast.dns.textfile.NearestKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

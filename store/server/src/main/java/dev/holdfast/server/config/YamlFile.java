@@ -1,6 +1,7 @@
 package dev.holdfast.server.config;
 
 import dev.holdfast.dns.textfile.BoundedYaml;
+import dev.holdfast.dns.textfile.NearestKey;
 import dev.holdfast.dns.textfile.TextFile;
 import java.io.IOException;
 import java.io.StringReader;

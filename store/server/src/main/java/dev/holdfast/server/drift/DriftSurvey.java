@@ -2,9 +2,12 @@ package dev.holdfast.server.drift;
 
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.reports.OrphanSurvey;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -18,6 +21,7 @@ import dev.holdfast.server.translation.ConditionMessages;
 import dev.holdfast.server.translation.Disclosure;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
+import dev.holdfast.server.translation.RetirementMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
@@ -30,10 +34,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The drift in one state, of the whole store or of one zone. For one thread.
@@ -83,12 +89,16 @@ public final class DriftSurvey {
   /// A freeze or a guard keeps the answer from following health checks and drains.
   private record Held(Key key, Instant since, NameCondition condition) implements Entry {}
 
+  private record Orphaned(Key key, Instant since, OrphanSurvey.Fate fate, String planner)
+      implements Entry {}
+
   private final NameConditions conditions;
   private final State state;
   private final Instant now;
   private final Optional<DomainName> zone;
   private final PlanTrials trials;
   private final List<Entry> entries = new ArrayList<>();
+  private long unlistedOrphans;
   private Instant waitingSince;
   private Instant unfrozenWaitingSince;
 
@@ -108,6 +118,7 @@ public final class DriftSurvey {
     this.unfrozenWaitingSince = this.now;
     List<Entry> found = planned(names.in(state));
     state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
+    addOrphans(found);
     conditions
         .heldSince()
         .forEach((owner, since) -> {
@@ -135,6 +146,7 @@ public final class DriftSurvey {
     return switch (entry) {
       case Planned _ -> 0;
       case Held _ -> 1;
+      case Orphaned _ -> 2;
       case Reported reported when reported.isSilent() -> 4;
       case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 3 : 2;
     };
@@ -223,6 +235,36 @@ public final class DriftSurvey {
         });
   }
 
+  /// Planners with the same files have the same lists, of which one is enough.
+  private void addOrphans(List<Entry> found) {
+    Set<List<DomainName>> seen = new HashSet<>();
+    state
+        .planners()
+        .byKey()
+        .forEach((planner, status) ->
+            status
+                .zones()
+                .forEach((top, files) -> {
+                  Orphans list = files.listed();
+                  if (!list.isEmpty()
+                      && isWanted(top)
+                      && seen.add(list.names().stream().map(Orphans.Name::owner).toList())) {
+                    var fates =
+                        OrphanSurvey.of(
+                                state.at(now), list, new Change("", "", now, state.revision() + 1))
+                            .fates();
+                    fates.forEach((owner, fate) ->
+                        found.add(
+                            new Orphaned(
+                                new Key(owner, false),
+                                list.find(owner).orElseThrow().since(),
+                                fate,
+                                planner)));
+                    unlistedOrphans += fates.size() == list.names().size() ? list.unlisted() : 0;
+                  }
+                }));
+  }
+
   /// The last report of a silent planner only counts for zones that have no other planner.
   private boolean hasReportingPlanner(DomainName apex) {
     return PlannerScope.reportsOn(state, apex).anyMatch(it -> !it.getValue().isSilent(now));
@@ -282,6 +324,10 @@ public final class DriftSurvey {
               .setDetail(reported.drift().detail())
               .setPlanner(Reporter.of(reported.planner()).planner())
               .setPlannerSilent(reported.isSilent());
+      case Orphaned orphan ->
+          message
+              .setDetail(RetirementMessages.text(orphan.fate()))
+              .setPlanner(Reporter.of(orphan.planner()).planner());
       case Planned planned -> explain(planned, message);
       case Held held ->
           message
@@ -335,6 +381,10 @@ public final class DriftSurvey {
           held.condition().obstacle() == NameCondition.Obstacle.FROZEN
               ? DriftCause.DRIFT_CAUSE_FROZEN
               : DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
+      case Orphaned orphan ->
+          orphan.fate() instanceof OrphanSurvey.Fate.Due
+              ? DriftCause.DRIFT_CAUSE_RETIRING
+              : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
       case Planned planned ->
           obviousCause(planned.newest().name()).orElseGet(() -> triedCause(planned));
     };
@@ -415,7 +465,8 @@ public final class DriftSurvey {
         .setSilentPlannerCount((int) planners.stream().filter(it -> it.isSilent(now)).count())
         .setTroubledPlannerCount(
             (int) planners.stream().filter(it -> !it.summary().trouble().isEmpty()).count())
-        .setUnlistedCount(planners.stream().mapToLong(it -> it.summary().unlisted()).sum())
+        .setUnlistedCount(
+            unlistedOrphans + planners.stream().mapToLong(it -> it.summary().unlisted()).sum())
         .build();
   }
 

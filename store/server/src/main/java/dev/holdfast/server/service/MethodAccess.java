@@ -40,8 +40,11 @@ import dev.holdfast.v1.MembershipServiceGrpc;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.OverrideServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerServiceGrpc;
+import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
+import dev.holdfast.v1.RetirementServiceGrpc;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollOutServiceGrpc;
 import dev.holdfast.v1.Selection;
@@ -160,6 +163,15 @@ final class MethodAccess {
     readsPlan(PlanServiceGrpc.getGetPlanMethod(), GetPlanRequest::getGeneration);
     readsPlan(PlanServiceGrpc.getDiffPlanMethod(), DiffPlanRequest::getGeneration);
     reads(
+        PlanServiceGrpc.getPreviewPlanMethod(),
+        (PreviewPlanRequest request) ->
+            names(
+                Stream.concat(
+                        request.getEndpointsList().stream().map(PlannedEndpoint::getName),
+                        request.getOrphansList().stream()
+                            .flatMap(list -> list.getNamesList().stream()))
+                    .toList()));
+    reads(
         PlanServiceGrpc.getPreviewRollBackMethod(),
         (RollBackRequest request) ->
             request.getAllOfPlan() == 0
@@ -203,6 +215,8 @@ final class MethodAccess {
         RollOutServiceGrpc.getGetRollOutMethod(),
         (GetRollOutRequest request) -> zone("zone", request.getZone()));
     put(RollOutServiceGrpc.getListRollOutsMethod(), ANYTHING);
+    put(RetirementServiceGrpc.getListRetirementsMethod(), ANYTHING);
+    put(RetirementServiceGrpc.getListLiveNamesMethod(), ANYTHING);
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);

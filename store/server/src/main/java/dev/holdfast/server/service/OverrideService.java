@@ -1,6 +1,7 @@
 package dev.holdfast.server.service;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.dns.textfile.NearestKey;
 import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.guard.Guards;
 import dev.holdfast.guard.NeverEmpty;
@@ -10,7 +11,6 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Excerpt;
-import dev.holdfast.server.config.NearestKey;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.Times;

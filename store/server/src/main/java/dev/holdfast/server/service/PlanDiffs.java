@@ -13,7 +13,9 @@ import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.DiffPlanResponse;
 import dev.holdfast.v1.EndpointDiff;
+import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.Verdict;
+import io.grpc.stub.StreamObserver;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,10 @@ final class PlanDiffs {
     this.reads = reads;
     this.headers = headers;
     this.limits = limits;
+  }
+
+  StreamObserver<PreviewPlanRequest> preview(StreamObserver<DiffPlanResponse> observer) {
+    return PreviewStream.start(reads, headers, observer);
   }
 
   DiffPlanResponse diff(DiffPlanRequest request) {

@@ -21,6 +21,7 @@ import dev.holdfast.v1.ListPlansResponse;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.OpenPlanResponse;
 import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PreviewPlanRequest;
 import dev.holdfast.v1.PreviewRollBackResponse;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
@@ -117,6 +118,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
   public void diffPlan(DiffPlanRequest request, StreamObserver<DiffPlanResponse> observer) {
     observer.onNext(diffs.diff(request));
     observer.onCompleted();
+  }
+
+  @Override
+  public StreamObserver<PreviewPlanRequest> previewPlan(StreamObserver<DiffPlanResponse> observer) {
+    return diffs.preview(observer);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.Field;
@@ -19,6 +20,7 @@ import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GetRollOutResponse;
 import dev.holdfast.v1.ListRollOutsRequest;
 import dev.holdfast.v1.ListRollOutsResponse;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReportGateRequest;
 import dev.holdfast.v1.ReportGateResponse;
 import dev.holdfast.v1.ResumeRollOutRequest;
@@ -123,18 +125,40 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
 
   @Override
   public void reportGate(ReportGateRequest request, StreamObserver<ReportGateResponse> observer) {
+    DomainName zone = zone(request.getZone());
     Command command =
         new Command.ReportGate(
-            zone(request.getZone()),
-            revision("step", request.getStep()),
-            RollOutMessages.answer(request.getAnswer()));
-    var moved = changes.make(request, command, Outcome.RollOutMoved.class);
-    observer.onNext(
-        ReportGateResponse.newBuilder()
-            .setHeader(moved.header())
-            .setResult(RollOutMessages.result(moved.outcome()))
-            .build());
+            zone,
+            Field.of("step").number(request.getStep(), 0, Long.MAX_VALUE),
+            answer(zone, request));
+    var reported = changes.make(request, command, Outcome.class);
+    var response = ReportGateResponse.newBuilder().setHeader(reported.header());
+    if (reported.outcome() instanceof Outcome.RollOutMoved moved) {
+      response.setResult(RollOutMessages.result(moved));
+    }
+    observer.onNext(response.build());
     observer.onCompleted();
+  }
+
+  /// An enactor of an earlier release does not see the bounds, and would pass every value but 0.
+  private GateAnswer answer(DomainName zone, ReportGateRequest request) {
+    GateAnswer answer = RollOutMessages.answer(request.getAnswer());
+    boolean missesBounds =
+        !request.getAnswer().getUsedBounds()
+            && reads
+                .at(ReadOptions.getDefaultInstance())
+                .state()
+                .zones()
+                .find(zone)
+                .flatMap(it -> it.settings().rollOutPolicy())
+                .filter(it -> it.gate().hasBounds())
+                .isPresent();
+    return missesBounds
+        ? new GateAnswer(
+            GateAnswer.Verdict.UNCLEAR,
+            "an enactor has ignored the bounds of the gate; upgrade it",
+            answer.askedAt())
+        : answer;
   }
 
   @Override

@@ -29,6 +29,7 @@ record WrittenSet(DomainName owner, RecordSet set) {
           Command.AbandonPlan _,
           Command.Drain _,
           Command.Refresh _,
+          Command.ReportOrphans _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

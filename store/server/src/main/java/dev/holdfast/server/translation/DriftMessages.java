@@ -58,6 +58,9 @@ public final class DriftMessages {
           "Enactors go on when the gate has passed. 'holdfast rollout show ZONE' shows the stage and the gate.";
       case DRIFT_CAUSE_ROLLOUT_ABORTED ->
           "'holdfast rollout show ZONE' shows why. Correct the plan file, and then run 'holdfast rollout resume ZONE'.";
+      case DRIFT_CAUSE_NOT_IN_FILES ->
+          "If the name is still needed, put it back into its plan file. Otherwise delete it; 'holdfast retire --help' shows how.";
+      case DRIFT_CAUSE_RETIRING -> "To keep the name, put it back into its plan file.";
       case DRIFT_CAUSE_NO_SUCH_ZONE ->
           "Create the zone with 'holdfast zone create', or remove its plan files.";
       case DRIFT_CAUSE_NOT_EXAMINED, DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED ->

@@ -25,11 +25,12 @@ public final class PlanRequests {
 
   private PlanRequests() {}
 
-  public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
-    List<Command.Desired> endpoints = endpoints(request.getEndpointsList());
+  /// The endpoints with their pools and definitions.
+  public static List<Command.Desired> desired(List<PlannedEndpoint> messages) {
+    List<Command.Desired> endpoints = endpoints(messages);
     DefinitionReader definitions = new DefinitionReader();
     for (int i = 0; i < endpoints.size(); i++) {
-      PlannedEndpoint message = request.getEndpoints(i);
+      PlannedEndpoint message = messages.get(i);
       Command.Desired plain = endpoints.get(i);
       Field field = Field.of("endpoints").at(i);
       Optional<Pools> pools =
@@ -45,6 +46,11 @@ public final class PlanRequests {
                   pools,
                   Optional.of(definitions.intent(field, message)))));
     }
+    return endpoints;
+  }
+
+  public static Command.StageRecordSets stage(StageRecordSetsRequest request) {
+    List<Command.Desired> endpoints = desired(request.getEndpointsList());
     return new Command.StageRecordSets(
         Field.of("generation").generation(request.getGeneration()),
         Field.of("chunk_index").number(request.getChunkIndex(), 0, Integer.MAX_VALUE),

@@ -171,9 +171,8 @@ public final class PlannerMessages {
 
   /// @param caller who sends the request
   public static Command.ReportPlanner report(ReportPlannerRequest request, String caller) {
-    String key = new Reporter(plannerName(request.getPlanner(), 1), caller).key();
     return new Command.ReportPlanner(
-        plannerName(key, 1),
+        key(request.getPlanner(), caller),
         new PlannerStatus.Summary(
             request.getTrouble(),
             Field.of("unlisted_count").number(request.getUnlistedCount(), 0, Integer.MAX_VALUE),
@@ -198,8 +197,12 @@ public final class PlannerMessages {
   }
 
   public static Command.ForgetPlanner forget(ForgetPlannerRequest request) {
-    String key = new Reporter(plannerName(request.getPlanner(), 1), request.getCaller()).key();
-    return new Command.ForgetPlanner(plannerName(key, 1));
+    return new Command.ForgetPlanner(key(request.getPlanner(), request.getCaller()));
+  }
+
+  /// The text under which the store keeps the planner's reports.
+  public static String key(String planner, String caller) {
+    return plannerName(new Reporter(plannerName(planner, 1), caller).key(), 1);
   }
 
   private static <M, T> List<T> each(String name, List<M> all, BiFunction<Field, M, T> reader) {
@@ -219,6 +222,8 @@ public final class PlannerMessages {
       case DRIFT_CAUSE_NOT_PROPOSED -> Drift.Cause.NOT_PROPOSED;
       case DRIFT_CAUSE_LOOKUP_FAILED -> Drift.Cause.LOOKUP_FAILED;
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
+          DRIFT_CAUSE_NOT_IN_FILES,
+          DRIFT_CAUSE_RETIRING,
           DRIFT_CAUSE_FROZEN,
           DRIFT_CAUSE_REFUSED_BY_GUARD,
           DRIFT_CAUSE_NO_SUCH_ZONE,

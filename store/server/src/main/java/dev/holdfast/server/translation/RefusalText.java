@@ -155,6 +155,19 @@ public final class RefusalText {
           text("plan %d does not name %s", it.plan(), it.name())
               .then("Name only endpoints that the plan names");
 
+      case Refusal.StillATarget it ->
+          text("%s is the target of a live alias, or a name server of its zone", it.name())
+              .then("Change or delete the records that lead to it first");
+      case Refusal.OverRetirementBudget it ->
+          text(
+                  "%s is beyond the budget for deletions: %d of %d within %s are left, and the change needs %d",
+                  it.name(), it.left(), it.budget(), DurationText.text(it.window()), it.names())
+              .then("Wait, or raise the budget with 'holdfast retire allow'");
+      case Refusal.TooManyRetirements it ->
+          text(
+                  "zone %s has %d permissions to retire names, which is the limit",
+                  it.zone(), it.most())
+              .then("Replace some of them by one for a shorter suffix");
       case Refusal.Unchecked it ->
           text(
                   "%s waits for the first results of its new health checks; %d are missing",

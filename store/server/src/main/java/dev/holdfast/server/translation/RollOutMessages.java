@@ -1,5 +1,6 @@
 package dev.holdfast.server.translation;
 
+import dev.holdfast.protocol.controls.RollOutTransitions;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -16,6 +17,7 @@ import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// Requests and responses of the roll-out service.
 public final class RollOutMessages {
@@ -48,7 +50,18 @@ public final class RollOutMessages {
         };
     try {
       return new RollOutPolicy(
-          percents, wait, new Gate(kind, message.getGateUrl(), message.getGateQuery()));
+          percents,
+          wait,
+          new Gate(
+              kind,
+              message.getGateUrl(),
+              message.getGateQuery(),
+              message.hasGateAtLeast()
+                  ? Optional.of(String.valueOf(message.getGateAtLeast()))
+                  : Optional.empty(),
+              message.hasGateAtMost()
+                  ? Optional.of(String.valueOf(message.getGateAtMost()))
+                  : Optional.empty()));
     } catch (IllegalArgumentException wrong) {
       throw field.child("gate").invalid(wrong.getMessage());
     }
@@ -77,7 +90,8 @@ public final class RollOutMessages {
       return message.build();
     }
     RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
-    message.setPolicy(message(policy));
+    message.setPolicy(message(policy)).setTakesTrial(RollOutTransitions.takesTrials(state, zone));
+    zone.settings().gateTrial().ifPresent(answer -> message.setTrial(message(answer)));
     zone.rollOut().ifPresent(rollOut -> message.setRollout(message(rollOut, policy)));
     for (long generation : state.plans().effects().descendingKeySet()) {
       state
@@ -94,7 +108,10 @@ public final class RollOutMessages {
   }
 
   private static dev.holdfast.v1.RollOutPolicy message(RollOutPolicy policy) {
-    return dev.holdfast.v1.RollOutPolicy.newBuilder()
+    var message = dev.holdfast.v1.RollOutPolicy.newBuilder();
+    policy.gate().atLeast().map(Double::valueOf).ifPresent(message::setGateAtLeast);
+    policy.gate().atMost().map(Double::valueOf).ifPresent(message::setGateAtMost);
+    return message
         .addAllStagePercents(policy.percents())
         .setWait(Times.message(policy.waitingTime()))
         .setGate(

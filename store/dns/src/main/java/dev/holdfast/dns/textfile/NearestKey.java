@@ -1,4 +1,4 @@
-package dev.holdfast.server.config;
+package dev.holdfast.dns.textfile;
 
 import java.util.Collection;
 import java.util.Comparator;

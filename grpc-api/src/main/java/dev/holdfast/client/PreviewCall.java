@@ -1,0 +1,79 @@
+package dev.holdfast.client;
+
+import dev.holdfast.contract.Failure;
+import dev.holdfast.v1.DiffPlanResponse;
+import dev.holdfast.v1.OrphanList;
+import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.PlannedEndpoint;
+import dev.holdfast.v1.PreviewPlanRequest;
+import dev.holdfast.v1.ReadOptions;
+import io.grpc.CallOptions;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Sends the contents of a preview to one node, and joins its responses. A node keeps nothing of a
+/// broken stream, so the next attempt sends everything again.
+record PreviewCall(
+    Calls calls, Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
+
+  DiffPlanResponse run() {
+    Attempts attempts = Attempts.ofRead(calls.options());
+    while (true) {
+      Node node = calls.nodes().leaderOrCurrent();
+      try {
+        return exchange(node, attempts.timeout().toNanos());
+      } catch (StatusException | StatusRuntimeException thrown) {
+        Failure failure = node.failure(thrown);
+        calls.moveOn(node, failure);
+        attempts.failed(node.address(), failure);
+      }
+    }
+  }
+
+  private DiffPlanResponse exchange(Node node, long timeoutNanos) throws StatusException {
+    BlockingClientCall<PreviewPlanRequest, DiffPlanResponse> call =
+        ClientCalls.blockingBidiStreamingCall(
+            node.channel(), PlanServiceGrpc.getPreviewPlanMethod(), CallOptions.DEFAULT);
+    try {
+      Chunks chunks = new Chunks(0, endpoints, Chunks.OCTETS);
+      Iterator<OrphanList> lists = orphans.iterator();
+      boolean isOpen = true;
+      while (isOpen && (chunks.hasNext() || lists.hasNext())) {
+        PreviewPlanRequest.Builder request = PreviewPlanRequest.newBuilder().setRead(read);
+        isOpen =
+            call.write(
+                (chunks.hasNext()
+                        ? request.addAllEndpoints(chunks.next().getEndpointsList())
+                        : request.addOrphans(lists.next()))
+                    .build(),
+                timeoutNanos,
+                TimeUnit.NANOSECONDS);
+      }
+      call.halfClose();
+      // The node tries the whole plan before its first response, so that may take the time of a
+      // whole call.
+      long waitNanos = calls.options().deadline().toNanos();
+      DiffPlanResponse.Builder whole = DiffPlanResponse.newBuilder();
+      for (DiffPlanResponse part = call.read(waitNanos, TimeUnit.NANOSECONDS);
+          part != null;
+          part = call.read(waitNanos, TimeUnit.NANOSECONDS)) {
+        whole.mergeFrom(part);
+      }
+      return whole.build();
+    } catch (TimeoutException _) {
+      throw new Failure.TooLate("the node did not answer the preview in time").toException();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw Status.CANCELLED.withDescription("interrupted").asException();
+    } finally {
+      call.cancel("the preview is over", null);
+    }
+  }
+}

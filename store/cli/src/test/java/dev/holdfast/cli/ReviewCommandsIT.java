@@ -1,0 +1,164 @@
+package dev.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.v1.GateVerdict;
+import dev.holdfast.v1.ReportGateRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The review of plan files, deletions under a permission, and the set-up of gates, against three
+/// nodes.
+@Tag("thorough")
+class ReviewCommandsIT {
+
+  private static final String SERVER = "ns1.example.net.";
+
+  @TempDir Path folder;
+
+  private String file(String zone, String text) throws IOException {
+    return Files.writeString(folder.resolve(zone + "yaml"), text).toString();
+  }
+
+  private Cli load(String zone, String text) throws IOException {
+    return LiveNodes.done("plan", "submit", file(zone, text), "--create-zones", SERVER, "--enact");
+  }
+
+  private static String names(int count, String address) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "n%d: {type: A, value: %s}\n".formatted(i, address))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void aDiffOfFilesShowsStagesGuardsAndFreezesAndStoresNothing() throws IOException {
+    String zone = "stages.review.test.";
+    load(zone, names(9, "192.0.2.1"));
+    LiveNodes.done("rollout", "set", zone, "--stages", "20,100", "--wait", "1h", "--approval");
+    String changed = file(zone, names(8, "192.0.2.2"));
+    String plans = LiveNodes.done("plan", "list").out();
+
+    assertThat(LiveNodes.done("plan", "diff", changed).out())
+        .contains(
+            "would change 8 endpoints (6 in later stages)",
+            "n8." + zone + "  has left the files; it stays, because no permission");
+    LiveNodes.done("rollout", "set", zone, "--off");
+    LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "50%");
+    LiveNodes.done("freeze", "n0." + zone, "--reason", "maintenance");
+    Cli refused = LiveNodes.run("plan", "diff", changed);
+    LiveNodes.done("unfreeze", "n0." + zone);
+
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.out())
+        .contains("maintenance", "max-endpoints-changed", "would be refused at 8");
+    assertThat(LiveNodes.done("plan", "list").out()).isEqualTo(plans);
+  }
+
+  @Test
+  void aChangedFallbackIsShownAndUsersTextStaysInTheCodeBlock() throws IOException {
+    String zone = "pools.review.test.";
+    String pool =
+        "www: {type: A, value: 127.0.0.1, dynamic: {pools: {main: {values: [{value: 127.0.0.1}], fallback: spare}, spare: {values: [{value: %s}]}}, rules: [{pool: main}]}}\n";
+    load(zone, pool.formatted("127.0.0.2"));
+
+    List<String> comment =
+        LiveNodes.done(
+                "plan",
+                "diff",
+                file(zone, pool.formatted("127.0.0.66") + "t: {type: TXT, value: '```` @all <b>'}"),
+                "--output",
+                "markdown")
+            .lines();
+
+    assertThat(comment)
+        .containsSubsequence(
+            "`````diff",
+            "+ 3600 TXT \"```` @all <b>\"",
+            "- 3600 A pool spare: 127.0.0.2",
+            "+ 3600 A pool spare: 127.0.0.66")
+        .endsWith("`````");
+    assertThat(LiveNodes.run("plan", "list", "--output", "markdown").exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void aPermissionLetsNamesBeDeletedWithinItsBudget() throws IOException {
+    String zone = "retire.review.test.";
+    load(zone, names(3, "192.0.2.1") + "www: {type: CNAME, value: n0.%s}".formatted(zone));
+    assertThat(LiveNodes.run("records", "delete", "n1." + zone).err()).contains("never-empty");
+    LiveNodes.done("retire", "allow", zone, "--budget", "1/1h");
+
+    assertThat(LiveNodes.run("records", "delete", "n0." + zone).err())
+        .contains("target of a live alias");
+    LiveNodes.done("records", "delete", "n1." + zone);
+    assertThat(LiveNodes.run("records", "delete", "n2." + zone).err())
+        .contains("beyond the budget");
+    assertThat(LiveNodes.done("retire", "list").out()).containsPattern(zone + " +1h +1/1h +0");
+
+    LiveNodes.done("retire", "revoke", zone);
+    assertThat(LiveNodes.done("retire", "list").out()).doesNotContain(zone);
+  }
+
+  @Test
+  void theNameServersOfCreateZonesWinOverThoseOfTheFile() throws IOException {
+    String zone = "moved.review.test.";
+    String dumped = "'': [{type: A, value: 192.0.2.1}, {type: NS, value: a.old.example.}]";
+
+    assertThat(load(zone, dumped).err()).contains("a.old.example.");
+    LiveNodes.done("plan", "submit", file(zone, dumped), "--keep-name-servers", "--enact");
+
+    assertThat(LiveNodes.done("records", "get", zone).out())
+        .contains(SERVER, "192.0.2.1")
+        .doesNotContain("old.example");
+  }
+
+  @Test
+  void aGateIsTriedAndItsBoundsCannotBeIgnored() throws IOException {
+    String zone = "gate.review.test.";
+    load(zone, names(1, "192.0.2.1"));
+    Function<String, String> set =
+        query ->
+            LiveNodes.done(
+                    "rollout",
+                    "set",
+                    zone,
+                    "--wait",
+                    "1h",
+                    "--gate",
+                    "http://127.0.0.1:1",
+                    "--query",
+                    query,
+                    "--at-least",
+                    "0.9")
+                .err();
+    assertThat(set.apply("probe_success == 1")).contains("'==' only drops");
+    assertThat(set.apply("a / b >= bool 0.9")).contains("NaN");
+    assertThat(set.apply("up{job!=\"a>b\"}")).isEmpty();
+
+    try (HoldfastClient client = LiveNodes.cluster().client("enactor")) {
+      var report = ReportGateRequest.newBuilder().setZone(zone);
+      report
+          .getAnswerBuilder()
+          .setVerdict(GateVerdict.GATE_VERDICT_PASSED)
+          .getAskedAtBuilder()
+          .setSeconds(1);
+      client.rollOuts().reportGate(report.build());
+      assertThat(LiveNodes.done("rollout", "show", zone).out())
+          .contains("at least 0.9")
+          .containsPattern("Trial: +unclear .* ignored the bounds");
+      report.getAnswerBuilder().setUsedBounds(true);
+      client.rollOuts().reportGate(report.build());
+      assertThat(LiveNodes.done("rollout", "show", zone).out()).containsPattern("Trial: +passed");
+    } finally {
+      LiveNodes.done("rollout", "set", zone, "--off");
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.holdfast.cli.plan;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import dev.holdfast.agents.planfile.PlanCheck;
+import dev.holdfast.agents.planfile.PlanProblem;
+import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.OutputFormat;
+import dev.holdfast.cli.console.Texts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// Checks plan files without a cluster.
+@Command(
+    name = "check",
+    description = {
+      "Checks plan files, and lists their errors and warnings with file and line.",
+      "The command needs no cluster and no network. It also warns of a CNAME, ALIAS, MX or NS whose target is missing from the files of its zone. The exit code is 1 if there is an error."
+    },
+    footer = {
+      "  holdfast plan check plans/",
+      "  holdfast plan check config.yaml --strict --output json"
+    })
+final class CheckPlanFiles implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "FILE|FOLDER",
+      arity = "1..*",
+      description =
+          "Plan files, folders of plan files, or configuration files of octoDNS. Each is checked by itself.")
+  private List<Path> places = new ArrayList<>();
+
+  @Option(names = "--strict", description = "Also exit with 1 if there is a warning.")
+  private boolean isStrict;
+
+  @Option(
+      names = "--output",
+      paramLabel = "FORMAT",
+      description = "The format of the output: table for people, or json. Default: table.")
+  private OutputFormat format = OutputFormat.table;
+
+  @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
+
+  private final List<PlanProblem> errors = new ArrayList<>();
+  private final List<PlanProblem> warnings = new ArrayList<>();
+  private long errorCount;
+  private long names;
+  private long zones;
+
+  @Override
+  public Integer call() throws IOException {
+    Console console = Console.of(spec, format);
+    for (Path place : places) {
+      PlanCheck check = PlanCheck.of(fileOptions.source(place));
+      errors.addAll(check.errors());
+      warnings.addAll(check.warnings());
+      errorCount += check.errorCount();
+      names += check.contents().endpoints().size();
+      zones += check.contents().zones().size();
+    }
+    boolean passes = errorCount == 0 && (!isStrict || warnings.isEmpty());
+    console.out().println(console.isJson() ? json(passes) : text());
+    console.out().flush();
+    return (passes ? ExitCode.DONE : ExitCode.REFUSED).code();
+  }
+
+  private String text() {
+    List<String> lines = new ArrayList<>();
+    errors.forEach(error -> lines.add("error: " + error));
+    warnings.forEach(warning -> lines.add("warning: " + warning));
+    // A value with a line break must not begin a line, where a CI system could read it as a
+    // command.
+    lines.replaceAll(line -> line.replaceAll("\\R", " "));
+    String warned = Texts.counted(warnings.size(), "warning");
+    lines.add(
+        errorCount == 0
+            ? "The files are valid: %s in %s, with %s."
+                .formatted(Texts.counted(names, "name"), Texts.counted(zones, "zone"), warned)
+            : "The files have %s%s and %s."
+                .formatted(
+                    Texts.counted(errorCount, "error"),
+                    errorCount > errors.size()
+                        ? ", of which %d are listed,".formatted(errors.size())
+                        : "",
+                    warned));
+    return String.join("\n", lines);
+  }
+
+  private String json(boolean passes) {
+    Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+    JsonObject result = new JsonObject();
+    result.addProperty("passed", passes);
+    result.addProperty("errorCount", errorCount);
+    result.add("errors", gson.toJsonTree(errors));
+    result.add("warnings", gson.toJsonTree(warnings));
+    return gson.toJson(result);
+  }
+}

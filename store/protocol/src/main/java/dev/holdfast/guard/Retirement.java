@@ -1,0 +1,53 @@
+package dev.holdfast.guard;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.record.DomainName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/// A standing permission to delete the names of one zone at and below `suffix` without an override.
+///
+/// @param by the change that has set the terms
+/// @param spent the deletions that count for the budget
+public record Retirement(DomainName suffix, Terms terms, Change by, Spending spent) {
+
+  /// The most permissions of one zone. They are stored with the zone's settings, which every write
+  /// to the zone sums up anew.
+  public static final int MOST_IN_ZONE = 100;
+
+  /// @param delay how long a name must have been missing from the plan files
+  /// @param budget how many names may be deleted within `window`
+  public record Terms(Duration delay, int budget, Duration window) {
+
+    public static final int LARGEST_BUDGET = 1_000;
+    public static final Duration SHORTEST = Duration.ofSeconds(1);
+    public static final Duration LONGEST = Duration.ofDays(30);
+
+    public Terms {
+      if (budget < 1 || budget > LARGEST_BUDGET) {
+        throw new IllegalArgumentException(
+            "the budget is %d; it must be from 1 to %d".formatted(budget, LARGEST_BUDGET));
+      }
+      if (Stream.of(delay, window)
+          .anyMatch(it -> it.compareTo(SHORTEST) < 0 || it.compareTo(LONGEST) > 0)) {
+        throw new IllegalArgumentException(
+            "the delay and the window must be from 1 second to 30 days");
+      }
+    }
+
+    public String text() {
+      return "delay %s, budget %d within %s"
+          .formatted(DurationText.text(delay), budget, DurationText.text(window));
+    }
+  }
+
+  /// How many more names may be deleted at `now`.
+  public int left(Instant now) {
+    return Math.max(0, terms.budget - spent.within(terms.window, now));
+  }
+
+  public Retirement spending(int names, Instant now) {
+    return new Retirement(suffix, terms, by, spent.with(names, terms.window, now));
+  }
+}

@@ -1,0 +1,198 @@
+package dev.holdfast.protocol.reports;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.drift.PlannerStatus.ZoneFiles;
+/// SetRetirement and ReportOrphans, as in `Retirement.tla`.
+import dev.holdfast.drift.Planners;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.guard.Retirement;
+import dev.holdfast.guard.Spending;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.LiveWriter;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.ZoneSettings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+public final class OrphanTransitions {
+
+  /// The most orphans that are stored by name for one planner. Further lists are only counted, and
+  /// retire nothing.
+  private static final int MOST_OF_PLANNER = 100_000;
+
+  private OrphanTransitions() {}
+
+  public static Transition setRetirement(
+      State state, Command.SetRetirement command, Change change) {
+    DomainName suffix = command.suffix();
+    Optional<Zone> found = state.zones().enclosing(suffix);
+    if (found.isEmpty()) {
+      return Transition.refused(state, new Refusal.InNoZone(suffix));
+    }
+    Zone zone = found.get();
+    Optional<Retirement> before =
+        zone.settings().retirements().stream().filter(it -> it.suffix().equals(suffix)).findAny();
+    Outcome set = new Outcome.RetirementSet(command.terms());
+    if (before.map(Retirement::terms).equals(command.terms())) {
+      return Transition.of(state, set);
+    }
+    Spending spent = before.map(Retirement::spent).orElse(Spending.NONE);
+    ZoneSettings after =
+        zone.settings()
+            .withRetirement(
+                suffix, command.terms().map(terms -> new Retirement(suffix, terms, change, spent)));
+    return after.retirements().size() > Retirement.MOST_IN_ZONE
+        ? Transition.refused(
+            state, new Refusal.TooManyRetirements(zone.name(), Retirement.MOST_IN_ZONE))
+        : Transition.of(state.with(state.zones().with(zone.with(after))), set);
+  }
+
+  public static Transition reportOrphans(
+      State state, Command.ReportOrphans command, Change change) {
+    PlannerStatus planner = state.planners().byKey().get(command.planner());
+    DomainName zone = command.report().zone();
+    if (planner == null || !planner.zones().containsKey(zone)) {
+      return Transition.refused(state, new Refusal.NoSuchPlanner(command.planner()));
+    }
+    Orphans before = planner.zones().get(zone).listed();
+    Orphans list =
+        listed(state, command.report(), before, PlannerScope.of(state, command.planner())::covers);
+    List<DomainName> settled = new ArrayList<>(command.report().names());
+    settled.removeAll(list.names().stream().map(Orphans.Name::owner).collect(Collectors.toSet()));
+    if (list.names().size() > before.names().size()
+        && planner.zones().values().stream().mapToInt(it -> it.listed().names().size()).sum()
+            >= MOST_OF_PLANNER) {
+      list = new Orphans(List.of(), list.names().size() + list.unlisted(), list.areFilesEmpty());
+    }
+    State reported =
+        list.equals(before)
+            ? state
+            : state.with(state.planners().with(command.planner(), planner.withOrphans(zone, list)));
+    OrphanSurvey survey = OrphanSurvey.of(reported, list, change);
+    Optional<Instant> next =
+        survey.dueTimes().filter(state.clock()::isBefore).min(Comparator.naturalOrder());
+    if (survey.deletion().isEmpty()) {
+      return Transition.of(reported, new Outcome.OrphansReported(List.of(), 0, settled, next));
+    }
+    LiveWriter.Result written = survey.deletion().get();
+    State after = written.state();
+    Predicate<DomainName> isGone =
+        owner -> survey.fates().containsKey(owner) && after.zones().at(owner).wanted().isEmpty();
+    return new Transition(
+        after.with(
+            revised(
+                after.planners(),
+                it ->
+                    it.with(
+                        it.names().stream().filter(name -> !isGone.test(name.owner())).toList()))),
+        new Outcome.OrphansReported(
+            survey.fates().keySet().stream().filter(isGone).toList(),
+            after.lastGeneration(),
+            settled,
+            next),
+        written.events());
+  }
+
+  /// The names of `report` that are orphans, each with the time that it has in `before`.
+  static Orphans listed(
+      State state, Orphans.Report report, Orphans before, Predicate<DomainName> mayPlan) {
+    List<Orphans.Name> names =
+        report.names().stream()
+            .filter(owner -> owner.isWithin(report.zone()))
+            .filter(mayPlan)
+            .map(state.zones()::at)
+            .filter(name ->
+                OrphanSurvey.canBeOrphan(name)
+                    && report.zone().isWithin(name.zone().orElseThrow().name()))
+            .map(name ->
+                before
+                    .find(name.owner())
+                    .orElseGet(() -> new Orphans.Name(name.owner(), state.clock(), false)))
+            .toList();
+    Orphans list = new Orphans(names, report.unlisted(), report.areFilesEmpty());
+    return list.isEmpty() ? Orphans.NONE : list;
+  }
+
+  /// Marks the orphans that a planner still had in its files when it, or its zone, left the
+  /// reports. Otherwise the loss of one team's planner would let the planner of another team delete
+  /// its names.
+  static Planners afterDepartures(State before, Planners next) {
+    Planners marked = next;
+    for (Map.Entry<String, PlannerStatus> planner : before.planners().byKey().entrySet()) {
+      PlannerStatus was = planner.getValue();
+      Optional<PlannerStatus> is = Optional.ofNullable(next.byKey().get(planner.getKey()));
+      List<DomainName> gone = new ArrayList<>();
+      was.zones()
+          .differences(
+              is.map(PlannerStatus::zones).orElse(SortedTable.empty()),
+              (zone, _, files) -> {
+                if (files.isEmpty()) {
+                  gone.add(zone);
+                }
+              });
+      if (!gone.isEmpty()) {
+        PlannerScope scope = PlannerScope.of(before, planner.getKey());
+        Predicate<DomainName> isLost =
+            owner ->
+                scope.covers(owner)
+                    && has(before, was, owner)
+                    && is.filter(it -> has(before, it, owner)).isEmpty();
+        marked =
+            revised(
+                marked,
+                list ->
+                    list.with(
+                        list.names().stream()
+                            .map(it ->
+                                isLost.test(it.owner())
+                                    ? new Orphans.Name(it.owner(), it.since(), true)
+                                    : it)
+                            .toList()));
+      }
+    }
+    return marked;
+  }
+
+  /// Whether the planner's report speaks against the retirement of the name.
+  private static boolean has(State state, PlannerStatus planner, DomainName owner) {
+    return state
+        .zones()
+        .enclosing(owner)
+        .flatMap(zone -> planner.filesOf(owner, zone.name()))
+        .filter(files -> files.listed().find(owner).map(Orphans.Name::isDisputed).orElse(true))
+        .isPresent();
+  }
+
+  private static Planners revised(Planners planners, UnaryOperator<Orphans> revision) {
+    Planners next = planners;
+    for (Map.Entry<String, PlannerStatus> planner : planners.byKey().entrySet()) {
+      for (Map.Entry<DomainName, ZoneFiles> zone : planner.getValue().zones().entrySet()) {
+        Optional<Orphans> list = zone.getValue().orphans().map(revision);
+        if (!list.equals(zone.getValue().orphans())) {
+          next =
+              next.with(
+                  planner.getKey(),
+                  next.byKey()
+                      .get(planner.getKey())
+                      .withOrphans(zone.getKey(), list.orElseThrow()));
+        }
+      }
+    }
+    return next;
+  }
+}

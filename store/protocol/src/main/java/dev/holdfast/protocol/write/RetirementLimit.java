@@ -1,0 +1,114 @@
+package dev.holdfast.protocol.write;
+
+import dev.holdfast.guard.NeverEmpty;
+import dev.holdfast.guard.Retirement;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.zone.EndpointUpdate;
+import dev.holdfast.zone.Zone;
+import dev.holdfast.zone.Zones;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Lets an atomic command delete names under a standing permission. This is `Covered` and `Fits` in
+/// `Retirement.tla`.
+final class RetirementLimit {
+
+  private final State state;
+  private final Writer writer;
+
+  /// The names that the command retires, by the suffix of their permission.
+  private final SortedMap<DomainName, List<EndpointUpdate>> retired = new TreeMap<>();
+
+  RetirementLimit(State state, Writer writer) {
+    this.state = state;
+    this.writer = writer;
+  }
+
+  /// Returns the refusals that no permission lifts. A deletion by hand that no guard refuses, such
+  /// as that of a TXT record, takes nothing from the budget.
+  ///
+  /// @param broken what the guards on endpoints have refused
+  List<Refusal> judge(Draft draft, List<Refusal.GuardBroken> broken) {
+    List<Refusal> refusals = new ArrayList<>();
+    boolean isOfOrphans = writer instanceof Writer.Retiring;
+    if (isOfOrphans || writer instanceof Writer.Direct && !broken.isEmpty()) {
+      Set<DomainName> guarded =
+          broken.stream().map(Refusal.GuardBroken::name).collect(Collectors.toSet());
+      for (EndpointUpdate update : draft.changed().all()) {
+        if (isOfOrphans || guarded.contains(update.owner())) {
+          permissionFor(update)
+              .ifPresent(permission -> {
+                if (isTarget(update, draft.zones())) {
+                  refusals.add(new Refusal.StillATarget(update.owner()));
+                } else {
+                  retired.computeIfAbsent(permission.suffix(), _ -> new ArrayList<>()).add(update);
+                }
+              });
+        }
+      }
+    }
+    Set<DomainName> lifted = new HashSet<>();
+    for (List<EndpointUpdate> updates : retired.values()) {
+      Retirement permission = permissionFor(updates.getFirst()).orElseThrow();
+      int left = permission.left(state.clock());
+      for (EndpointUpdate update : updates) {
+        if (updates.size() <= left) {
+          lifted.add(update.owner());
+        } else {
+          refusals.add(
+              new Refusal.OverRetirementBudget(
+                  update.owner(),
+                  permission.terms().budget(),
+                  permission.terms().window(),
+                  left,
+                  updates.size()));
+        }
+      }
+    }
+    broken.stream().filter(it -> !lifted.contains(it.name())).forEach(refusals::add);
+    return refusals;
+  }
+
+  /// Empty unless the update takes the name's last answer.
+  private static Optional<Retirement> permissionFor(EndpointUpdate update) {
+    return update
+        .zone()
+        .retirementAt(update.owner())
+        .filter(_ -> NeverEmpty.answers(update.contents()) == 0);
+  }
+
+  /// Whether a CNAME, an ALIAS or a name server of the zone still leads to the name.
+  private boolean isTarget(EndpointUpdate update, Zones after) {
+    DomainName owner = update.owner();
+    boolean answersBelow =
+        update.before().contents().has(RecordType.NS)
+            || update.before().contents().has(RecordType.DNAME);
+    return !new AffectedAliases(state.zones(), after).directlyTo(owner).isEmpty()
+        || answersBelow && after.aliases().leadInto(owner)
+        || after.contents(update.zone().name()).find(RecordType.NS).stream()
+            .flatMap(set -> set.rdata().stream())
+            .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(owner));
+  }
+
+  /// `zones` with the retired names taken from their budgets.
+  Zones spent(Zones zones) {
+    Zones after = zones;
+    for (List<EndpointUpdate> updates : retired.values()) {
+      Zone zone = after.find(updates.getFirst().zone().name()).orElseThrow();
+      Retirement next =
+          permissionFor(updates.getFirst()).orElseThrow().spending(updates.size(), state.clock());
+      after =
+          after.with(zone.with(zone.settings().withRetirement(next.suffix(), Optional.of(next))));
+    }
+    return after;
+  }
+}
