@@ -1,127 +1,160 @@
-# Three nodes on Kubernetes, each with a disk of its own. Before the first start, make the certificates and keep them as a secret:
-#
-#   holdfast certs init --cluster main
-#   for i in 0 1 2; do holdfast certs node holdfast-$i --host holdfast-$i.holdfast,127.0.0.1; done
-#   (umask 077; openssl rand -hex 32 > certs/cluster.secret)
-#   kubectl create secret generic holdfast-certs --from-file=certs/ca.crt --from-file=certs/cluster.secret $(for i in 0 1 2; do
-#     echo --from-file=certs/holdfast-$i.crt --from-file=certs/holdfast-$i.key; done)
-#
-# Once all nodes run, set 'initialise' to false: a node that lost its data must not start empty.
+# All of a cluster except its nodes, its secrets and its plan files. kubernetes.sh fills in the image, and applies this file.
+# docs/kubernetes.md has the steps.
+---
+# The settings that all nodes share. A node reads them at its start.
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: holdfast
+metadata: {name: holdfast, labels: {stage: settings}}
 data:
   node.yaml: |
     cluster: main
     data: /data/store
     secret_file: /certs/cluster.secret
-    initialise: true
-    members:
-      - {id: holdfast-0, raft: "holdfast-0.holdfast:7101", grpc: "holdfast-0.holdfast:7201", dns: "holdfast-0.holdfast:5300", http: "holdfast-0.holdfast:7301"}
-      - {id: holdfast-1, raft: "holdfast-1.holdfast:7101", grpc: "holdfast-1.holdfast:7201", dns: "holdfast-1.holdfast:5300", http: "holdfast-1.holdfast:7301"}
-      - {id: holdfast-2, raft: "holdfast-2.holdfast:7101", grpc: "holdfast-2.holdfast:7201", dns: "holdfast-2.holdfast:5300", http: "holdfast-2.holdfast:7301"}
+    tls: {certificate: /certs/tls.crt, key: /certs/tls.key, ca: /certs/ca.crt}
+    listen: {raft: "0.0.0.0:7101", grpc: "0.0.0.0:7201", dns: "0.0.0.0:5300", http: "0.0.0.0:7301"}
+    dns: {cookie_secret_file: /certs/cookie.secret}
 ---
-# Gives each pod its name, also before it is ready: the nodes need each other to get ready.
+# How planners, enactors and commands reach the nodes.
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: holdfast-callers}
+data:
+  HOLDFAST_SERVERS: holdfast:7201
+  HOLDFAST_CA_FILE: /certs/ca.crt
+  HOLDFAST_CERT_FILE: /certs/tls.crt
+  HOLDFAST_KEY_FILE: /certs/tls.key
+---
+# Any node, for the first call of a client and for the console.
 apiVersion: v1
 kind: Service
-metadata:
-  name: holdfast
+metadata: {name: holdfast}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true
-  selector: {app: holdfast}
-  ports:
-    - {name: raft, port: 7101}
-    - {name: grpc, port: 7201}
-    - {name: http, port: 7301}
+  selector: {app: holdfast, role: node}
+  ports: [{name: grpc, port: 7201}, {name: http, port: 7301}]
 ---
-# For resolvers: the pods that answer DNS, with or without a leader, and none on a dead machine.
+# The outside address for resolvers. With 'Local', nodes see the client's address, which rules and rate limits need.
 apiVersion: v1
 kind: Service
-metadata:
-  name: holdfast-dns
+metadata: {name: holdfast-dns}
 spec:
-  selector: {app: holdfast}
+  type: LoadBalancer
+  externalTrafficPolicy: Local
+  selector: {app: holdfast, role: node}
   ports:
     - {name: dns-udp, port: 53, targetPort: 5300, protocol: UDP}
     - {name: dns-tcp, port: 53, targetPort: 5300, protocol: TCP}
 ---
+# Maintenance must leave a majority of the nodes.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: holdfast
+metadata: {name: holdfast}
+spec:
+  minAvailable: 2
+  selector: {matchLabels: {app: holdfast, role: node}}
+---
+# Without planners, no backend is checked.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: holdfast-planner}
 spec:
   maxUnavailable: 1
-  selector:
-    matchLabels: {app: holdfast}
+  selector: {matchLabels: {app: holdfast, role: planner}}
 ---
+# A StatefulSet, because a planner needs the same name after a restart.
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: holdfast
+metadata: {name: holdfast-planner}
 spec:
-  serviceName: holdfast
+  serviceName: holdfast-planner
   replicas: 3
   podManagementPolicy: Parallel
   minReadySeconds: 30
-  selector:
-    matchLabels: {app: holdfast}
+  selector: {matchLabels: {app: holdfast, role: planner}}
   template:
     metadata:
-      labels: {app: holdfast}
+      labels: {app: holdfast, role: planner}
     spec:
-      terminationGracePeriodSeconds: 30
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {app: holdfast}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+      topologySpreadConstraints:
+        - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: holdfast, role: planner}}}
       containers:
-        - name: node
-          image: holdfast
-          env:
-            - name: HOLDFAST_NODE
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - {name: HOLDFAST_TLS_CERTIFICATE, value: /certs/$(HOLDFAST_NODE).crt}
-            - {name: HOLDFAST_TLS_KEY, value: /certs/$(HOLDFAST_NODE).key}
-            - {name: HOLDFAST_TLS_CA, value: /certs/ca.crt}
-          ports:
-            - {name: raft, containerPort: 7101}
-            - {name: grpc, containerPort: 7201}
-            - {name: http, containerPort: 7301}
-            - {name: dns-udp, containerPort: 5300, protocol: UDP}
-            - {name: dns-tcp, containerPort: 5300, protocol: TCP}
-          startupProbe:
-            httpGet: {path: /livez, port: http, scheme: HTTPS}
-            periodSeconds: 5
-            failureThreshold: 60
-          livenessProbe:
-            httpGet: {path: /livez, port: http, scheme: HTTPS}
-          readinessProbe:
-            httpGet: {path: /readyz/dns, port: http, scheme: HTTPS}
-          resources:
-            requests: {cpu: 500m, memory: 2Gi}
-            limits: {memory: 2Gi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+        - name: planner
+          image: __IMAGE__
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          args: [planner, /plans, --name, $(POD)]
+          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          envFrom: [{configMapRef: {name: holdfast-callers}}]
+          resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
           volumeMounts:
-            - {name: data, mountPath: /data}
-            - {name: config, mountPath: /etc/holdfast, readOnly: true}
+            - {name: plans, mountPath: /plans, readOnly: true}
             - {name: certs, mountPath: /certs, readOnly: true}
             - {name: temporary, mountPath: /tmp}
       volumes:
-        - {name: config, configMap: {name: holdfast}}
-        - {name: certs, secret: {secretName: holdfast-certs, defaultMode: 0440}}
+        - {name: plans, configMap: {name: holdfast-plans}}
+        - {name: certs, secret: {secretName: holdfast-planner, defaultMode: 0440}}
         - {name: temporary, emptyDir: {}}
-  volumeClaimTemplates:
-    - metadata:
-        name: data
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 20Gi}
+---
+# Enactors keep no state.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: holdfast-enactor}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: holdfast, role: enactor}}
+  template:
+    metadata:
+      labels: {app: holdfast, role: enactor}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+      topologySpreadConstraints:
+        - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: holdfast, role: enactor}}}
+      containers:
+        - name: enactor
+          image: __IMAGE__
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          args: [enactor]
+          envFrom: [{configMapRef: {name: holdfast-callers}}]
+          resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 512Mi}}
+          volumeMounts:
+            - {name: certs, mountPath: /certs, readOnly: true}
+            - {name: temporary, mountPath: /tmp}
+      volumes:
+        - {name: certs, secret: {secretName: holdfast-enactor, defaultMode: 0440}}
+        - {name: temporary, emptyDir: {}}
+---
+# A place for commands, with the administrator's certificate.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: holdfast-admin}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: holdfast, role: admin}}
+  template:
+    metadata:
+      labels: {app: holdfast, role: admin}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: admin
+          image: __IMAGE__
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          command: [sleep, infinity]
+          envFrom: [{configMapRef: {name: holdfast-callers}}]
+          resources: {requests: {cpu: 10m, memory: 512Mi}, limits: {memory: 512Mi}}
+          volumeMounts:
+            - {name: certs, mountPath: /certs, readOnly: true}
+            - {name: temporary, mountPath: /tmp}
+      volumes:
+        - {name: certs, secret: {secretName: holdfast-admin, defaultMode: 0440}}
+        - {name: temporary, emptyDir: {}}

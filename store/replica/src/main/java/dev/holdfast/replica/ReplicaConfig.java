@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 ///   who reaches the port can change the store
 /// @param trace where to record what is applied; absent where nothing is recorded
 /// @param tls how the port between nodes is protected; absent where it is not
+/// @param listen where the node listens; empty for the address at which the others reach it
 public record ReplicaConfig(
     String cluster,
     String node,
@@ -42,7 +44,8 @@ public record ReplicaConfig(
     Retention retention,
     Safeguards safeguards,
     Optional<TraceOptions> trace,
-    Optional<PortTls> tls) {
+    Optional<PortTls> tls,
+    List<InetSocketAddress> listen) {
 
   public ReplicaConfig {
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -68,7 +71,8 @@ public record ReplicaConfig(
         Retention.DEFAULT,
         Safeguards.DEFAULT,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   public ReplicaConfig mayInitialise(boolean allowed) {
@@ -104,7 +108,8 @@ public record ReplicaConfig(
         retention,
         safeguards,
         trace,
-        tls);
+        tls,
+        listen);
   }
 
   public ReplicaConfig with(Timing changed) {
@@ -145,7 +150,8 @@ public record ReplicaConfig(
         kept,
         guards,
         recorded,
-        certificates);
+        certificates,
+        listen);
   }
 
   private static SortedMap<String, Member> members(Map<String, InetSocketAddress> peers) {
@@ -154,7 +160,29 @@ public record ReplicaConfig(
     return members;
   }
 
-  /// The address where this node listens for the other members.
+  public ReplicaConfig listeningAt(List<InetSocketAddress> addresses) {
+    return new ReplicaConfig(
+        cluster,
+        node,
+        members,
+        joining,
+        dataFolder,
+        mayInitialise,
+        beyondLoopback,
+        timing,
+        retention,
+        safeguards,
+        trace,
+        tls,
+        List.copyOf(addresses));
+  }
+
+  /// The addresses that this node binds, at least one.
+  public List<InetSocketAddress> bound() {
+    return listen.isEmpty() ? List.of(address()) : listen;
+  }
+
+  /// The address at which the other members reach this node.
   public InetSocketAddress address() {
     return members.get(node).raftAddress();
   }

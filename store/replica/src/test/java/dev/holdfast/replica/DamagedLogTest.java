@@ -87,7 +87,8 @@ class DamagedLogTest {
         config.retention(),
         config.safeguards(),
         config.trace(),
-        config.tls());
+        config.tls(),
+        List.of());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.holdfast.server;
 import dev.holdfast.connection.OpenConnections;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.server.call.UnreadableRequests;
+import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.exchange.ExchangeService;
 import io.grpc.BindableService;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The gRPC port. Calls run on virtual threads, so services may block.
@@ -63,13 +65,13 @@ final class GrpcPort implements AutoCloseable {
     this.connections = connections;
   }
 
-  /// Takes calls at `address`.
+  /// Takes calls at `addresses`.
   ///
   /// @param credentials how this node and its callers authenticate each other
   /// @param interceptors from the outermost to the innermost
   /// @param connectionLimit how many connections may be open; one client may have half of them
   static GrpcPort open(
-      InetSocketAddress address,
+      List<InetSocketAddress> addresses,
       ServerCredentials credentials,
       List<BindableService> services,
       List<ServerInterceptor> interceptors,
@@ -82,7 +84,7 @@ final class GrpcPort implements AutoCloseable {
     GrpcConnections connections = new GrpcConnections(connectionLimit);
     NettyServerBuilder builder =
         connections
-            .serve(NettyServerBuilder.forAddress(address, credentials))
+            .serve(NettyServerBuilder.forAddress(addresses.getFirst(), credentials))
             .executor(threads)
             .maxInboundMessageSize(INBOUND_OCTETS)
             .maxInboundMetadataSize(METADATA_OCTETS)
@@ -92,6 +94,7 @@ final class GrpcPort implements AutoCloseable {
             .permitKeepAliveTime(KEEP_ALIVE_PERMITTED.toNanos(), TimeUnit.NANOSECONDS)
             .permitKeepAliveWithoutCalls(true)
             .addServices(Reflection.services());
+    addresses.stream().skip(1).forEach(builder::addListenAddress);
     Stream.concat(services.stream(), Stream.of(exchanges))
         .map(service -> UnreadableRequests.handedOn(service.bindService()))
         .forEach(builder::addService);
@@ -102,7 +105,12 @@ final class GrpcPort implements AutoCloseable {
     } catch (IOException unavailable) {
       connections.close();
       threads.shutdown();
-      throw new UncheckedIOException("cannot listen for gRPC at " + address, unavailable);
+      throw new UncheckedIOException(
+          "cannot listen for gRPC at "
+              + addresses.stream()
+                  .map(it -> HostPort.of(it).toString())
+                  .collect(Collectors.joining(" and ")),
+          unavailable);
     }
   }
 

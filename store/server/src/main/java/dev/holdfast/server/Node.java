@@ -25,6 +25,7 @@ import dev.holdfast.server.call.Forwarding;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RateLimiter;
 import dev.holdfast.server.config.DnsLimits;
+import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.MemberConfig;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
@@ -62,6 +63,7 @@ import dev.holdfast.server.watch.WatchRegistry;
 import dev.holdfast.zone.Zones;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -96,12 +98,14 @@ public final class Node implements AutoCloseable {
   private static final Duration PLACES_CHECKED_EVERY = Duration.ofSeconds(2);
 
   private final NodeConfig config;
+  private final OwnAddresses addresses;
   private final PortShares shares;
   private final PlaceFile places;
   private final Closer closing = new Closer();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  private Node(NodeConfig config) {
+  private Node(NodeConfig config, OwnAddresses addresses) {
+    this.addresses = addresses;
     this.config = config;
     this.shares = PortShares.of(config);
     this.places = PlaceFile.of(config.dns().places());
@@ -127,11 +131,17 @@ public final class Node implements AutoCloseable {
   public static Node start(NodeConfig config) {
     NativeLibraries.prepare(config.dataFolder());
     CarrierThreads.prepare();
-    return start(config, Replication::open);
+    OwnAddresses addresses = OwnAddresses.of(config);
+    return start(
+        new Node(config, addresses),
+        (_, tls, listener) -> Replication.open(config, addresses.raft(), tls, listener));
   }
 
   static Node start(NodeConfig config, Replicating replication) {
-    Node node = new Node(config);
+    return start(new Node(config, OwnAddresses.of(config)), replication);
+  }
+
+  private static Node start(Node node, Replicating replication) {
     try {
       node.open(replication);
       return node;
@@ -178,7 +188,12 @@ public final class Node implements AutoCloseable {
     nodeTls.tls().ifPresent(tls -> CertificateMeter.bind(tls, metrics.registry()));
     AuditSignal audit = closing.add(AuditSignal.of(replica));
     CurrentMembers currentMembers = new CurrentMembers(replica.members(), config);
-    Peers peers = closing.add(new Peers(currentMembers::addresses, nodeTls.toNodes()));
+    Peers peers =
+        closing.add(
+            new Peers(
+                currentMembers::addresses,
+                nodeTls.toNodes(),
+                Map.of(config.self().grpc().toString(), addresses.grpcFromHere())));
     RateLimit rateLimit = config.dns().limits().rateLimit();
     DnsMeter queries = new DnsMeter(metrics.registry(), rateLimit);
     Supplier<Zones> zones = Secondaries.zones(config, replica);
@@ -186,7 +201,7 @@ public final class Node implements AutoCloseable {
     SigningMeter.bind(keys.signer(), replica, metrics.registry());
     RollOutMeter.bind(replica, metrics);
     SecondaryNotifier secondaries =
-        closing.add(Secondaries.notifier(config, replica, zones, keys::tsigKey));
+        closing.add(Secondaries.notifier(config, addresses.dns(), replica, zones, keys::tsigKey));
     SecondaryMeter.bind(secondaries, metrics.registry());
     Services.Dependencies dependencies =
         new Services.Dependencies(
@@ -227,7 +242,7 @@ public final class Node implements AutoCloseable {
         interceptors(replica, peers, calls, tracing, new CallerInterceptor(authentication), gate);
     closing.add(
         HttpPort.open(
-            config.self().http().toSocketAddress(),
+            addresses.http(),
             nodeTls.openToAll(),
             shares.http(),
             new Pages(
@@ -241,6 +256,7 @@ public final class Node implements AutoCloseable {
     closing.add(audit::endStreams);
     closing.add(health).begin();
     closing.add(new LeadershipTransfer(replica, HAND_OVER_TIMEOUT));
+    addresses.remember();
     logAddresses();
   }
 
@@ -292,7 +308,8 @@ public final class Node implements AutoCloseable {
     TsigKeys keys = nodeKeys::tsigKey;
     DnsLimits limits = config.dns().limits();
     return DnsServer.start(
-        DnsServerOptions.on(config.self().dns().toSocketAddress())
+        DnsServerOptions.on(addresses.dns().toArray(InetSocketAddress[]::new))
+            .withLateAddresses(!config.listen().dns().isEmpty())
             .withThreads(config.dns().threads())
             .withConnections(shares.dns())
             .withResponses(
@@ -321,7 +338,7 @@ public final class Node implements AutoCloseable {
         .tls()
         .map(address ->
             new DnsServerTls(
-                address.toSocketAddress(),
+                addresses.resolved(address),
                 nodeTls.openToAll().orElseThrow(),
                 authentication::caller));
   }
@@ -345,12 +362,7 @@ public final class Node implements AutoCloseable {
     List<BindableService> all = new ArrayList<>(services.all());
     all.add(health.healthService());
     return GrpcPort.open(
-        config.self().grpc().toSocketAddress(),
-        nodeTls.ofCalls(),
-        all,
-        interceptors,
-        config.limits(),
-        shares.grpc());
+        addresses.grpc(), nodeTls.ofCalls(), all, interceptors, config.limits(), shares.grpc());
   }
 
   /// The interceptors of every call, from the outermost to the innermost.
@@ -403,11 +415,15 @@ public final class Node implements AutoCloseable {
             + " in {}",
         self.id(),
         config.cluster(),
-        self.grpc(),
-        self.dns(),
+        text(self.grpc(), config.listen().grpc()),
+        text(self.dns(), config.listen().dns()),
         config.dns().tls().map(address -> ", over TLS at %s,".formatted(address)).orElse(""),
-        self.http(),
+        text(self.http(), config.listen().http()),
         config.dataFolder());
+  }
+
+  private static String text(HostPort advertised, List<HostPort> listen) {
+    return advertised + (listen.isEmpty() ? "" : " (listening at %s)".formatted(listen));
   }
 
   public String id() {

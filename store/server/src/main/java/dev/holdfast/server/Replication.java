@@ -10,7 +10,9 @@ import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -19,9 +21,13 @@ final class Replication {
 
   private Replication() {}
 
-  static Replica open(NodeConfig config, NodeTls tls, Consumer<Replica.Step> listener) {
-    checkFree(config.self().raft());
-    ReplicaConfig replica = replicaConfig(config);
+  static Replica open(
+      NodeConfig config,
+      List<InetSocketAddress> addresses,
+      NodeTls tls,
+      Consumer<Replica.Step> listener) {
+    addresses.forEach(Replication::checkFree);
+    ReplicaConfig replica = replicaConfig(config).listeningAt(addresses);
     return RatisReplica.start(
         tls.betweenNodes().map(replica::with).orElse(replica), Replication::memory, listener);
   }
@@ -33,13 +39,14 @@ final class Replication {
 
   /// Checks that the Raft port is free. Ratis would report a port in use with fifty lines of log,
   /// and only after it has touched the data folder.
-  private static void checkFree(HostPort raft) {
+  private static void checkFree(InetSocketAddress raft) {
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
-      probe.bind(raft.toSocketAddress());
+      probe.bind(raft);
     } catch (IOException unavailable) {
       throw new UncheckedIOException(
-          "cannot listen for the other nodes at %s: %s".formatted(raft, unavailable.getMessage()),
+          "cannot listen for the other nodes at %s: %s"
+              .formatted(HostPort.of(raft), unavailable.getMessage()),
           unavailable);
     }
   }
@@ -51,7 +58,7 @@ final class Replication {
         ReplicaConfig.of(
                 config.cluster(),
                 config.node(),
-                Map.of(config.node(), config.self().raft().toSocketAddress()),
+                Map.of(config.node(), CurrentMembers.member(config.self()).raftAddress()),
                 config.dataFolder())
             .with(config.members().stream().map(CurrentMembers::member).toList())
             .joining(config.join())

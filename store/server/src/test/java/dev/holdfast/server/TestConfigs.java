@@ -75,7 +75,8 @@ final class TestConfigs {
         LogConfig.DEFAULT,
         Optional.empty(),
         Optional.empty(),
-        KeyConfig.NONE);
+        KeyConfig.NONE,
+        NodeConfig.Listen.AS_ADVERTISED);
   }
 
   static NodeConfig with(NodeConfig config, NodeConfig.Limits limits) {
@@ -93,7 +94,8 @@ final class TestConfigs {
         config.log(),
         config.tracing(),
         config.tls(),
-        KeyConfig.NONE);
+        KeyConfig.NONE,
+        NodeConfig.Listen.AS_ADVERTISED);
   }
 
   static NodeConfig with(NodeConfig config, NodeConfig.Dns dns) {
@@ -111,7 +113,8 @@ final class TestConfigs {
         config.log(),
         config.tracing(),
         config.tls(),
-        KeyConfig.NONE);
+        KeyConfig.NONE,
+        NodeConfig.Listen.AS_ADVERTISED);
   }
 
   /// Allows transfers to this machine, and notifies a secondary on it.
@@ -175,7 +178,8 @@ final class TestConfigs {
         config.log(),
         Optional.of(tracing),
         config.tls(),
-        KeyConfig.NONE);
+        KeyConfig.NONE,
+        NodeConfig.Listen.AS_ADVERTISED);
   }
 
   static NodeConfig with(NodeConfig config, Optional<TlsFiles> tls) {
@@ -193,7 +197,8 @@ final class TestConfigs {
         config.log(),
         config.tracing(),
         tls,
-        KeyConfig.NONE);
+        KeyConfig.NONE,
+        NodeConfig.Listen.AS_ADVERTISED);
   }
 
   static HostPort at(int port) {

@@ -12,7 +12,6 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.spec.conformance.Counterpart;
-/// The state machine in the terms of `Retirement.tla`.
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The state machine in the terms of `Retirement.tla`.
 final class RetirementMachine implements Counterpart<Sender> {
 
   private static final List<String> NAMES = List.of("apex", "alias", "target", "other");

@@ -2,10 +2,6 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.dns.zonefile.Place;
-/// All that is wrong or doubtful in plan files. The check needs no store and no network.
-///
-/// @param errorCount also counts the errors beyond those that are kept
-/// @param contents of the zones without errors
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
@@ -20,6 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+/// All that is wrong or doubtful in plan files. The check needs no store and no network.
+///
+/// @param errorCount also counts the errors beyond those that are kept
+/// @param contents of the zones without errors
 public record PlanCheck(
     List<PlanProblem> errors,
     long errorCount,

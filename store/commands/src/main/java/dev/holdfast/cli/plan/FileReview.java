@@ -9,10 +9,6 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.protocol.state.Command;
-/// Asks the store what plan files would do. Only the endpoints that differ from the live ones are
-// sent.
-///
-/// @param unjudged why the store's rules were not checked; empty if they were
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.DiffPlanResponse;
@@ -33,6 +29,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// @param unjudged why the store's rules were not checked; empty if they were Asks the store what
+///   plan files would do. Only the endpoints that differ from the live ones are sent.
 record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
 
   /// The other names of a zone may be all leases of a DHCP server.

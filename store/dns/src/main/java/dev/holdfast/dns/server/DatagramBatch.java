@@ -11,10 +11,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
+import java.util.function.Predicate;
 
 /// Receives and sends up to [#SIZE] datagrams in one system call each, with Linux's `recvmmsg` and
 /// `sendmmsg`.
@@ -34,7 +31,20 @@ public final class DatagramBatch {
   private static final int NAME_LENGTH = 8;
   private static final int VECTOR = 16;
   private static final int VECTOR_COUNT = 24;
+  private static final int CONTROL = 32;
+  private static final int CONTROL_LENGTH = 40;
   private static final int LENGTH = 56;
+
+  /// The room for one `struct cmsghdr` of 16 octets, with the `in_pktinfo` or `in6_pktinfo` that
+  /// has the address to which a datagram was sent.
+  private static final int CONTROL_SPACE = 40;
+
+  private static final int CONTROL_LEVEL = 8;
+  private static final int CONTROL_DATA = 16;
+  private static final int IPV6_INTERFACE = 32;
+
+  /// The first octets of `fe80::/64`, as a little-endian processor reads them.
+  private static final short LINK_LOCAL = (short) 0x80fe;
 
   /// `struct iovec`: the memory address and the length of a datagram's content.
   private static final int IOVEC = 16;
@@ -49,10 +59,9 @@ public final class DatagramBatch {
   private static final int ADDRESS_SPACE = 32;
 
   private static final short AF_INET = 2;
-  private static final int PORT = 2;
+
   private static final int IPV4_ADDRESS = 4;
   private static final int IPV6_ADDRESS = 8;
-  private static final int IPV6_SCOPE = 24;
 
   /// The third 32-bit word of an IPv4-mapped IPv6 address (`::ffff:0:0/96`), as a little-endian
   /// processor reads it.
@@ -83,6 +92,8 @@ public final class DatagramBatch {
 
   private final int socket;
   private final MemorySegment addresses;
+  private final boolean isWildcard;
+  private final MemorySegment controls;
   private final MemorySegment requests;
   private final MemorySegment responses;
   private final MemorySegment received;
@@ -94,6 +105,14 @@ public final class DatagramBatch {
 
   /// @param socket the file descriptor of a blocking UDP socket
   public DatagramBatch(int socket, Arena memory) {
+    this(socket, false, memory);
+  }
+
+  /// @param isWildcard whether the socket reports the address that was asked. Each response is then
+  ///   sent from that address
+  DatagramBatch(int socket, boolean isWildcard, Arena memory) {
+    this.isWildcard = isWildcard;
+    controls = memory.allocate((long) SIZE * CONTROL_SPACE, 8);
     this.socket = socket;
     addresses = memory.allocate((long) SIZE * ADDRESS_SPACE, 8);
     requests = memory.allocate((long) SIZE * REQUEST, 64);
@@ -104,6 +123,9 @@ public final class DatagramBatch {
     sentVectors = memory.allocate((long) SIZE * IOVEC, 64);
     for (int i = 0; i < SIZE; i++) {
       setUp(i, received, receivedVectors, requests.address() + (long) i * REQUEST);
+      if (isWildcard) {
+        setControl(received, i, controls.address() + (long) i * CONTROL_SPACE, CONTROL_SPACE);
+      }
       setUp(i, sent, sentVectors, responses.address() + (long) i * RESPONSE);
       receivedVectors.set(
           JAVA_LONG, (long) i * IOVEC + IOVEC_LENGTH, DatagramResponder.MAX_REQUEST_OCTETS);
@@ -116,6 +138,24 @@ public final class DatagramBatch {
     headers.set(JAVA_LONG, (long) i * HEADER + VECTOR, vectors.address() + (long) i * IOVEC);
     headers.set(JAVA_LONG, (long) i * HEADER + VECTOR_COUNT, 1);
     vectors.set(JAVA_LONG, (long) i * IOVEC, octets);
+  }
+
+  private static void setControl(MemorySegment headers, int i, long control, long length) {
+    headers.set(JAVA_LONG, (long) i * HEADER + CONTROL, control);
+    headers.set(JAVA_LONG, (long) i * HEADER + CONTROL_LENGTH, length);
+  }
+
+  /// Turns the control data of the request at `i` into that of its response, and returns its
+  /// length. The interface is cleared, because the route back may use another one. Only a
+  /// link-local address needs it.
+  private long replyControl(int i) {
+    long start = (long) i * CONTROL_SPACE;
+    if (controls.get(JAVA_INT, start + CONTROL_LEVEL) == LinuxDatagramSocket.IPPROTO_IP) {
+      controls.set(JAVA_INT, start + CONTROL_DATA, 0);
+    } else if (controls.get(JAVA_SHORT, start + CONTROL_DATA) != LINK_LOCAL) {
+      controls.set(JAVA_INT, start + IPV6_INTERFACE, 0);
+    }
+    return received.get(JAVA_LONG, (long) i * HEADER + CONTROL_LENGTH);
   }
 
   private long address(int i) {
@@ -176,26 +216,29 @@ public final class DatagramBatch {
     return address;
   }
 
-  /// The address and port of the sender of the datagram received at `i`. An IPv6 address includes
-  /// its scope, without which a link-local client could not be reached.
-  InetSocketAddress client(int i) {
-    long start = (long) i * ADDRESS_SPACE;
-    int port = Short.toUnsignedInt(Short.reverseBytes(addresses.get(JAVA_SHORT, start + PORT)));
-    byte[] address = sender(i);
-    try {
-      return new InetSocketAddress(
-          address.length == ipv4Sender.length
-              ? InetAddress.getByAddress(address)
-              : Inet6Address.getByAddress(
-                  null, address, addresses.get(JAVA_INT, start + IPV6_SCOPE)),
-          port);
-    } catch (UnknownHostException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+  /// Returns a function that answers the datagram received at `i` later, from any thread, and
+  /// returns whether the kernel has accepted the response.
+  Predicate<byte[]> lateResponse(int i) {
+    byte[] client = addresses.asSlice((long) i * ADDRESS_SPACE, SOCKET_ADDRESS).toArray(JAVA_BYTE);
+    byte[] control = controls.asSlice((long) i * CONTROL_SPACE, replyControl(i)).toArray(JAVA_BYTE);
+    return response -> {
+      try (Arena memory = Arena.ofConfined()) {
+        MemorySegment header = memory.allocate(HEADER, 8);
+        MemorySegment vector = memory.allocate(IOVEC, 8);
+        setUp(0, header, vector, memory.allocateFrom(JAVA_BYTE, response).address());
+        vector.set(JAVA_LONG, IOVEC_LENGTH, response.length);
+        header.set(JAVA_LONG, NAME, memory.allocateFrom(JAVA_BYTE, client).address());
+        setControl(header, 0, memory.allocateFrom(JAVA_BYTE, control).address(), control.length);
+        return send(header, 1) == 1;
+      }
+    };
   }
 
   /// Adds the first `length` octets of `response` for the sender of the datagram received at `i`.
   public void addResponse(int i, byte[] response, int length) {
+    if (isWildcard) {
+      setControl(sent, waiting, controls.address() + (long) i * CONTROL_SPACE, replyControl(i));
+    }
     add(address(i), response, length);
   }
 
@@ -216,7 +259,7 @@ public final class DatagramBatch {
     int next = 0;
     int refused = 0;
     while (next < waiting) {
-      int accepted = send(next, waiting - next);
+      int accepted = send(sent.asSlice((long) next * HEADER), waiting - next);
       if (accepted < 1) {
         refused++;
         next++;
@@ -228,10 +271,9 @@ public final class DatagramBatch {
     return refused;
   }
 
-  private int send(int from, int count) {
+  private int send(MemorySegment headers, int count) {
     try {
-      return (int)
-          SENDMMSG.invokeExact(socket, sent.asSlice((long) from * HEADER), count, MSG_DONTWAIT);
+      return (int) SENDMMSG.invokeExact(socket, headers, count, MSG_DONTWAIT);
     } catch (Throwable impossible) {
       throw new IllegalStateException(impossible);
     }

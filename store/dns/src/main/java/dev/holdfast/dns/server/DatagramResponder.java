@@ -5,12 +5,12 @@ import dev.holdfast.dns.responder.Client;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Transport;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Answers the datagrams of one socket, one after the other, and reuses one request buffer and one
 /// response buffer. It tries the [CachedResponder] first, and passes all other requests to the
@@ -105,10 +105,12 @@ final class DatagramResponder {
 
   /// If the response to the last request is still being made, sends it as soon as it is ready.
   ///
-  /// @param socket sends a datagram; it is called on another thread
-  void sendLater(InetSocketAddress client, BiConsumer<byte[], InetSocketAddress> socket) {
-    pendingResponse.ifPresent(
-        response -> response.thenAccept(message -> socket.accept(message.octets(), client)));
+  /// @param route is called at once, and returns the function that sends the response on another
+  ///   thread
+  void sendLater(Supplier<Consumer<byte[]>> route) {
+    if (pendingResponse.isPresent()) {
+      var _ = pendingResponse.get().thenApply(Reply.Message::octets).thenAccept(route.get());
+    }
     pendingResponse = Optional.empty();
   }
 

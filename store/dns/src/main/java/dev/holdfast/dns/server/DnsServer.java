@@ -17,6 +17,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -170,6 +171,7 @@ public final class DnsServer implements AutoCloseable {
             Thread.ofPlatform().daemon().name("dns-handshakes").factory());
     private final Optional<ServerBootstrap> tlsListener;
     private final int datagramSockets;
+    private final boolean mayComeLater;
     private final List<Runnable> closeActions = new ArrayList<>();
 
     /// @param responders creates a responder for each UDP socket
@@ -191,6 +193,10 @@ public final class DnsServer implements AutoCloseable {
               .childOption(ChannelOption.TCP_NODELAY, true)
               .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, CONNECTION_WATER_MARK)
               .childHandler(new ConnectionInitializer(handler, options, Optional.empty()));
+      mayComeLater = options.addressesMayComeLater();
+      if (mayComeLater && sockets == SocketKind.EPOLL) {
+        tcpListener.option(EpollChannelOption.IP_FREEBIND, true);
+      }
       tlsListener =
           options
               .tls()
@@ -243,7 +249,8 @@ public final class DnsServer implements AutoCloseable {
 
     private InetSocketAddress openDatagrams(InetSocketAddress address) {
       try {
-        DatagramSocket socket = sockets.datagrams(address, datagramSockets > 1, responders.get());
+        DatagramSocket socket =
+            sockets.datagrams(address, datagramSockets > 1, mayComeLater, responders.get());
         closeActions.add(socket::close);
         return socket.address();
       } catch (IOException failed) {

@@ -11,12 +11,12 @@ import java.util.Optional;
 /// The addresses and limits of a DNS server.
 ///
 /// @param addresses each is bound over UDP and TCP; port 0 selects a free port, the same for both.
-///   List the addresses of a host one by one: a datagram to a wildcard address may be answered from
-///   another address than the one it was sent to
+///   With native sockets, a response at a wildcard address comes from the address that was asked
 /// @param threads how many threads answer; all addresses share them
 /// @param updates absent if the server answers UPDATE with NOTIMP
 /// @param transfers absent if the server refuses zone transfers
 /// @param tls absent if the server offers no DNS over TLS
+/// @param addressesMayComeLater whether addresses are bound that the machine does not have yet
 public record DnsServerOptions(
     List<InetSocketAddress> addresses,
     int threads,
@@ -25,7 +25,8 @@ public record DnsServerOptions(
     RateLimit rateLimit,
     Optional<UpdateHandler> updates,
     Optional<TransferResponder> transfers,
-    Optional<DnsServerTls> tls) {
+    Optional<DnsServerTls> tls,
+    boolean addressesMayComeLater) {
 
   public DnsServerOptions {
     addresses = List.copyOf(addresses);
@@ -44,43 +45,113 @@ public record DnsServerOptions(
         RateLimit.none(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public DnsServerOptions withThreads(int threads) {
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withConnections(ConnectionLimits connections) {
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withResponses(ResponseOptions responses) {
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withRateLimit(RateLimit rateLimit) {
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withUpdates(UpdateHandler handler) {
     Optional<UpdateHandler> updates = Optional.of(handler);
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withTransfers(TransferResponder responder) {
     Optional<TransferResponder> transfers = Optional.of(responder);
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
   }
 
   public DnsServerOptions withTls(Optional<DnsServerTls> tls) {
     return new DnsServerOptions(
-        addresses, threads, connections, responses, rateLimit, updates, transfers, tls);
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        addressesMayComeLater);
+  }
+
+  public DnsServerOptions withLateAddresses(boolean mayComeLater) {
+    return new DnsServerOptions(
+        addresses,
+        threads,
+        connections,
+        responses,
+        rateLimit,
+        updates,
+        transfers,
+        tls,
+        mayComeLater);
   }
 }

@@ -9,10 +9,11 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.NotYetConnectedException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,12 @@ final class LinuxDatagramSocket implements DatagramSocket {
 
   /// The pause after a failed system call, so that a lasting failure does not occupy a processor.
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  static final int IPPROTO_IP = 0;
+  private static final int IP_PKTINFO = 8;
+  private static final int IP_FREEBIND = 15;
+  private static final int IPPROTO_IPV6 = 41;
+  private static final int IPV6_RECVPKTINFO = 49;
 
   private final Socket socket;
   private final Thread thread;
@@ -37,8 +44,13 @@ final class LinuxDatagramSocket implements DatagramSocket {
 
   /// @param shared whether several sockets are bound to this address. The kernel then distributes
   ///   the clients among them
+  /// @param mayComeLater whether the machine need not have the address yet
   static DatagramSocket open(
-      InetSocketAddress address, boolean shared, int bufferOctets, DatagramResponder responder)
+      InetSocketAddress address,
+      boolean shared,
+      boolean mayComeLater,
+      int bufferOctets,
+      DatagramResponder responder)
       throws IOException {
     // An IPv6 socket also takes IPv4 addresses, but more slowly.
     Socket socket =
@@ -50,6 +62,13 @@ final class LinuxDatagramSocket implements DatagramSocket {
       socket.setReusePort(shared);
       socket.setReceiveBufferSize(bufferOctets);
       socket.setSendBufferSize(bufferOctets);
+      if (address.getAddress().isAnyLocalAddress()) {
+        boolean isIpv4 = address.getAddress() instanceof Inet4Address;
+        socket.setIntOpt(
+            isIpv4 ? IPPROTO_IP : IPPROTO_IPV6, isIpv4 ? IP_PKTINFO : IPV6_RECVPKTINFO, 1);
+      } else if (mayComeLater) {
+        socket.setIntOpt(IPPROTO_IP, IP_FREEBIND, 1);
+      }
       socket.bind(address);
       DatagramBatch.block(socket.intValue());
       LinuxDatagramSocket bound = new LinuxDatagramSocket(socket, responder);
@@ -63,7 +82,8 @@ final class LinuxDatagramSocket implements DatagramSocket {
 
   private void answer(DatagramResponder responder) {
     try (Arena memory = Arena.ofConfined()) {
-      DatagramBatch batch = new DatagramBatch(socket.intValue(), memory);
+      DatagramBatch batch =
+          new DatagramBatch(socket.intValue(), address().getAddress().isAnyLocalAddress(), memory);
       while (!closed) {
         int received = batch.receive();
         if (received < 0) {
@@ -77,7 +97,8 @@ final class LinuxDatagramSocket implements DatagramSocket {
           if (octets > 0) {
             batch.addResponse(i, responder.response(), octets);
           } else {
-            responder.sendLater(batch.client(i), this::send);
+            int request = i;
+            responder.sendLater(() -> unlessClosed(batch.lateResponse(request)));
           }
         }
         responder.dropped(batch.send());
@@ -85,16 +106,15 @@ final class LinuxDatagramSocket implements DatagramSocket {
     }
   }
 
-  private synchronized void send(byte[] response, InetSocketAddress client) {
-    if (closed) {
-      return;
-    }
-    try {
-      ByteBuffer octets = ByteBuffer.allocateDirect(response.length).put(response);
-      socket.sendTo(octets, 0, response.length, client.getAddress(), client.getPort());
-    } catch (IOException failed) {
-      LOG.debug("a response could not be sent", failed);
-    }
+  /// The file descriptor of a closed socket may belong to another file already.
+  private Consumer<byte[]> unlessClosed(Predicate<byte[]> sender) {
+    return response -> {
+      synchronized (this) {
+        if (!closed && !sender.test(response)) {
+          LOG.debug("a response could not be sent");
+        }
+      }
+    };
   }
 
   @Override

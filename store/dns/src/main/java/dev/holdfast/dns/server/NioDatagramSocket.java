@@ -35,6 +35,10 @@ final class NioDatagramSocket implements DatagramSocket {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, bufferOctets);
       channel.setOption(StandardSocketOptions.SO_SNDBUF, bufferOctets);
       channel.bind(address);
+      if (address.getAddress().isAnyLocalAddress()) {
+        LOG.warn(
+            "On this platform, a UDP response at a wildcard address may come from another address than the one that was asked. List the addresses one by one in listen.dns.");
+      }
       NioDatagramSocket socket = new NioDatagramSocket(channel, responder);
       socket.thread.start();
       return socket;
@@ -56,7 +60,7 @@ final class NioDatagramSocket implements DatagramSocket {
         if (octets > 0) {
           channel.send(response.limit(octets).position(0), client);
         } else {
-          responder.sendLater(client, this::send);
+          responder.sendLater(() -> late -> send(late, client));
         }
       } catch (ClosedChannelException closed) {
         return;

@@ -26,9 +26,14 @@ enum SocketKind {
     }
 
     @Override
-    DatagramSocket datagrams(InetSocketAddress address, boolean shared, DatagramResponder responder)
+    DatagramSocket datagrams(
+        InetSocketAddress address,
+        boolean shared,
+        boolean mayComeLater,
+        DatagramResponder responder)
         throws IOException {
-      return LinuxDatagramSocket.open(address, shared, SOCKET_BUFFER_OCTETS, responder);
+      return LinuxDatagramSocket.open(
+          address, shared, mayComeLater, SOCKET_BUFFER_OCTETS, responder);
     }
 
     @Override
@@ -49,7 +54,11 @@ enum SocketKind {
     }
 
     @Override
-    DatagramSocket datagrams(InetSocketAddress address, boolean shared, DatagramResponder responder)
+    DatagramSocket datagrams(
+        InetSocketAddress address,
+        boolean shared,
+        boolean mayComeLater,
+        DatagramResponder responder)
         throws IOException {
       return NioDatagramSocket.open(address, SOCKET_BUFFER_OCTETS, responder);
     }
@@ -78,8 +87,10 @@ enum SocketKind {
   /// Listens on `address` over UDP, and answers in a thread of its own.
   ///
   /// @param shared whether several sockets listen on this address
+  /// @param mayComeLater whether the machine need not have the address yet, which only Linux allows
   abstract DatagramSocket datagrams(
-      InetSocketAddress address, boolean shared, DatagramResponder responder) throws IOException;
+      InetSocketAddress address, boolean shared, boolean mayComeLater, DatagramResponder responder)
+      throws IOException;
 
   /// How many datagram sockets an address gets.
   abstract int datagramSockets(int threads);

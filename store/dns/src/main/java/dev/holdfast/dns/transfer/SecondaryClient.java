@@ -36,14 +36,14 @@ public final class SecondaryClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int UDP_OCTETS = 1232;
 
-  private final InetAddress source;
+  private final List<InetAddress> sources;
   private final TsigKeys keys;
 
-  /// @param source the address to send from, because secondaries accept messages only from their
-  ///   primaries. It is used only for secondaries of the same address family
+  /// @param sources the addresses to send from, because secondaries accept messages only from their
+  ///   primaries. Each secondary gets the first one of its address family
   /// @param keys the keys that sign messages
-  public SecondaryClient(InetAddress source, TsigKeys keys) {
-    this.source = source;
+  public SecondaryClient(List<InetAddress> sources, TsigKeys keys) {
+    this.sources = List.copyOf(sources);
     this.keys = keys;
   }
 
@@ -116,10 +116,11 @@ public final class SecondaryClient {
     }
     resolver.setTimeout(TIMEOUT);
     resolver.setEDNS(-1);
-    if (!source.isAnyLocalAddress()
-        && source.getClass() == secondary.address().getAddress().getClass()) {
-      resolver.setLocalAddress(source);
-    }
+    sources.stream()
+        .filter(it -> it.getClass().isInstance(secondary.address().getAddress()))
+        .findFirst()
+        .filter(it -> !it.isAnyLocalAddress())
+        .ifPresent(resolver::setLocalAddress);
     return resolver
         .sendAsync(message)
         .thenApply(response -> {

@@ -45,7 +45,6 @@ class DatagramBatchTest {
       assertThat(batch.receive()).isEqualTo(DatagramBatch.SIZE);
       for (byte i = 0; i < DatagramBatch.SIZE; i++) {
         assertThat(batch.sender(i)).isEqualTo(client.getLocalAddress().getAddress());
-        assertThat(batch.client(i)).isEqualTo(client.getLocalSocketAddress());
         batch.addResponse(i, new byte[] {i, i}, 2);
       }
       assertThat(batch.send()).isZero();
@@ -56,6 +55,11 @@ class DatagramBatchTest {
         assertThat(response.getLength()).isEqualTo(2);
         assertThat(response.getData()[1]).isEqualTo(i);
       }
+
+      assertThat(batch.lateResponse(0).test(new byte[3])).isTrue();
+      DatagramPacket late = new DatagramPacket(new byte[4], 4);
+      client.receive(late);
+      assertThat(late.getLength()).isEqualTo(3);
     } finally {
       server.close();
     }

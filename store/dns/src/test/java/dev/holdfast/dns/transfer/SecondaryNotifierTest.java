@@ -43,7 +43,7 @@ class SecondaryNotifierTest {
                 zones::get,
                 () -> true,
                 _ -> List.of(new SecondaryAddress(secondary.address(), Optional.empty())),
-                new SecondaryClient(InetAddress.getLoopbackAddress(), TsigKeys.NONE))
+                new SecondaryClient(List.of(InetAddress.getLoopbackAddress()), TsigKeys.NONE))
             .start();
     await()
         .atMost(Duration.ofMinutes(1))

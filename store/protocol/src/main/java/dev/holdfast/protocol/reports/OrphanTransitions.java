@@ -4,7 +4,6 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
-/// SetRetirement and ReportOrphans, as in `Retirement.tla`.
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Retirement;
@@ -29,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+/// SetRetirement and ReportOrphans, as in `Retirement.tla`.
 public final class OrphanTransitions {
 
   /// The most orphans that are stored by name for one planner. Further lists are only counted, and

@@ -9,6 +9,7 @@ import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.replica.trace.ConsensusRecorder;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.util.List;
@@ -78,7 +79,9 @@ public final class EmbeddedRaft implements AutoCloseable {
   /// @param offered the services that the port offers to other nodes besides Raft
   public RaftServer.Division start(RaftStateMachine machine, List<ServerServiceDefinition> offered)
       throws IOException {
-    requireLoopbackUnlessAllowed();
+    for (InetSocketAddress address : config.bound()) {
+      requireLoopbackUnlessAllowed(address);
+    }
     requireSpace();
     ProcessExits.keepToOurselves();
     machine.report(observer);
@@ -92,6 +95,7 @@ public final class EmbeddedRaft implements AutoCloseable {
         parameters,
         new RaftPortFilter(
             portThreads,
+            config.bound().subList(1, config.bound().size()),
             offered,
             new LeaderFailureDetector(() -> division),
             serializer,
@@ -118,7 +122,7 @@ public final class EmbeddedRaft implements AutoCloseable {
             .setThreadGroup(threads)
             .build();
     observer.watch(server.getDivision(group.getGroupId()));
-    ProcessExits.start(server, RaftSettings.text(config.address()));
+    ProcessExits.start(server, RaftSettings.text(config.bound().getFirst()));
     PauseMonitor.stop(server);
     RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
@@ -129,13 +133,13 @@ public final class EmbeddedRaft implements AutoCloseable {
     return started;
   }
 
-  private void requireLoopbackUnlessAllowed() throws UnknownHostException {
-    String host = config.address().getHostString();
+  private void requireLoopbackUnlessAllowed(InetSocketAddress address) throws UnknownHostException {
+    String host = address.getHostString();
     if (!config.beyondLoopback() && !InetAddress.getByName(host).isLoopbackAddress()) {
       throw new IllegalArgumentException(
           ("node '%s' would listen at %s, which is not loopback, and anyone who reaches that port"
                   + " can change the store; set beyondLoopback to accept that")
-              .formatted(config.node(), RaftSettings.text(config.address())));
+              .formatted(config.node(), RaftSettings.text(address)));
     }
   }
 
@@ -148,8 +152,8 @@ public final class EmbeddedRaft implements AutoCloseable {
     }
   }
 
-  /// The other members connect to the address in the cluster's configuration, so this node must
-  /// listen there.
+  /// The other members connect to the address in the cluster's configuration, so this node must be
+  /// reachable there.
   private void requireOwnAddress(RaftServer.Division division) {
     Configuration known = RaftPeers.configuration(division.getRaftConf());
     String configured = RaftSettings.text(config.address());

@@ -1,5 +1,6 @@
 package dev.holdfast.replica.ratis;
 
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       RaftServerProtocolServiceGrpc.getInstallSnapshotMethod().getFullMethodName();
 
   private final RaftPortThreads portThreads;
+  private final List<InetSocketAddress> furtherAddresses;
   private final List<ServerServiceDefinition> own;
   private final Set<String> ownNames;
   private final LeaderFailureDetector failureDetector;
@@ -44,6 +46,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final ConfirmedRemoval removal;
 
   /// @param portThreads the threads that serve the port
+  /// @param furtherAddresses to listen at, because Ratis binds only one
   /// @param own the services offered beside Raft
   /// @param failureDetector watches the calls over which leaders send entries
   /// @param serializer serialises entries and requests for votes
@@ -55,6 +58,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param removal keeps this node running until its removal is committed
   RaftPortFilter(
       RaftPortThreads portThreads,
+      List<InetSocketAddress> furtherAddresses,
       List<ServerServiceDefinition> own,
       LeaderFailureDetector failureDetector,
       RaftCallSerializer serializer,
@@ -65,6 +69,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       TransitionVotes votes,
       ConfirmedRemoval removal) {
     this.portThreads = portThreads;
+    this.furtherAddresses = furtherAddresses;
     this.own = List.copyOf(own);
     this.ownNames =
         own.stream()
@@ -84,6 +89,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
     portThreads.serve(builder);
+    furtherAddresses.forEach(builder::addListenAddress);
     own.forEach(builder::addService);
     return builder.intercept(this);
   }

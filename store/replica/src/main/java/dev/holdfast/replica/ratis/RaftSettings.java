@@ -142,8 +142,8 @@ public final class RaftSettings {
 
   private static void network(RaftProperties properties, ReplicaConfig config) {
     RaftConfigKeys.Rpc.setType(properties, new CommitNotifier.Transport());
-    GrpcConfigKeys.Server.setHost(properties, config.address().getHostString());
-    GrpcConfigKeys.Server.setPort(properties, config.address().getPort());
+    GrpcConfigKeys.Server.setHost(properties, config.bound().getFirst().getHostString());
+    GrpcConfigKeys.Server.setPort(properties, config.bound().getFirst().getPort());
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("16MB"));
   }
 

@@ -7,6 +7,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +40,18 @@ public final class Peers implements AutoCloseable {
 
   private final Supplier<Map<String, String>> addresses;
   private final ChannelCredentials credentials;
+  private final Map<String, InetSocketAddress> shortcuts;
   private final Map<String, Peer> byId = new ConcurrentHashMap<>();
   private boolean closed;
 
   /// @param addresses returns the current members' gRPC addresses (`host:port`) by their ids
   /// @param credentials how this node and the other members authenticate each other
-  public Peers(Supplier<Map<String, String>> addresses, ChannelCredentials credentials) {
+  /// @param shortcuts for some of the addresses, the socket to connect to instead
+  public Peers(
+      Supplier<Map<String, String>> addresses,
+      ChannelCredentials credentials,
+      Map<String, InetSocketAddress> shortcuts) {
+    this.shortcuts = shortcuts;
     this.addresses = addresses;
     this.credentials = credentials;
     updateMembers();
@@ -72,8 +79,13 @@ public final class Peers implements AutoCloseable {
   }
 
   private ManagedChannel connect(String address) {
+    NettyChannelBuilder builder =
+        shortcuts.containsKey(address)
+            ? NettyChannelBuilder.forAddress(shortcuts.get(address), credentials)
+                .overrideAuthority(address)
+            : NettyChannelBuilder.forTarget(address, credentials);
     ManagedChannel channel =
-        NettyChannelBuilder.forTarget(address, credentials)
+        builder
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
             .keepAliveTime(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)

@@ -38,7 +38,21 @@ final class ConfigReader {
         LogConfig.of(values),
         TracingConfig.of(values),
         tls(),
-        KeyConfig.of(values));
+        KeyConfig.of(values),
+        new NodeConfig.Listen(
+            listen(Keys.LISTEN_RAFT),
+            listen(Keys.LISTEN_GRPC),
+            listen(Keys.LISTEN_DNS),
+            listen(Keys.LISTEN_HTTP)));
+  }
+
+  /// The IPv6 wildcard takes IPv4 too, so both wildcards with one port are one socket.
+  private List<HostPort> listen(Key<List<HostPort>> key) {
+    List<HostPort> all = values.find(key).orElse(List.of());
+    return all.stream()
+        .distinct()
+        .filter(it -> !(it.host().equals("0.0.0.0") && all.contains(new HostPort("::", it.port()))))
+        .toList();
   }
 
   private Optional<TlsFiles> tls() {

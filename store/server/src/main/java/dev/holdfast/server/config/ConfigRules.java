@@ -3,6 +3,7 @@ package dev.holdfast.server.config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ final class ConfigRules {
   private static final List<Key<HostPort>> ADDRESSES =
       List.of(Keys.MEMBER_RAFT, Keys.MEMBER_GRPC, Keys.MEMBER_DNS, Keys.MEMBER_HTTP);
 
+  private static final List<Key<List<HostPort>>> LISTEN =
+      List.of(Keys.LISTEN_RAFT, Keys.LISTEN_GRPC, Keys.LISTEN_DNS, Keys.LISTEN_HTTP);
   private static final List<Key<Path>> TLS =
       List.of(Keys.TLS_CERTIFICATE, Keys.TLS_KEY, Keys.TLS_CA);
 
@@ -28,6 +31,10 @@ final class ConfigRules {
   void check() {
     values.members().forEach(this::checkMember);
     checkNode();
+    values.members().stream()
+        .filter(place -> values.find(Keys.MEMBER_ID, place).equals(values.find(Keys.NODE)))
+        .findFirst()
+        .ifPresent(this::checkListen);
     checkFirstStart();
     checkElection();
     checkFreeSpace();
@@ -50,6 +57,36 @@ final class ConfigRules {
 
   private void checkAddress(Key<HostPort> key, int place, HostPort address) {
     String path = key.at(place);
+    checkProtected(path, place, address);
+    Optional.ofNullable(owners.putIfAbsent(address, path))
+        .ifPresent(other -> values.problem(path, "has the same address as %s".formatted(other)));
+  }
+
+  /// @param place of this node among the members
+  private void checkListen(int place) {
+    Map<HostPort, String> taken = new LinkedHashMap<>();
+    for (Key<List<HostPort>> key : LISTEN) {
+      for (HostPort address : values.find(key).orElse(List.of())) {
+        checkProtected(key.name(), place, address);
+        taken.forEach((other, path) -> {
+          boolean overlaps =
+              other.port() == address.port()
+                  && (path.equals(key.name())
+                      ? other.isWildcard() != address.isWildcard()
+                      : other.isWildcard() || address.isWildcard() || other.equals(address));
+          if (overlaps) {
+            values.problem(
+                key.name(),
+                "%s overlaps with %s in %s; a wildcard takes its port at all addresses"
+                    .formatted(address, other, path));
+          }
+        });
+        taken.put(address, key.name());
+      }
+    }
+  }
+
+  private void checkProtected(String path, int place, HostPort address) {
     boolean allowed =
         values.find(Keys.MEMBER_ALLOW_NON_LOOPBACK, place).orElse(false)
             || TLS.stream().anyMatch(tls -> values.isGiven(tls.name()));
@@ -58,11 +95,11 @@ final class ConfigRules {
           path,
           ("%s can be reached from other machines, and anyone who reaches it can change"
                   + " what DNS answers. Give the node a certificate (section 'tls'), or, if that is"
-                  + " meant, write 'allow_non_loopback: true' beside it")
-              .formatted(address));
+                  + " meant, write 'allow_non_loopback: true' %s")
+              .formatted(
+                  address,
+                  path.startsWith("listen.") ? "in this node's entry of 'members'" : "beside it"));
     }
-    Optional.ofNullable(owners.putIfAbsent(address, path))
-        .ifPresent(other -> values.problem(path, "has the same address as %s".formatted(other)));
   }
 
   private void checkNode() {

@@ -57,7 +57,12 @@ public record HostPort(String host, int port) {
     }
   }
 
-  private boolean isLiteral() {
+  /// Whether it stands for all addresses of the machine.
+  public boolean isWildcard() {
+    return host.matches("[0:.]+");
+  }
+
+  public boolean isLiteral() {
     return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
   }
 

@@ -87,6 +87,27 @@ final class Keys {
           "Allows this member to have addresses that other machines can reach, although"
               + " `tls` is not set. Anyone who reaches such an address can change the records.");
 
+  static final Key<List<HostPort>> LISTEN_RAFT =
+      optional(
+          "listen.raft",
+          ValueTypes.list(ValueTypes.ADDRESS),
+          "The [addresses](production.md#addresses) at which this node listens for replication. Without this key, it listens at its address in `members`.");
+  static final Key<List<HostPort>> LISTEN_GRPC =
+      optional(
+          "listen.grpc",
+          ValueTypes.list(ValueTypes.ADDRESS),
+          "The [addresses](production.md#addresses) at which this node listens for gRPC calls. Without this key, it listens at its address in `members`.");
+  static final Key<List<HostPort>> LISTEN_DNS =
+      optional(
+          "listen.dns",
+          ValueTypes.list(ValueTypes.ADDRESS),
+          "The [addresses](production.md#addresses) at which this node listens for DNS over UDP and TCP. Without this key, it listens at its address in `members`.");
+  static final Key<List<HostPort>> LISTEN_HTTP =
+      optional(
+          "listen.http",
+          ValueTypes.list(ValueTypes.ADDRESS),
+          "The [addresses](production.md#addresses) at which this node listens for HTTP. Without this key, it listens at its address in `members`.");
+
   static final Key<Path> TLS_CERTIFICATE =
       optional(
           "tls.certificate",

@@ -33,7 +33,8 @@ public record NodeConfig(
     LogConfig log,
     Optional<TracingConfig> tracing,
     Optional<TlsFiles> tls,
-    KeyConfig keys) {
+    KeyConfig keys,
+    Listen listen) {
 
   public NodeConfig {
     members = List.copyOf(members);
@@ -49,6 +50,14 @@ public record NodeConfig(
   /// This node among the members.
   public MemberConfig self() {
     return members.stream().filter(member -> member.id().equals(node)).findFirst().orElseThrow();
+  }
+
+  /// Where the node listens. An empty list stands for the address that the node has among the
+  /// members, which is the one that others are given.
+  public record Listen(
+      List<HostPort> raft, List<HostPort> grpc, List<HostPort> dns, List<HostPort> http) {
+    public static final Listen AS_ADVERTISED =
+        new Listen(List.of(), List.of(), List.of(), List.of());
   }
 
   /// @param electionTimeoutMin how long a follower waits, at least, for a silent leader

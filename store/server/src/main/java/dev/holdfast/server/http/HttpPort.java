@@ -17,6 +17,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,21 +40,27 @@ public final class HttpPort implements AutoCloseable {
   private final Optional<SSLContext> tls;
   private final HttpHandler handler;
   private final OpenConnections open;
-  private final Channel listener;
+  private final List<Channel> listeners = new ArrayList<>();
 
   private HttpPort(
-      InetSocketAddress address, Optional<SSLContext> tls, int connections, HttpHandler handler) {
+      List<InetSocketAddress> addresses,
+      Optional<SSLContext> tls,
+      int connections,
+      HttpHandler handler) {
     this.tls = tls;
     this.handler = handler;
     this.open = new OpenConnections(connections, (connections + 1) / 2);
-    this.listener = listen(address);
+    addresses.forEach(address -> listeners.add(listen(address)));
   }
 
   /// @param tls empty for plain HTTP
   /// @param connections how many may be open; one client may have half of them
   public static HttpPort open(
-      InetSocketAddress address, Optional<SSLContext> tls, int connections, HttpHandler handler) {
-    return new HttpPort(address, tls, connections, handler);
+      List<InetSocketAddress> addresses,
+      Optional<SSLContext> tls,
+      int connections,
+      HttpHandler handler) {
+    return new HttpPort(addresses, tls, connections, handler);
   }
 
   private Channel listen(InetSocketAddress address) {
@@ -109,15 +117,13 @@ public final class HttpPort implements AutoCloseable {
   }
 
   public int port() {
-    return ((InetSocketAddress) listener.localAddress()).getPort();
+    return ((InetSocketAddress) listeners.getFirst().localAddress()).getPort();
   }
 
   @Override
   public void close() {
     threads.shutdownNow();
-    if (listener != null) {
-      listener.close().awaitUninterruptibly();
-    }
+    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
   }

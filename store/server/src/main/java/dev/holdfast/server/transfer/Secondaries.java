@@ -27,14 +27,18 @@ public final class Secondaries {
 
   /// Creates the notifier, and starts it if secondaries are configured.
   public static SecondaryNotifier notifier(
-      NodeConfig config, Replica replica, Supplier<Zones> zones, TsigKeys keys) {
+      NodeConfig config,
+      List<InetSocketAddress> own,
+      Replica replica,
+      Supplier<Zones> zones,
+      TsigKeys keys) {
     Secondaries secondaries = new Secondaries(config.dns().transfers().secondaries());
     SecondaryNotifier notifier =
         new SecondaryNotifier(
             zones,
             () -> replica.standing().role() == NodeStanding.Role.LEADER,
             secondaries::of,
-            new SecondaryClient(config.self().dns().toSocketAddress().getAddress(), keys));
+            new SecondaryClient(own.stream().map(InetSocketAddress::getAddress).toList(), keys));
     return secondaries.addresses.isEmpty() ? notifier : notifier.start();
   }
 

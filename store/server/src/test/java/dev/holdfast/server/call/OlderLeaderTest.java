@@ -38,7 +38,9 @@ class OlderLeaderTest {
   @BeforeEach
   void start() throws IOException {
     leader = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create()).build().start();
-    peers = new Peers(() -> Map.of("n1", address(leader)), InsecureChannelCredentials.create());
+    peers =
+        new Peers(
+            () -> Map.of("n1", address(leader)), InsecureChannelCredentials.create(), Map.of());
     Forwarding forwarding =
         new Forwarding(Services.lanes(), OlderLeaderTest::following, peers, List.of());
     follower =
