@@ -118,8 +118,8 @@ final class LimitJudge {
 
   /// No guard and no stage holds up files that take the last edit of a name back.
   ///
-  /// @param waitsForPerson the names whose newest plan is a person's. Enactors write only that plan
-  ///   there, and it always counts
+  /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
+  ///   files. Enactors write only that plan there, and it always counts
   void judgeRest(View view, PlanFiles files, Predicate<DomainName> waitsForPerson) {
     files
         .entries()

@@ -243,16 +243,21 @@ final class Store {
   void judgeRest(Optional<PlanFiles> files) {
     world.count(Situation.REST);
     failOvers.judgeRest(view, index.abnormal());
-    files.ifPresent(it -> limits.forEach(judge -> judge.judgeRest(view, it, this::waitsForPerson)));
+    files.ifPresent(it ->
+        limits.forEach(judge -> judge.judgeRest(view, it, owner -> waitsForPerson(owner, it))));
     files.ifPresent(it -> truth.judgeDrift(view, it, drift()));
   }
 
-  private boolean waitsForPerson(DomainName owner) {
+  private boolean waitsForPerson(DomainName owner, PlanFiles files) {
     return state.plans().sealedNewestFirst().stream()
         .filter(plan -> plan.contents().covers(owner))
         .findFirst()
         .filter(plan ->
             plans.get(plan.generation()).isManual()
+                && files
+                    .entries()
+                    .get(owner)
+                    .equals(plans.get(plan.generation()).files().entries().get(owner))
                 && plan.generation() > state.zones().at(owner).generation())
         .isPresent();
   }
