@@ -42,6 +42,7 @@ ASSUME Without \subseteq
       "unchecked waits", "waiting plans checked", "undo by record set",
       "roll-back outlives refresh", "kept in write", "version is one plan",
       "overtaken names replanned", "return is free", "undo refunds",
+      "second pool leaves",
       "give-back ends mark", "replacement is free", "drain spares working",
       "drain leaves one", "drain is no failure", "regions borrow",
       "new names count", "apex goes last", "empty stage waits",
@@ -411,6 +412,9 @@ GiveBackEndsMark == "give-back ends mark" \notin Without
 
 \* A dead address that has a healthy replacement is no removal.
 ReplacementIsFree == "replacement is free" \notin Without
+
+\* Nor is a dead address of a pool that the answer no longer uses.
+SecondPoolLeaves == "second pool leaves" \notin Without
 
 \* A drain keeps the last working address, unless it is forced.
 DrainSparesWorking == "drain spares working" \notin Without

@@ -105,9 +105,14 @@ Follow(target, facts) ==
 (* The guard velocity lets the answer `next` lose only `room` addresses,   *)
 (* and keeps the least harmful of the others in it.  It counts the net     *)
 (* loss of the pools that stay in use, so a move to another pool is free.  *)
-Limited(previous, next, members, facts, room) ==
-    LET staying  == {c \in Clients : ReplacementIsFree => previous[c] \cap next[c] # {}}
-        lost     == ((UNION {previous[c] : c \in staying}) \cap members \cap Out(facts)) \ AllIn(next)
+(* After an edit, an answer can span two pools, and leave one of them.     *)
+Limited(previous, next, definition, facts, room) ==
+    LET pools    == AllPools(definition)
+        IsInUse(a, c) ==
+            /\ previous[c] \cap next[c] # {}
+            /\ SecondPoolLeaves => \E i \in DOMAIN pools : a \in pools[i] /\ pools[i] \cap next[c] # {}
+        staying  == UNION {{a \in previous[c] : ReplacementIsFree => IsInUse(a, c)} : c \in Clients}
+        lost     == (staying \cap Members(definition) \cap Out(facts)) \ AllIn(next)
         entering == If(ReplacementIsFree, AllIn(next) \ AllIn(previous))
         loss     == Cardinality(lost) - Cardinality(entering)
         Harm(a)  == (IF facts.health[a] = "down" THEN 100 ELSE 0) + 10 * facts.drain[a] + a

@@ -83,7 +83,7 @@ Answering(name, definition, known) ==
     IF ~HasChecks(definition) THEN [name EXCEPT !.answer = Whole(definition), !.drained = {}]
     ELSE LET ideal == TLCEval(Select(definition, known, name.answer, Trusted(name)))
              next  == IF Velocity = 100 THEN [answer |-> ideal, loss |-> 0]
-                      ELSE Limited(name.answer, ideal, Members(definition), known,
+                      ELSE Limited(name.answer, ideal, definition, known,
                                    Room(AllIn(name.answer), name.removed))
          IN  [name EXCEPT
                  !.answer  = next.answer,

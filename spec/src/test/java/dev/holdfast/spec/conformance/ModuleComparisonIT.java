@@ -31,6 +31,7 @@ class ModuleComparisonIT {
     "Wanted_regions,   Refresh",
     "Wanted_expiry,    Refresh",
     "Wanted_velocity,  Refresh",
+    "Wanted_split_pool, EnactPlan",
     "Wanted_undo,      EnactPlan Refresh GiveBack RollBack",
     "Wanted_budget,    EnactPlan Put",
     "Wanted_new_names, EnactPlan PassGate RollBack",

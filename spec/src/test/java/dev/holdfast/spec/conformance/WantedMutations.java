@@ -95,6 +95,14 @@ final class WantedMutations {
                 "!leavesPoolOf(",
                 "number >= 0 || leavesPoolOf(")),
         Mutation.in(
+            "Wanted_split_pool",
+            "a second pool counted as one in use",
+            "(EnactPlan|Refresh)",
+            edit(
+                "protocol/write/RemovalLimit.java",
+                "pool -> Collections.disjoint(pool, next.rdata())",
+                "pool -> false")),
+        Mutation.in(
             "Wanted_velocity",
             "a drain that takes the last working address",
             "(SetDrain|ChangeHealth|Refresh)",
