@@ -280,6 +280,24 @@ class NodeConfigTest {
   }
 
   @Test
+  void listensAtOneAddressOrAtAList() {
+    NodeConfig.Listen listen =
+        load(SHORT + "listen: {dns: ['127.0.0.1:53', '[::1]:53'], grpc: '127.0.0.1:1'}\n").listen();
+
+    assertThat(listen.dns()).map(HostPort::toString).containsExactly("127.0.0.1:53", "[::1]:53");
+    assertThat(listen.grpc()).hasSize(1);
+    assertThat(listen.raft()).isEmpty();
+  }
+
+  @Test
+  void refusesToListenUnprotectedOrTwiceAtOnePort() {
+    assertThatThrownBy(() -> load(SHORT + "listen: {raft: '0.0.0.0:1', grpc: '127.0.0.1:1'}\n"))
+        .hasMessageContainingAll(
+            "can be reached from other machines",
+            "127.0.0.1:1 overlaps with 0.0.0.0:1 in listen.raft");
+  }
+
+  @Test
   void electionTimeoutsMustDiffer() {
     assertProblems(
         SHORT + "replication: {election_timeout_min: 1s, election_timeout_max: 1s}\n",
