@@ -66,8 +66,7 @@ final class MixedCluster implements AutoCloseable {
     void start(Path launcher) throws IOException {
       boolean isNew = process == null;
       if (!isNew) {
-        process.close();
-        running.remove(process);
+        stop(process);
       }
       // The resolver is the node itself, so that a signed zone causes no query to another machine.
       Files.writeString(
@@ -119,6 +118,14 @@ final class MixedCluster implements AutoCloseable {
     second = new Member("n2");
   }
 
+  /// The launcher of a release. The last release has the age 1.
+  static Path release(int age) throws Exception {
+    Program.Result built =
+        Program.of("../../.ci/last-release", Integer.toString(age)).runWithSeparateErrors();
+    assertThat(built.exitCode()).withFailMessage("%s", built.errors()).isZero();
+    return Path.of(built.output().strip(), "bin/holdfast");
+  }
+
   /// The address of the first member's DNS server.
   String dnsAddress() {
     return "127.0.0.1:" + (first.firstPort + 2);
@@ -158,6 +165,11 @@ final class MixedCluster implements AutoCloseable {
     ChildProcess process = program.logTo(folder.resolve(name + ".log")).start();
     running.add(process);
     return process;
+  }
+
+  void stop(ChildProcess process) {
+    process.close();
+    running.remove(process);
   }
 
   /// Waits until `member` leads.

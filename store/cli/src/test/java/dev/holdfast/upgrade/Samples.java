@@ -69,6 +69,7 @@ final class Samples {
           entry(
               "ReportEnactment",
               List.of("target: '$target' generation: $plan endpoints: 'mail.$zone'")),
+          entry("ReportOrphans", List.of("planner: 'one' orphans {zone: '$zone'}")),
           entry("ReportPlanner", List.of("planner: 'one'", "planner: 'one' part: true")),
           entry("ResumeRollOut", List.of("zone: '$zone' id: $aborted")),
           entry("RevokeOverride", List.of("id: $override")),
@@ -81,6 +82,10 @@ final class Samples {
           entry(
               "SealPlan",
               List.of("generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1")),
+          entry(
+              "SetRetirement",
+              List.of(
+                  "suffix: '$zone' terms {delay {seconds: 60} budget: 1 window {seconds: 600}}")),
           entry("SetGuards", List.of("zone: '$zone' settings {}", "zone: '$zone'")),
           entry(
               "SetRollOutPolicy",
@@ -114,6 +119,7 @@ final class Samples {
           entry("CreateZoneRequest.name", List.of("'$zone'")),
           entry("DeleteZoneRequest.name", ZONES),
           entry("FoundAddresses.addresses", List.of("'192.0.2.5'")),
+          entry("OrphanList.names", NAMES),
           entry("ParentServers.addresses", List.of("'$dns'")),
           entry("PoolMember.value", List.of("'127.0.0.5'")),
           entry("PoolRule.places", List.of("'EU'")),
@@ -122,6 +128,7 @@ final class Samples {
           entry("RecordSetKey.type", List.of("'A'", "'DS'")),
           entry("RollKeyRequest.zone", List.of("'$signed'")),
           entry("SealPlanRequest.generation", List.of("$open", "999999")),
+          entry("SetRetirementRequest.suffix", ZONES),
           entry("StageRecordSetsRequest.generation", List.of("$open", "999999")),
           entry("Variant.places", List.of("'EU'", "'text'")),
           entry("Variant.subnets", List.of("'192.0.2.0/24'", "'text'")),

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class UpgradeEndToEnd {
 
-  private static final Path NEW = Path.of("target/holdfast/bin/holdfast").toAbsolutePath();
+  static final Path NEW = Path.of("target/holdfast/bin/holdfast").toAbsolutePath();
 
   /// The zone of the planner. It lies outside [Subjects#PARENT].
   private static final String PLANNED = "planned.test.";
@@ -62,7 +62,7 @@ class UpgradeEndToEnd {
 
   @Test
   void lastReleaseAndThisBuildWorkTogetherAndKeepAllData() throws Exception {
-    old = lastRelease();
+    old = MixedCluster.release(1);
     int port = FreePorts.next();
     try (MixedCluster started = new MixedCluster(folder);
         HoldfastClient client = started.connect();
@@ -113,14 +113,8 @@ class UpgradeEndToEnd {
     }
   }
 
-  private static Path lastRelease() throws Exception {
-    Program.Result built = Program.of("../../.ci/last-release").runWithSeparateErrors();
-    assertThat(built.exitCode()).withFailMessage("%s", built.errors()).isZero();
-    return Path.of(built.output().strip(), "bin/holdfast");
-  }
-
   /// The kernel completes the connections of TCP health checks, so nothing has to accept them.
-  private static ServerSocket backend(String address, int port) throws IOException {
+  static ServerSocket backend(String address, int port) throws IOException {
     return new ServerSocket(port, 4096, InetAddress.getByName(address));
   }
 

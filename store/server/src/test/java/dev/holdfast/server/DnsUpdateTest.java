@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.holdfast.process.Program;
+import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
 import dev.holdfast.v1.FreezeRequest;
@@ -11,6 +12,8 @@ import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GrantOverrideRequest;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.RetirementServiceGrpc;
+import dev.holdfast.v1.SetRetirementRequest;
 import dev.holdfast.v1.TsigAlgorithm;
 import dev.holdfast.v1.UnfreezeRequest;
 import java.io.DataInputStream;
@@ -195,6 +198,26 @@ class DnsUpdateTest {
 
     assertThat(nsupdate(leader, "update delete retired.updated. A")).contains("status: NOERROR");
     assertThat(leader.dig().ask("retired.updated.", "A").rcode()).isEqualTo("NXDOMAIN");
+  }
+
+  @Test
+  void aStandingPermissionLetsUpdatesDeleteWithinItsBudget() throws Exception {
+    var permission = SetRetirementRequest.newBuilder().setSuffix("apps.updated.");
+    permission
+        .getTermsBuilder()
+        .setBudget(1)
+        .setDelay(Times.message(Duration.ofHours(1)))
+        .setWindow(Times.message(Duration.ofDays(1)));
+    RetirementServiceGrpc.newBlockingStub(leader.channel()).setRetirement(permission.build());
+    nsupdate(leader, "update add a.apps.updated. 60 A 192.0.2.1");
+    nsupdate(leader, "update add b.apps.updated. 60 A 192.0.2.1");
+
+    assertThat(nsupdate(leader, "update delete a.apps.updated. A 192.0.2.1"))
+        .contains("status: NOERROR");
+    assertThat(nsupdate(leader, "update delete b.apps.updated. A")).contains("status: REFUSED");
+
+    assertThat(leader.dig().ask("a.apps.updated.", "A").rcode()).isEqualTo("NXDOMAIN");
+    assertThat(leader.dig().values("b.apps.updated.", "A")).containsExactly("192.0.2.1");
   }
 
   @Test
