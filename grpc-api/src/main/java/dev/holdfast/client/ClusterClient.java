@@ -1,6 +1,9 @@
 package dev.holdfast.client;
 
 import dev.holdfast.v1.ClusterServiceGrpc;
+import dev.holdfast.v1.GetOverviewRequest;
+import dev.holdfast.v1.GetOverviewResponse;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.StatusRuntimeException;
@@ -50,6 +53,19 @@ public final class ClusterClient {
       reports.addAll(next.parallelStream().map(address -> report(address, request)).toList());
     }
     return List.copyOf(reports);
+  }
+
+  /// What needs attention, as the node at `address` sees it. This needs no leader.
+  ///
+  /// @throws StatusRuntimeException if that node fails, or runs a release without this call
+  public GetOverviewResponse overview(String address) {
+    return calls
+        .nodes()
+        .at(address)
+        .call(
+            OverviewServiceGrpc.getGetOverviewMethod(),
+            GetOverviewRequest.getDefaultInstance(),
+            calls.options().deadline());
   }
 
   private List<String> unasked(List<NodeReport> reports) {

@@ -63,6 +63,7 @@ final class NewerFields {
           field("ReportEnactmentRequest.delay", ANY),
           field("SaveBackupRequest.newest_format_version", ANY),
           field("StatusRequest.with_drift", ANY),
+          field("StatusRequest.with_zone_replies", ANY),
           field("UnsignZoneRequest.override_ids", ANY),
           field("WatchPlansRequest.with_rule_changes", ANY),
           field("WatchRecordSetsRequest.edits_only", ANY),

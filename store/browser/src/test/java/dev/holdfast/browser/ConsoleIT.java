@@ -1,6 +1,15 @@
 package dev.holdfast.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.holdfast.browser.Pages.DESKTOP;
+import static dev.holdfast.browser.Pages.PHONE;
+import static dev.holdfast.browser.Pages.REASON;
+import static dev.holdfast.browser.Pages.SCREENSHOTS;
+import static dev.holdfast.browser.Pages.concerns;
+import static dev.holdfast.browser.Pages.confirm;
+import static dev.holdfast.browser.Pages.press;
+import static dev.holdfast.browser.Pages.region;
+import static dev.holdfast.browser.Pages.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.from;
@@ -25,7 +34,6 @@ import dev.holdfast.v1.ListFreezesRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.UndrainRequest;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,31 +49,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.xbill.DNS.DClass;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.Name;
-import org.xbill.DNS.Record;
-import org.xbill.DNS.SimpleResolver;
-import org.xbill.DNS.Type;
 
 /// Goal: every view shows what the cluster holds, and its changes do what their preview showed.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
 
-  private static final int DESKTOP = 1280;
-  private static final int PHONE = 390;
-  private static final boolean REWRITE = Boolean.getBoolean("screenshots.rewrite");
-
-  /// Seconds of queries, drawn as a curve.
-  private static final int SAMPLES = REWRITE ? 20 : 2;
-
-  private static final String REASON = "the test asks for it";
-
   /// A plan that another has replaced, so the store refuses it.
   private static final long SUPERSEDED = 2;
-
-  /// With this property the screenshots of the docs are written anew.
-  private static final Path SCREENSHOTS = Path.of(REWRITE ? "../../docs/images" : "target");
 
   private static Cluster cluster;
   private static Chromium chromium;
@@ -73,7 +63,6 @@ class ConsoleIT {
 
   @BeforeAll
   static void start() throws InterruptedException {
-
     // The example data fill the usual heap of a small node. The last -Xmx counts.
     ClusterOptions small = ClusterOptions.small("console");
     List<String> jvm = Stream.concat(small.jvm().stream(), Stream.of("-Xmx384m")).toList();
@@ -105,30 +94,6 @@ class ConsoleIT {
     return open(view, ColorScheme.LIGHT, DESKTOP);
   }
 
-  private static Locator region(Page page, String name) {
-    return page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName(name).setExact(true))
-        .first();
-  }
-
-  private static void press(Page page, String button) {
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
-  }
-
-  private static void confirm(Page page, String button) {
-    submit(page, button);
-    assertThat(page.locator("dialog")).hasCount(0);
-  }
-
-  /// Fills in the reason and presses `button`.
-  private static void submit(Page page, String button) {
-    Locator dialog = page.locator("dialog");
-    dialog.getByLabel("Reason").fill(REASON);
-    dialog
-        .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(button))
-        .first()
-        .click();
-  }
-
   @ParameterizedTest
   @EnumSource(names = {"LIGHT", "DARK"})
   void everyViewIsAccessible(ColorScheme colors) {
@@ -142,6 +107,7 @@ class ConsoleIT {
             "plan/" + SUPERSEDED,
             "pools",
             "audit",
+            "zones",
             "drift")) {
       try (Page page = open(view, colors, colors == ColorScheme.LIGHT ? DESKTOP : PHONE);
           HoldfastClient client = cluster.client("planner-1")) {
@@ -155,29 +121,22 @@ class ConsoleIT {
     assertThat(violations).isEmpty();
   }
 
-  /// Runs first, so that the screenshot shows only the example data.
+  /// Runs first, while the store has only the example data.
   @Test
   @Order(1)
-  void showsNodesRefusalsAndFreezes() throws IOException {
+  void showsNodesRefusalsAndFreezes() {
     try (Page page = open("")) {
-      assertThat(region(page, "Nodes").locator("tbody tr")).hasCount(3);
+      assertThat(region(page, "Nodes").locator("li")).hasCount(3);
       assertThat(region(page, "Nodes")).containsText("leader");
-      assertThat(region(page, "Refused in the last hour")).containsText("stale-generation");
-      assertThat(region(page, "Frozen")).containsText("maintenance of the network");
-      for (int i = 0; i < SAMPLES; i++) {
-        ask(1 + i % 4 * 20);
-        page.waitForTimeout(1000);
-      }
-      assertThat(region(page, "Nodes")).containsText("NOERROR");
-      page.screenshot(
-          new Page.ScreenshotOptions().setPath(SCREENSHOTS.resolve("console-overview.png")));
+      assertThat(page.locator("details")).containsText("stale-generation");
+      assertThat(concerns(page)).containsText("maintenance of the network");
     }
   }
 
   @Test
   void leadsFromTheOverviewToTheDriftAndShowsTextOfFilesAsText() {
     try (Page page = open("")) {
-      region(page, "Drift").getByText("error in a file").click();
+      concerns(page).getByText("error in a file").click();
 
       assertThat(region(page, "Names")).containsText("name-8.eu.example.");
       assertThat(region(page, "Names")).containsText(ExampleData.HOSTILE);
@@ -190,17 +149,6 @@ class ConsoleIT {
 
       assertThat(page.locator("h1")).hasText("Drift in us.example.");
       assertThat(region(page, "Names").locator("tbody tr")).hasCount(1);
-    }
-  }
-
-  private static void ask(int queries) throws IOException {
-    for (NodeProcess node : cluster.nodes()) {
-      SimpleResolver resolver = new SimpleResolver(node.dnsAddress());
-      for (int i = 0; i < queries; i++) {
-        resolver.send(
-            Message.newQuery(
-                Record.newRecord(Name.fromString("api.eu.example."), Type.A, DClass.IN)));
-      }
     }
   }
 
@@ -356,9 +304,9 @@ class ConsoleIT {
         HoldfastClient client = cluster.client("ada")) {
       ExampleData data = new ExampleData(client);
       long plan = data.plan("a new region", "name-8.eu.example.", "192.0.2.9");
-      assertThat(region(page, "Waiting plans")).containsText("a new region");
+      assertThat(concerns(page)).containsText("a new region");
       data.enact("the enactor is late", plan);
-      assertThat(region(page, "Waiting plans")).not().containsText("a new region");
+      assertThat(concerns(page)).not().containsText("a new region");
     }
   }
 
@@ -375,8 +323,7 @@ class ConsoleIT {
                   .setAllEndpoints(true)
                   .setMode(EnactMode.ENACT_MODE_INDEPENDENT)
                   .build());
-      assertThat(region(page, "Refused in the last hour"))
-          .containsText("name-7.eu.example. is frozen by");
+      assertThat(page.locator("details")).containsText("name-7.eu.example. is frozen by");
     }
   }
 
@@ -392,8 +339,8 @@ class ConsoleIT {
       try {
         for (String view : List.of("", "pools")) {
           try (Page page = open(view)) {
-            assertThat(region(page, "Drained")).containsText("203.0.113.0/24");
-            assertThat(region(page, "Drained")).containsText("<b>power</b> work");
+            assertThat(page.locator("main")).containsText("203.0.113.0/24");
+            assertThat(page.locator("main")).containsText("<b>power</b> work");
           }
         }
       } finally {
@@ -406,10 +353,10 @@ class ConsoleIT {
   void showsARollOutWithItsStageAndTheAnswerOfItsGateAsText() {
     try (HoldfastClient client = cluster.client("ada")) {
       long plan = new ExampleData(client).beginRollOut("staged.example.");
-      try (Page page = open("")) {
-        assertThat(region(page, "Roll-outs")).containsText("stage 1 of 2, due in");
-        assertThat(region(page, "Roll-outs")).containsText("plan %d at 2 names".formatted(plan));
-        assertThat(region(page, "Roll-outs")).containsText("unclear: " + ExampleData.HOSTILE);
+      try (Page page = open("zones/staged")) {
+        assertThat(page.locator("tbody")).containsText("stage 1 of 2, due in");
+        assertThat(page.locator("tbody")).containsText("plan %d at 2 names".formatted(plan));
+        assertThat(page.locator("tbody")).containsText("unclear: " + ExampleData.HOSTILE);
         assertThat(page.locator("main img")).hasCount(0);
         assertThat(Chromium.violations(page)).isEmpty();
         page.screenshot(
@@ -450,22 +397,18 @@ class ConsoleIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'', ListFreezes, Frozen",
-    "'', ListDrains, Drained",
-    "'', ListPlans, Waiting plans",
-    "'', ListTargets, Late enactors",
-    "'', StreamAudit, Refused in the last hour",
-    "'', StreamAudit, Changed in the last hour",
-    "endpoint, ListRecordSets,",
-    "plan, ListPlans,",
-    "audit, StreamAudit,"
+    "'', GetOverview",
+    "zones, ListZoneSummaries",
+    "endpoint, ListRecordSets",
+    "plan, ListPlans",
+    "audit, StreamAudit"
   })
-  void showsAFailedReadAsAnErrorAndNotAsAnEmptyList(String view, String call, String part) {
+  void showsAFailedReadAsAnErrorAndNotAsAnEmptyList(String view, String call) {
     try (Page page = open(view)) {
       page.route("**/" + call, Route::abort);
       page.reload();
 
-      Locator shown = part == null ? page.locator("main") : region(page, part);
+      Locator shown = page.locator("main");
       assertThat(shown.getByRole(AriaRole.ALERT)).containsText("does not answer");
       assertThat(shown.locator("p.quiet")).hasCount(0);
     }
@@ -506,13 +449,14 @@ class ConsoleIT {
         data.enact("routine", data.plan("routine", "name-22.eu.example.", "192.0.2." + i));
       }
       try (Page page = open("")) {
-        assertThat(region(page, "Waiting plans")).containsText("long forgotten");
-        assertThat(region(page, "Changed in the last hour")).containsText("holdfast audit --since");
+        assertThat(concerns(page)).containsText("long forgotten");
+        assertThat(region(page, "Recent changes").getByText("routine")).hasCount(10);
 
         for (int i = 0; i < 30; i++) {
-          waiting.add(data.plan("no enactor", "name-21.eu.example.", "192.0.2.2"));
+          waiting.add(
+              data.plan("no enactor", "name-%d.eu.example.".formatted(100 + i), "192.0.2.2"));
         }
-        assertThat(region(page, "Waiting plans")).containsText("holdfast plan list --state sealed");
+        assertThat(concerns(page)).containsText("holdfast plan list --state sealed");
 
         page.keyboard().press("3");
         assertThat(page.locator("main")).containsText("holdfast plan list --limit");
@@ -548,7 +492,7 @@ class ConsoleIT {
 
       page.keyboard().press("1");
       assertThat(region(page, "Nodes")).isVisible();
-      assertThat(conditions).containsText("degraded");
+      assertThat(concerns(page)).containsText("1 name answers with fewer backends");
     }
   }
 

@@ -13,10 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SignInIT {
 
-  private static void press(Page page, String button) {
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).click();
-  }
-
   @Test
   void signsInWithTokenThatScriptsCannotRead(@TempDir Path folder) throws IOException {
     try (ProtectedNode node = ProtectedNode.start(folder);
@@ -27,16 +23,16 @@ class SignInIT {
       assertThat(Chromium.violations(page)).isEmpty();
 
       page.getByLabel("Token").fill("holdfast_wrong");
-      press(page, "Sign in");
+      Pages.press(page, "Sign in");
       assertThat(page.getByRole(AriaRole.ALERT)).containsText("no token");
 
       page.getByLabel("Token").fill(token);
-      press(page, "Sign in");
+      Pages.press(page, "Sign in");
       assertThat(page.locator("header")).containsText("ada at n1");
-      assertThat(page.locator("tbody tr").first()).containsText("leader");
+      assertThat(Pages.region(page, "Nodes")).containsText("leader");
       assertThat(page.evaluate("document.cookie")).isEqualTo("");
 
-      press(page, "Sign out");
+      Pages.press(page, "Sign out");
       assertThat(page.getByLabel("Token")).isVisible();
       chromium.assertNoProblems();
     }
@@ -48,7 +44,7 @@ class SignInIT {
         Chromium chromium = new Chromium()) {
       Page page = chromium.openWithCertificate(node.console(), folder, "admin");
       assertThat(page.locator("header")).containsText("admin at n1");
-      assertThat(page.locator("tbody tr").first()).containsText("leader");
+      assertThat(Pages.region(page, "Nodes")).containsText("leader");
       assertThat(page.getByText("Sign out")).hasCount(0);
       chromium.assertNoProblems();
     }

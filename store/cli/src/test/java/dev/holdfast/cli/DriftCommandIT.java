@@ -43,7 +43,10 @@ class DriftCommandIT {
     assertThat(LiveNodes.done("drift", ZONE, "--output", "json").out())
         .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");
     assertThat(LiveNodes.done("status").out())
-        .contains("DRIFT: ", "changed by hand: 1, since", "see 'holdfast drift'.");
+        .contains(
+            "DNS works, but",
+            "WARNING: Drift at 1 name: changed by hand, since",
+            "holdfast records give-back");
   }
 
   @Test

@@ -103,7 +103,10 @@ public enum Feature {
   RETIREMENT(7),
 
   /// A gate can have bounds for its values, and enactors try it before the first roll-out.
-  GATE_CHECKS(7);
+  GATE_CHECKS(7),
+
+  /// The audit log leaves out the routine of enactors during a roll-out.
+  QUIET_ROLL_OUTS(7);
 
   private final int format;
 

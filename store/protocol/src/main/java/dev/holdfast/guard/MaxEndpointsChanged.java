@@ -23,6 +23,11 @@ public final class MaxEndpointsChanged {
     return Optional.of(new Guard.Violation.TooManyChanged(percent, changed, answering));
   }
 
+  /// How many endpoints may change within one window.
+  public static int budget(int percent, int answering) {
+    return Math.max(1, (int) ((long) percent * answering / 100));
+  }
+
   /// Checks the budget, for a change that has passed [#judge].
   ///
   /// @param endpoints how many endpoints are still to be changed
@@ -33,7 +38,7 @@ public final class MaxEndpointsChanged {
     }
     Duration window = zone.changeWindow().get();
     int percent = zone.maxEndpointsChangedPercent().orElseThrow();
-    int allowed = Math.max(1, (int) ((long) percent * answering / 100));
+    int allowed = budget(percent, answering);
     int spent = spending.within(window, now);
     if (spent + endpoints <= allowed) {
       return Optional.empty();

@@ -6,13 +6,13 @@ import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.RequestTable;
+import dev.holdfast.protocol.state.Routine;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.state.Transition;
@@ -114,26 +114,17 @@ public final class Protocol {
     return state.has(Feature.REFUSAL_CAUSES) ? outcome : OldRefusalTexts.inReply(outcome, state);
   }
 
-  /// Adds a command and its outcome to the audit log. The regular reports of planners are left out
-  /// unless a backend went up or down, because there are thousands a day, and so is the renewal of
-  /// signatures.
+  /// Adds a command and its outcome to the audit log, unless it is [Routine].
   ///
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome, boolean changed) {
     List<DomainName> retired =
         outcome instanceof Outcome.OrphansReported it ? it.retired() : List.of();
-    if (outcome instanceof Outcome.BackendsReported(int upOrDown) && upOrDown == 0
-        || outcome instanceof Outcome.PlannerReported
-        || outcome instanceof Outcome.GateTried
-        || request.command() instanceof Command.ReportOrphans && retired.isEmpty()
-        || outcome instanceof Outcome.Refreshed && !changed) {
+    if (Routine.covers(after, request.command(), outcome, changed)) {
       return after;
     }
     Object command =
         request.command() instanceof Command.ChangeKeys(var keys) ? keys : request.command();
-    if (command instanceof KeyChange.ByLeader && outcome.equals(new Outcome.KeysChanged(""))) {
-      return after;
-    }
     AuditEntry entry =
         new AuditEntry(
             after.audit().next(),

@@ -16,6 +16,7 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Refusal;
@@ -136,6 +137,25 @@ class RollOutTest {
     assertThat(rollOut().phase()).isEqualTo(RollOut.Phase.DONE);
     assertThat(rollOut().copies()).isEmpty();
     assertThat(enact(byPerson(0, NAMES, OLD))).isEqualTo(2);
+  }
+
+  @Test
+  void theAuditLogHasWhatDecidesAndNoneOfTheWaiting() {
+    long plan = change();
+    enact(plan);
+    long first = store.state().audit().last();
+    Command late = report(PASSED);
+
+    enact(plan);
+    store.apply(report(GateAnswer.Verdict.UNCLEAR));
+    pass();
+    assertThat(store.refusals(late)).isNotEmpty();
+    store.apply(report(GateAnswer.Verdict.FAILED));
+    enact(plan);
+
+    assertThat(store.state().audit().after(first))
+        .extracting(AuditEntry::command)
+        .containsExactly("ReportGate", "ReportGate");
   }
 
   @Test

@@ -222,6 +222,7 @@ public final class Node implements AutoCloseable {
             calls::refused,
             calls::targetAnswered,
             queries::repliesByRcode,
+            queries::repliesByZone,
             keys::secret,
             places);
     Services services = Services.on(dependencies);

@@ -18,17 +18,21 @@ import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.FreezeRequest;
 import dev.holdfast.v1.GetOutcomeRequest;
+import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.GrantRoleRequest;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListConditionsRequest;
 import dev.holdfast.v1.ListConditionsResponse;
 import dev.holdfast.v1.ListDriftRequest;
+import dev.holdfast.v1.ListZoneSummariesRequest;
 import dev.holdfast.v1.NameCondition;
 import dev.holdfast.v1.OutcomeServiceGrpc;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc.PlanServiceBlockingStub;
 import dev.holdfast.v1.PlannerServiceGrpc;
+import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import dev.holdfast.v1.Refusal;
@@ -257,6 +261,33 @@ class DisclosureTest {
       Failures.of(Failure.NotPermitted.class, () -> conditions.listConditions(request.build()));
       assertThat(conditions.listConditions(request.setZone("other.").build()).getNamesList())
           .isEmpty();
+    }
+  }
+
+  @Test
+  void theOverviewOfATeamHasOnlyItsOwnNames() {
+    PooledNames names = new PooledNames(one);
+    names.down("192.0.2.1");
+    long plan =
+        names.seal(pooled("merger.example.", "192.0.2.1"), pooled("www.other.", "192.0.2.1"));
+    one.planner().enactAll(plan);
+    names.seal(pooled("merger.example.", "192.0.2.2"));
+    var rollBack = PreviewActionRequest.newBuilder();
+    rollBack.getActionBuilder().getRollBackBuilder().setAllOfPlan(plan);
+
+    try (RunningNode.Connection other = one.node().connectAs("stranger")) {
+      var service = OverviewServiceGrpc.newBlockingStub(other.channel());
+
+      assertThat(service.getOverview(GetOverviewRequest.getDefaultInstance()).toString())
+          .contains("1 name answers with dead backends", "www.other.", "partial: true")
+          .doesNotContain("example.");
+      assertThat(
+              service.listZoneSummaries(ListZoneSummariesRequest.getDefaultInstance()).toString())
+          .contains("other.")
+          .doesNotContain("\"example.");
+      assertThat(service.previewAction(rollBack.build()).toString())
+          .contains("not-permitted")
+          .doesNotContain("merger");
     }
   }
 }

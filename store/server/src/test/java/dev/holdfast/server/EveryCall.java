@@ -103,6 +103,13 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
             "selection { zone: 'example.' } current_first: true"),
         of("RecordSetService/GiveBack", Role.OPERATOR, Where.ZONE, NAMES),
         of("ConditionService/ListConditions", Role.READER, Where.ZONE, NAMES),
+        of("OverviewService/GetOverview", Role.READER, Where.ANYWHERE, ""),
+        of("OverviewService/ListZoneSummaries", Role.READER, Where.ANYWHERE, ""),
+        of(
+            "OverviewService/PreviewAction",
+            Role.READER,
+            Where.ANYWHERE,
+            "action {undrain {id: 1}}"),
         of("PlanService/OpenPlan", Role.PLANNER, Where.ANYWHERE, ""),
         of(
             "PlanService/StageRecordSets",
@@ -271,6 +278,9 @@ record EveryCall(String method, String request, Optional<Role> role, Where where
           Map.entry("DrainService/Undrain", "the scopes of the drain"),
           Map.entry("RollOutService/SetRollOutPolicy", "the zone; the store if the gate has a URL"),
           Map.entry("RollOutService/ListRollOuts", OWN_SCOPES),
+          Map.entry("OverviewService/GetOverview", OWN_SCOPES),
+          Map.entry("OverviewService/ListZoneSummaries", OWN_SCOPES),
+          Map.entry("OverviewService/PreviewAction", OWN_SCOPES),
           Map.entry(
               "ConditionService/ListConditions",
               "the zone or names asked for; otherwise any scope, whose names are returned"),

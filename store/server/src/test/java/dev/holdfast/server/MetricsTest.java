@@ -223,4 +223,19 @@ class MetricsTest {
         .distinct()
         .collect(Collectors.joining(", "));
   }
+
+  @Test
+  void countsDnsRepliesByZone() {
+    one.planner().importZone(address("api.example.", "192.0.2.1"));
+    for (String name :
+        List.of("api.example.", "API.example.", "missing.example.", "api.invalid.")) {
+      one.node().dig().ask(name, "A");
+    }
+
+    assertThat(scrape())
+        .contains(
+            "holdfast_dns_zone_queries_total{rcode=\"NOERROR\",zone=\"example.\"} 2.0",
+            "holdfast_dns_zone_queries_total{rcode=\"NXDOMAIN\",zone=\"example.\"} 1.0",
+            "holdfast_dns_zone_queries_total{rcode=\"REFUSED\",zone=\"other\"} 1.0");
+  }
 }

@@ -1,16 +1,21 @@
 package dev.holdfast.chaos.simulation.judge;
 
 import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import java.util.List;
 import java.util.Set;
 
 /// The revision counts changes; a refusal changes nothing; every command is in the audit log once,
-/// refused ones included. Only routine reports of planners, and refreshes that change nothing, are
-/// not.
+/// refused ones included. Only the routine of planners and enactors, and refreshes that change
+/// nothing, are not.
 final class AuditComplete implements Promise {
 
   private static final Set<String> OF_KNOWN_IDS =
@@ -39,7 +44,9 @@ final class AuditComplete implements Promise {
     if (step.reply().revision() != after.revision()) {
       throw broken("the reply to a request of %s has another revision", request);
     }
-    if (!isOfKnownId(step) && !isRoutine(step.reply().outcome())) {
+    if (!isOfKnownId(step)
+        && !isRoutine(step.reply().outcome())
+        && !waitsForRollOut(request, step.reply().outcome(), more)) {
       judgeEntry(before, request, after, refused);
     }
   }
@@ -48,6 +55,25 @@ final class AuditComplete implements Promise {
     return outcome instanceof Outcome.PlannerReported
         || outcome instanceof Outcome.BackendsReported(int changed) && changed == 0
         || outcome instanceof Outcome.Refreshed it && it.changed() == 0 && it.expired().isEmpty();
+  }
+
+  /// An enactor is kept waiting by a stage or by a first health check, or reports a verdict that
+  /// decides nothing.
+  private static boolean waitsForRollOut(Request request, Outcome outcome, long revisions) {
+    List<Refusal> refusals = outcome.refusals();
+    if (request.command() instanceof Command.ReportGate) {
+      return outcome instanceof Outcome.RollOutMoved moved
+          ? moved.phase() == RollOut.Phase.RUNNING && !moved.hasPassed()
+          : refusals.stream()
+              .allMatch(it ->
+                  it instanceof Refusal.StaleVerdict || it instanceof Refusal.NoRunningRollOut);
+    }
+    return request.command() instanceof Command.EnactPlan
+        && revisions == 0
+        && !refusals.isEmpty()
+        && refusals.stream()
+            .allMatch(
+                it -> it.rule().equals(RollOutPolicy.RULE) || it instanceof Refusal.Unchecked);
   }
 
   /// Whether it was refused because a request with the same id is in the audit log already.

@@ -8,10 +8,15 @@ import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Json;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.Member;
 import dev.holdfast.v1.StatusRequest;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -22,7 +27,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows whether each node answers, which node is the leader, and how far each has" + " come.",
-      "It also shows alarms, freezes, drift and the conditions of names."
+      "It then lists what needs attention, the gravest first, as the console does."
           + " The exit code is 3 if no node answers,"
           + " and otherwise 0. With --output json, it prints one line for each node that"
           + " answers."
@@ -62,7 +67,7 @@ public final class Status extends ClusterCommand {
     if (console.isJson()) {
       NodeReport.answers(reports).forEach(status -> console.out().println(Json.line(status)));
     } else {
-      console.out().println(StatusText.of(members, hash));
+      console.out().println(StatusText.of(members, overview(client, members, console), hash));
     }
     console.out().flush();
     if (members.stream().anyMatch(NodeReport.Silent.class::isInstance)) {
@@ -72,6 +77,27 @@ public final class Status extends ClusterCommand {
         console.note(
             "%s does not answer, and no member has that address".formatted(stranger.address())));
     return check && !Quorum.of(reports).isLed() ? ExitCode.UNREACHABLE : ExitCode.DONE;
+  }
+
+  /// Asks the node that has come furthest.
+  private static Optional<GetOverviewResponse> overview(
+      HoldfastClient client, List<NodeReport> reports, Console console) {
+    String address =
+        reports.stream()
+            .filter(NodeReport.Answered.class::isInstance)
+            .map(NodeReport.Answered.class::cast)
+            .max(Comparator.comparingLong(it -> it.status().getRevision()))
+            .orElseThrow()
+            .address();
+    try {
+      return Optional.of(client.cluster().overview(address));
+    } catch (StatusRuntimeException failed) {
+      if (failed.getStatus().getCode() != Code.UNIMPLEMENTED) {
+        console.note(
+            "%s could not list what needs attention: %s".formatted(address, failed.getMessage()));
+      }
+      return Optional.empty();
+    }
   }
 
   /// Nodes that do not answer and are not members: the caller may have the address of a removed

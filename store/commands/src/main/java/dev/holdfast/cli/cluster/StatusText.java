@@ -9,6 +9,7 @@ import dev.holdfast.cli.drift.DriftText;
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.FailedEntry;
 import dev.holdfast.v1.FreezeInForce;
+import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.Member;
 import dev.holdfast.v1.StatusResponse;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ final class StatusText {
 
   private StatusText() {}
 
-  static String of(List<NodeReport> reports, boolean hash) {
+  /// @param overview empty for nodes of earlier releases, whose own warnings are printed instead
+  static String of(List<NodeReport> reports, Optional<GetOverviewResponse> overview, boolean hash) {
     List<StatusResponse> answers = NodeReport.answers(reports);
     Table table =
         Table.of(
@@ -45,17 +47,16 @@ final class StatusText {
     String text =
         failedEntries(answers)
             + leaderless(Quorum.of(reports), answers)
-            + storeFreeze(furthest)
-            + CheckupText.of(answers)
+            + (overview.isPresent() ? "" : storeFreeze(furthest) + CheckupText.of(answers))
             + table
             + "\n"
             + contents(furthest)
-            + freezes(furthest)
-            + drains(furthest)
+            + (overview.isPresent() ? "" : freezes(furthest) + drains(furthest))
             + "\n"
             + versions(answers)
-            + ConditionText.inShort(furthest.getDrift())
-            + drift(furthest);
+            + overview
+                .map(ConcernText::of)
+                .orElseGet(() -> ConditionText.inShort(furthest.getDrift()) + drift(furthest));
     return hash ? text + "\n" + hashes(answers) : text;
   }
 

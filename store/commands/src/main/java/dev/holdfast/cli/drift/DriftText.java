@@ -5,7 +5,7 @@ import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
-import dev.holdfast.v1.DriftCause;
+import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
@@ -48,7 +48,7 @@ public final class DriftText {
   private static String cause(DriftCount drift) {
     return "%s: %d, %ssince %s"
         .formatted(
-            why(drift.getCause()),
+            DriftMessages.why(drift.getCause()),
             drift.getCount(),
             drift.getCount() == 1 ? "" : "the oldest ",
             Times.print(drift.getSince()));
@@ -90,7 +90,7 @@ public final class DriftText {
       table.row(
           (entry.getWholeZone() ? "zone " : "") + entry.getName(),
           Times.print(entry.getSince()),
-          why(entry.getCause()),
+          DriftMessages.why(entry.getCause()),
           entry.getGeneration() == 0 ? "-" : entry.getGeneration(),
           orDash(entry.getPlanner()) + (entry.getPlannerSilent() ? " (silent)" : ""),
           orDash(entry.getDetail()));
@@ -100,31 +100,10 @@ public final class DriftText {
 
   private static String nextSteps(List<DriftEntry> entries) {
     return entries.stream()
-        .map(entry -> "  %s: %s".formatted(why(entry.getCause()), entry.getNextStep()))
+        .map(
+            entry -> "  %s: %s".formatted(DriftMessages.why(entry.getCause()), entry.getNextStep()))
         .distinct()
         .collect(Collectors.joining("\n", "Next steps:\n", ""));
-  }
-
-  private static String why(DriftCause cause) {
-    return switch (cause) {
-      case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed by hand";
-      case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
-      case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
-      case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
-      case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
-      case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
-      case DRIFT_CAUSE_LOOKUP_FAILED -> "lookup of an ALIAS fails";
-      case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
-      case DRIFT_CAUSE_NOT_IN_FILES -> "not in the files";
-      case DRIFT_CAUSE_RETIRING -> "being retired";
-      case DRIFT_CAUSE_FROZEN -> "frozen";
-      case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
-      case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
-      case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
-      case DRIFT_CAUSE_NO_SUCH_ZONE -> "no such zone";
-      case DRIFT_CAUSE_NOT_EXAMINED -> "waiting, cause not examined";
-      case DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
-    };
   }
 
   private static String planners(List<PlannerState> planners) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.NodeReport;
 import dev.holdfast.v1.StatusResponse;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,7 @@ class StatusTextTest {
         Stream.of(nodes)
             .<NodeReport>map(node -> new NodeReport.Answered("127.0.0.1:1", node.build()))
             .toList(),
+        Optional.empty(),
         false);
   }
 

@@ -43,6 +43,12 @@ public final class RequestReader {
     return complete ? Wire.u16(octets, reader.at) : 0;
   }
 
+  /// The name in the question of a message that has a whole header; empty if there is none.
+  public static Optional<DomainName> questionName(byte[] octets) {
+    RequestReader reader = new RequestReader(octets);
+    return reader.readQuestions() ? reader.question.map(Question::name) : Optional.empty();
+  }
+
   private Request request(Header header) {
     boolean wellFormed = readQuestions() && readRecords();
     if (header.opcode() != QUERY) {

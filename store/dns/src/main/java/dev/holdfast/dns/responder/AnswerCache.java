@@ -41,6 +41,7 @@ public final class AnswerCache {
 
   private final Supplier<Zones> zones;
   private final long maxOctets;
+  private final CountedZones counted = new CountedZones();
   private final Map<DomainName, ZoneVersion> zoneVersions = new HashMap<>();
   private final Map<DomainName, ZoneVersion> signingVersions = new HashMap<>();
   private volatile Version current =
@@ -58,6 +59,10 @@ public final class AnswerCache {
   /// @param zones held weakly: without queries the cache would otherwise keep an old version in
   ///   memory
   record Version(WeakReference<Zones> zones, AnswerTable answers) {}
+
+  public CountedZones countedZones() {
+    return counted;
+  }
 
   Version current() {
     Version version = current;

@@ -85,7 +85,8 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
         List.of(),
         dependency,
         false,
-        Optional.of(new CompiledVariants(new VariantSelector(set))));
+        Optional.of(new CompiledVariants(new VariantSelector(set))),
+        CountedZones.OTHER);
   }
 
   /// The answer to `query` for the clients of one variant of `all`, or null if it cannot be
@@ -140,7 +141,8 @@ record AnswerCompiler(AnswerCache cache, SignedAnswers signed, RateLimit limit) 
         signedByNodes && weighted.isPresent() ? messages : List.of(),
         dependency,
         signedByNodes,
-        Optional.empty());
+        Optional.empty(),
+        cache.countedZones().number(zone.name()));
   }
 
   /// Returns the signed answer, or for a weighted set one answer for each address. Returns an empty

@@ -28,6 +28,7 @@ public final class CachedResponder {
   private final UsualQuery query = new UsualQuery();
   private Rcode rcode = Rcode.NOERROR;
   private int scopeBits;
+  private int zoneNumber;
 
   public CachedResponder(
       AnswerCache cache,
@@ -69,6 +70,7 @@ public final class CachedResponder {
       return 0;
     }
     rcode = answer.rcode();
+    zoneNumber = answer.zoneNumber();
     if (!query.hasCookies() && !limit.isOn()) {
       return finish(request, answer.write(request, query, draw, response), NO_COOKIES, response);
     }
@@ -126,6 +128,11 @@ public final class CachedResponder {
   /// The code of the last response.
   public Rcode rcode() {
     return rcode;
+  }
+
+  /// The zone of the last response, as [CountedZones] numbers it.
+  public int zoneNumber() {
+    return zoneNumber;
   }
 
   /// The type that the last query asked for.

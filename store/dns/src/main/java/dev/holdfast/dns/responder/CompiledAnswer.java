@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param signed whether the answer has signatures that this node made
 /// @param variants present if the answer depends on the client. The message then has only the
 ///   question, and is never sent
+/// @param zoneNumber from [CountedZones]
 record CompiledAnswer(
     int hash,
     int group,
@@ -30,7 +31,8 @@ record CompiledAnswer(
     List<byte[]> signedDraws,
     ZoneVersion zone,
     boolean signed,
-    Optional<CompiledVariants> variants) {
+    Optional<CompiledVariants> variants,
+    int zoneNumber) {
 
   /// The heap for this object, the header of its array, and two slots of the table.
   static final int OVERHEAD_OCTETS = 72;

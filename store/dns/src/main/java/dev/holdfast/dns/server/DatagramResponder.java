@@ -72,7 +72,8 @@ final class DatagramResponder {
     long now;
     if (octets > 0) {
       now = System.nanoTime();
-      counts.add(Transport.UDP, cached.type(), cached.rcode(), now - lastNanos);
+      counts.add(
+          Transport.UDP, cached.zoneNumber(), cached.type(), cached.rcode(), now - lastNanos);
     } else {
       octets = respondUncompiled(Arrays.copyOf(request, length), client(sender));
       now = System.nanoTime();

@@ -90,13 +90,19 @@ public final class DnsServer implements AutoCloseable {
             RandomSource.RANDOM,
             options.responses(),
             options.rateLimit());
+    AnswerCache answers =
+        new AnswerCache(zones, Runtime.getRuntime().maxMemory() / HEAP_PARTS_FOR_ANSWERS);
     RequestHandler handler =
-        new RequestHandler(zones, responder, options.updates(), options.transfers(), listener);
+        new RequestHandler(
+            zones,
+            responder,
+            options.updates(),
+            options.transfers(),
+            listener,
+            answers.countedZones());
     EventLoopGroup threads =
         new MultiThreadIoEventLoopGroup(
             options.threads(), new DefaultThreadFactory("dns-server"), sockets.ioHandlers());
-    AnswerCache answers =
-        new AnswerCache(zones, Runtime.getRuntime().maxMemory() / HEAP_PARTS_FOR_ANSWERS);
     ServerSockets listening =
         new ServerSockets(
             options,

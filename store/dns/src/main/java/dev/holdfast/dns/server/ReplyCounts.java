@@ -1,6 +1,7 @@
 package dev.holdfast.dns.server;
 
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Transport;
 import java.util.Arrays;
 import java.util.List;
@@ -61,27 +62,45 @@ public final class ReplyCounts {
   public static final List<Long> TIME_BOUNDS_NANOS = LongStream.of(BOUNDS).boxed().toList();
 
   private static final int TYPES = QueryType.values().length;
+  private static final int RCODES = Rcode.values().length;
   private static final int TIMES = BOUNDS.length + 1;
-  private static final int OUTCOMES = Transport.values().length * Rcode.values().length;
+  private static final int OUTCOMES = Transport.values().length * RCODES;
 
   private final AtomicLongArray byType = new AtomicLongArray(OUTCOMES * TYPES);
   private final AtomicLongArray byTime = new AtomicLongArray(OUTCOMES * TIMES);
   private final AtomicLongArray nanos = new AtomicLongArray(OUTCOMES);
   private final AtomicLongArray longest = new AtomicLongArray(OUTCOMES);
 
+  private final AtomicLongArray byZone = new AtomicLongArray((CountedZones.OTHER + 1) * RCODES);
+  private final CountedZones zones;
+
+  ReplyCounts(CountedZones zones) {
+    this.zones = zones;
+  }
+
+  public CountedZones zones() {
+    return zones;
+  }
+
+  /// @param zone its number in [#zones]
+  public long repliesInZone(int zone, Rcode rcode) {
+    return byZone.getOpaque(zone * RCODES + rcode.ordinal());
+  }
+
   private static int outcome(Transport transport, Rcode rcode) {
-    return transport.ordinal() * Rcode.values().length + rcode.ordinal();
+    return transport.ordinal() * RCODES + rcode.ordinal();
   }
 
   /// Counts a reply.
   ///
   /// @param type the number of the query's type
   /// @param time the nanoseconds from reading the request to writing the response
-  void add(Transport transport, int type, Rcode rcode, long time) {
+  void add(Transport transport, int zone, int type, Rcode rcode, long time) {
     int outcome = outcome(transport, rcode);
     add(byType, outcome * TYPES + QueryType.ordinal(type), 1);
     add(byTime, outcome * TIMES + timeGroup(time), 1);
     add(nanos, outcome, time);
+    add(byZone, zone * RCODES + rcode.ordinal(), 1);
     if (time > longest.getPlain(outcome)) {
       longest.setOpaque(outcome, time);
     }

@@ -3,6 +3,7 @@ package dev.holdfast.dns.server;
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.message.RequestReader;
 import dev.holdfast.dns.responder.Client;
+import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
 import dev.holdfast.dns.responder.Transport;
@@ -27,7 +28,7 @@ final class RequestHandler {
   private final ThreadLocal<ReplyCounts> counts;
 
   /// Counts the replies that are completed on other threads, which synchronize on it.
-  private final ReplyCounts lateCounts = new ReplyCounts();
+  private final ReplyCounts lateCounts;
 
   private final LogInterval failureLog = new LogInterval();
 
@@ -36,7 +37,9 @@ final class RequestHandler {
       Responder responder,
       Optional<UpdateHandler> updates,
       Optional<TransferResponder> transfers,
-      DnsServerListener listener) {
+      DnsServerListener listener,
+      CountedZones counted) {
+    this.lateCounts = new ReplyCounts(counted);
     this.zones = zones;
     this.responder = responder;
     this.updates = updates;
@@ -45,7 +48,7 @@ final class RequestHandler {
     listener.counts(lateCounts);
     this.counts =
         ThreadLocal.withInitial(() -> {
-          ReplyCounts ofThread = new ReplyCounts();
+          ReplyCounts ofThread = new ReplyCounts(counted);
           listener.counts(ofThread);
           return ofThread;
         });
@@ -70,15 +73,9 @@ final class RequestHandler {
         case Reply.Limited _ -> {
           // RateLimit has counted this reply already.
         }
-        case Reply.Stream _ ->
-            counts()
-                .add(
-                    transport,
-                    RequestReader.questionType(request),
-                    Rcode.NOERROR,
-                    System.nanoTime() - start);
+        case Reply.Stream _ -> count(counts(), transport, request, Rcode.NOERROR, start);
         case Reply.Message message -> {
-          count(counts(), transport, request, message, start);
+          count(counts(), transport, request, message.rcode(), start);
           if (message.truncated()) {
             listener.truncated(transport);
           }
@@ -92,7 +89,7 @@ final class RequestHandler {
                     return;
                   }
                   synchronized (lateCounts) {
-                    count(lateCounts, transport, request, message, start);
+                    count(lateCounts, transport, request, message.rcode(), start);
                   }
                 });
       }
@@ -112,10 +109,15 @@ final class RequestHandler {
         : responder.respond(zones.get(), request, client);
   }
 
-  private static void count(
-      ReplyCounts counts, Transport transport, byte[] request, Reply.Message message, long start) {
+  private void count(
+      ReplyCounts counts, Transport transport, byte[] request, Rcode rcode, long start) {
+    int zone =
+        RequestReader.questionName(request)
+            .flatMap(name -> zones.get().enclosing(name))
+            .map(found -> counts.zones().number(found.name()))
+            .orElse(CountedZones.OTHER);
     counts.add(
-        transport, RequestReader.questionType(request), message.rcode(), System.nanoTime() - start);
+        transport, zone, RequestReader.questionType(request), rcode, System.nanoTime() - start);
   }
 
   /// Counts and logs an unexpected exception. It costs one answer, and the server continues.

@@ -72,7 +72,8 @@ class AnswerCacheTest {
             List.of(),
             AnswerCache.ZoneVersion.ANY,
             false,
-            Optional.empty());
+            Optional.empty(),
+            CountedZones.OTHER);
     AnswerCache.Version earlier = cache.current();
     publish(1);
     AnswerCache.Version current = cache.current();
@@ -112,7 +113,8 @@ class AnswerCacheTest {
               List.of(),
               AnswerCache.ZoneVersion.ANY,
               false,
-              Optional.empty());
+              Optional.empty(),
+              CountedZones.OTHER);
       cache.add(cache.current(), answer);
     }
     assertThat(cache.octets()).isGreaterThan(3000L * answer.octets());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.holdfast.dns.responder.AnswerPolicy;
+import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.responder.Responder;
@@ -45,7 +46,12 @@ class ConnectionFuzzTest {
   private final Responder responder = new Responder(AnswerPolicy.ALWAYS);
   private final RequestHandler handler =
       new RequestHandler(
-          () -> ZONES, responder, Optional.empty(), Optional.empty(), DnsServerListener.NONE);
+          () -> ZONES,
+          responder,
+          Optional.empty(),
+          Optional.empty(),
+          DnsServerListener.NONE,
+          new CountedZones());
 
   /// The first octet of an input is the size of the pieces in which the rest arrives; 0 for one
   /// piece.

@@ -27,7 +27,9 @@ record ConsoleFile(String contentType, byte[] octets) {
           "conditions.js",
           "drains.js",
           "drift.js",
-          "rollouts.js",
+          "actions.js",
+          "rates.js",
+          "zones.js",
           "timeline.js");
 
   /// All files by name; the page itself has none.

@@ -33,13 +33,15 @@ import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The drift in one state, of the whole store or of one zone. For one thread.
@@ -98,6 +100,7 @@ public final class DriftSurvey {
   private final Optional<DomainName> zone;
   private final PlanTrials trials;
   private final List<Entry> entries = new ArrayList<>();
+  private final List<Planned> differing = new ArrayList<>();
   private long unlistedOrphans;
   private Instant waitingSince;
   private Instant unfrozenWaitingSince;
@@ -177,6 +180,7 @@ public final class DriftSurvey {
     if (newest.differs()) {
       Instant since = differsSince(plans);
       waitingSince = earlier(waitingSince, since);
+      differing.add(new Planned(new Key(newest.owner(), false), since, newest, newest, slice));
       if (!isFrozen(newest.name()) && rollOutCause(newest).isEmpty()) {
         unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
       }
@@ -432,26 +436,15 @@ public final class DriftSurvey {
     return isFrozen(name) ? Optional.of(DriftCause.DRIFT_CAUSE_FROZEN) : Optional.empty();
   }
 
-  private record Tally(long count, Instant since) {
-    Tally plus(Tally other) {
-      return new Tally(count + other.count, earlier(since, other.since));
-    }
-  }
-
   public DriftSummary summary() {
-    Map<DriftCause, Tally> tallies = new EnumMap<>(DriftCause.class);
-    // Old plans are examined first, because they are the ones that are likely to be refused.
-    entries.stream()
-        .sorted(Comparator.comparing(Entry::since))
-        .forEachOrdered(entry ->
-            tallies.merge(affordableCause(entry), new Tally(1, entry.since()), Tally::plus));
     DriftSummary.Builder summary = DriftSummary.newBuilder();
-    tallies.forEach((cause, tally) ->
-        summary
-            .addCausesBuilder()
-            .setCause(cause)
-            .setCount(tally.count())
-            .setSince(Times.message(tally.since())));
+    byCause(_ -> true)
+        .forEach((cause, found) ->
+            summary
+                .addCausesBuilder()
+                .setCause(cause)
+                .setCount(found.size())
+                .setSince(Times.message(found.getFirst().since())));
     List<PlannerStatus> planners = ofZone().map(Map.Entry::getValue).toList();
     return summary
         .addAllConditions(
@@ -470,7 +463,29 @@ public final class DriftSurvey {
         .build();
   }
 
-  private DriftCause affordableCause(Entry entry) {
+  /// The entries by their causes, each group with its oldest entry first.
+  public Map<DriftCause, List<Entry>> byCause(Predicate<Key> isIncluded) {
+    // Old plans are examined first, because they are the ones that are likely to be refused.
+    return entries.stream()
+        .filter(entry -> isIncluded.test(entry.key()))
+        .sorted(Comparator.comparing(Entry::since))
+        .collect(Collectors.groupingBy(this::affordableCause, TreeMap::new, Collectors.toList()));
+  }
+
+  /// For each plan of anybody, the names that it would still change and that have no newer plan.
+  public Map<Long, List<Entry>> byWaitingPlan(Predicate<Key> isIncluded) {
+    Map<Long, List<Entry>> plans = new TreeMap<>();
+    differing.stream()
+        .filter(entry -> isIncluded.test(entry.key()))
+        .forEach(entry ->
+            plans
+                .computeIfAbsent(entry.newest().plan().generation(), _ -> new ArrayList<>())
+                .add(entry));
+    return plans;
+  }
+
+  /// The cause of an entry, unless finding it would need too many dry runs.
+  public DriftCause affordableCause(Entry entry) {
     return entry instanceof Planned planned
             && trials.triedNames() >= EXAMINED_NAMES
             && !planned.slice().isTried()

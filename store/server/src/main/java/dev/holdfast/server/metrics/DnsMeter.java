@@ -5,6 +5,7 @@ import dev.holdfast.dns.responder.RateLimit;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.ReplyCounts;
+import dev.holdfast.record.DomainName;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -13,6 +14,7 @@ import io.micrometer.core.instrument.distribution.TimeWindowMax;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -109,6 +111,12 @@ public final class DnsMeter implements DnsServerListener {
   /// Replies since the start by response code; codes without a reply are left out.
   public Map<String, Long> repliesByRcode() {
     return replies.repliesByRcode();
+  }
+
+  /// The same for each zone. The empty key has the zones that are not counted apart, and names in
+  /// no zone.
+  public Map<Optional<DomainName>, Map<String, Long>> repliesByZone() {
+    return replies.repliesByZone();
   }
 
   @Override

@@ -1,9 +1,11 @@
 package dev.holdfast.server.metrics;
 
 import dev.holdfast.dns.lookup.Rcode;
+import dev.holdfast.dns.responder.CountedZones;
 import dev.holdfast.dns.responder.Transport;
 import dev.holdfast.dns.server.ReplyCounts;
 import dev.holdfast.dns.server.ReplyCounts.QueryType;
+import dev.holdfast.record.DomainName;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -12,11 +14,14 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
 /// Adds up the DNS replies of all threads when the metrics are read.
@@ -55,7 +60,45 @@ final class ReplyCollector implements MultiCollector {
         }
       }
     }
-    return MetricSnapshots.of(queries.build(), times.build());
+    CounterSnapshot.Builder zones =
+        CounterSnapshot.builder()
+            .name("holdfast_dns_zone_queries")
+            .help(
+                "DNS replies for each of the first 1000 zones that were asked for. The zone `other` has the rest, and names in no zone");
+    repliesByZone()
+        .forEach((zone, replies) ->
+            replies.forEach((rcode, count) ->
+                zones.dataPoint(
+                    CounterDataPointSnapshot.builder()
+                        .labels(
+                            Labels.of(
+                                "rcode",
+                                rcode,
+                                "zone",
+                                zone.map(DomainName::toString).orElse("other")))
+                        .value(count)
+                        .build())));
+    return MetricSnapshots.of(queries.build(), times.build(), zones.build());
+  }
+
+  Map<Optional<DomainName>, Map<String, Long>> repliesByZone() {
+    Map<Optional<DomainName>, Map<String, Long>> replies = new HashMap<>();
+    for (ReplyCounts counts : threads) {
+      BiConsumer<Optional<DomainName>, Integer> add =
+          (zone, number) -> {
+            for (Rcode rcode : Rcode.values()) {
+              long count = counts.repliesInZone(number, rcode);
+              if (count > 0) {
+                replies
+                    .computeIfAbsent(zone, _ -> new TreeMap<>())
+                    .merge(rcode.name(), count, Long::sum);
+              }
+            }
+          };
+      counts.zones().numbers().forEach((apex, number) -> add.accept(Optional.of(apex), number));
+      add.accept(Optional.empty(), CountedZones.OTHER);
+    }
+    return replies;
   }
 
   private HistogramDataPointSnapshot times(Transport transport, Rcode rcode) {

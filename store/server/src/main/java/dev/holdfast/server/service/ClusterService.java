@@ -1,10 +1,12 @@
 package dev.holdfast.server.service;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.dns.signer.ClusterSecret;
+import dev.holdfast.access.Area;
 import dev.holdfast.freeze.Freezes;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.FormatStanding;
 import dev.holdfast.replica.NodeStanding;
@@ -15,9 +17,8 @@ import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.Version;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.drift.DriftSurvey;
-import dev.holdfast.server.drift.WaitingNames;
-import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ClusterServiceGrpc;
@@ -29,42 +30,25 @@ import dev.holdfast.v1.StatusResponse;
 import dev.holdfast.zone.Zone;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// The cluster, as this node sees it.
 final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   private final Replica replica;
   private final Reads reads;
-  private final WaitingNames waiting;
-  private final Refresher refresher;
-  private final Supplier<Configuration> members;
-  private final String version;
-  private final Supplier<Map<String, Long>> dnsReplies;
-  private final Supplier<ClusterSecret> secret;
+  private final Services.Dependencies node;
+  private final Collection<String> enactors;
   private final long startedNanos = System.nanoTime();
 
-  /// @param members returns the current members
-  /// @param dnsReplies of this node since its start, by response code
-  ClusterService(
-      Replica replica,
-      Reads reads,
-      WaitingNames waiting,
-      Refresher refresher,
-      Supplier<Configuration> members,
-      String version,
-      Supplier<Map<String, Long>> dnsReplies,
-      Supplier<ClusterSecret> secret) {
-    this.replica = replica;
+  /// @param enactors the callers that are connected to this node as enactors
+  ClusterService(Reads reads, Services.Dependencies node, Collection<String> enactors) {
+    this.replica = node.replica();
     this.reads = reads;
-    this.waiting = waiting;
-    this.refresher = refresher;
-    this.members = members;
-    this.version = version;
-    this.dnsReplies = dnsReplies;
-    this.secret = secret;
+    this.node = node;
+    this.enactors = enactors;
   }
 
   @Override
@@ -72,7 +56,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     NodeStanding standing = replica.standing();
     Applied applied = replica.applied();
     State state = applied.state();
-    Configuration configuration = members.get();
+    Configuration configuration = node.members().get();
     StatusResponse.Builder status =
         StatusResponse.newBuilder()
             .setNodeId(standing.node())
@@ -89,9 +73,9 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
             .setCommitIndex(Math.max(0, Math.max(standing.committedIndex(), applied.index())))
             .setRevision(state.revision())
             .setDnsRevision(replica.durable().state().revision())
-            .addAllSecretIds(secret.get().ids())
+            .addAllSecretIds(node.secret().get().ids())
             .setLeaderContactAge(Times.message(standing.sinceLeader()))
-            .setVersion(version)
+            .setVersion(node.version())
             .setCommit(Version.COMMIT)
             .setUptime(Times.message(Duration.ofNanos(System.nanoTime() - startedNanos)));
     checkup(replica.checkup(), status);
@@ -114,14 +98,18 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     count(state, status);
     freezes(state.freezes(), status);
     status.setDrainCount(state.drains().inForce(replica.clock().now()).size());
-    dnsReplies
+    node.dnsReplies()
         .get()
         .forEach((rcode, count) -> status.addDnsRepliesBuilder().setRcode(rcode).setCount(count));
+    status.addAllEnactors(List.copyOf(enactors));
+    if (request.getWithZoneReplies()) {
+      zoneReplies(state, status);
+    }
     if (request.getWithDrift()) {
       status.setDrift(
           new DriftSurvey(
-                  waiting,
-                  refresher.currentConditions(),
+                  node.waiting(),
+                  node.refresher().currentConditions(),
                   state,
                   replica.clock().now(),
                   Optional.empty())
@@ -134,6 +122,20 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
     }
     observer.onNext(status.build());
     observer.onCompleted();
+  }
+
+  private void zoneReplies(State state, StatusResponse.Builder status) {
+    node.zoneReplies()
+        .get()
+        .forEach((zone, replies) -> {
+          if (Permissions.mayRead(
+              state, CallerInterceptor.name(), zone.map(Area::zone).orElse(Area.store()))) {
+            var message =
+                status.addZoneRepliesBuilder().setZone(zone.map(DomainName::toString).orElse(""));
+            replies.forEach(
+                (rcode, count) -> message.addRepliesBuilder().setRcode(rcode).setCount(count));
+          }
+        });
   }
 
   private static void checkup(Checkup checkup, StatusResponse.Builder status) {

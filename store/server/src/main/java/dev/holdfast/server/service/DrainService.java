@@ -2,8 +2,6 @@ package dev.holdfast.server.service;
 
 import dev.holdfast.access.Access;
 import dev.holdfast.access.Area;
-import dev.holdfast.access.Grant;
-import dev.holdfast.access.Principal;
 import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.contract.Failure;
@@ -21,6 +19,7 @@ import dev.holdfast.record.Network;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.drift.DrainScopes;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.DrainMessages;
@@ -113,7 +112,7 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
   /// The scopes of a request or, without any, those of which the caller is an operator.
   private static List<Scope> requestedScopes(List<AccessScope> messages, State state) {
     if (messages.isEmpty()) {
-      List<Scope> own = scopesOf(state, CallerInterceptor.name(), Role.OPERATOR);
+      List<Scope> own = DrainScopes.scopesOf(state, CallerInterceptor.name(), Role.OPERATOR);
       if (own.size() > Drain.MAX_SCOPES) {
         throw Field.of("scopes")
             .invalid(
@@ -137,38 +136,10 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     return scopes;
   }
 
-  /// The scopes over which `caller` has `role`.
-  private static List<Scope> scopesOf(State state, String caller, Role role) {
-    if (Permissions.judge(state, caller, role, Area.store()).isEmpty()) {
-      return List.of(Scope.STORE);
-    }
-    return Principal.isName(caller)
-        ? state
-            .access()
-            .of(new Principal(caller))
-            .filter(grant -> grant.role().includes(role))
-            .map(Grant::scope)
-            .distinct()
-            .sorted()
-            .toList()
-        : List.of();
-  }
-
-  /// The scopes of a drain that have names within `readable`.
-  private static List<Scope> visible(Drain drain, List<Scope> readable, State state) {
-    return drain.scopes().stream()
-        .filter(scope ->
-            readable.stream().anyMatch(own -> DrainSurvey.overlap(scope, own, state.zones())))
-        .toList();
-  }
-
   @Override
   public void undrain(UndrainRequest request, StreamObserver<UndrainResponse> observer) {
     changes.acknowledge(
-        request,
-        new Command.Undrain(Field.of("id").number(request.getId(), 1, Long.MAX_VALUE)),
-        observer,
-        UndrainResponse.getDefaultInstance());
+        request, DrainMessages.undrain(request), observer, UndrainResponse.getDefaultInstance());
   }
 
   @Override
@@ -177,14 +148,17 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     long after = page.afterAs(Long::valueOf).orElse(0L);
     ReadState moment = reads.at(request.getRead());
     State state = moment.state();
-    List<Scope> readable = scopesOf(state, CallerInterceptor.name(), Role.READER);
+    List<Scope> readable = DrainScopes.scopesOf(state, CallerInterceptor.name(), Role.READER);
     var filled =
         page.fill(
             state.drains().inForce(moment.now()).stream()
-                .filter(drain -> drain.id() > after && !visible(drain, readable, state).isEmpty())
+                .filter(drain ->
+                    drain.id() > after && !DrainScopes.visible(drain, readable, state).isEmpty())
                 .iterator(),
             drain -> Long.toString(drain.id()),
-            drain -> Optional.of(DrainMessages.drain(drain, visible(drain, readable, state))));
+            drain ->
+                Optional.of(
+                    DrainMessages.drain(drain, DrainScopes.visible(drain, readable, state))));
     observer.onNext(
         ListDrainsResponse.newBuilder()
             .setHeader(headers.of(moment))
@@ -206,13 +180,13 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
     Optional<DrainSurvey.Place> after = page.afterAs(DrainSurvey.Place::parse);
     ReadState moment = reads.at(request.getRead());
     State state = moment.state();
-    List<Scope> readable = scopesOf(state, CallerInterceptor.name(), Role.READER);
+    List<Scope> readable = DrainScopes.scopesOf(state, CallerInterceptor.name(), Role.READER);
     var response = SurveyDrainResponse.newBuilder().setHeader(headers.of(moment));
     Drain drain = isPreview ? previewed(request, moment) : find(request.getId(), moment, readable);
     response.setDrain(
         isPreview
             ? DrainMessages.preview(drain)
-            : DrainMessages.drain(drain, visible(drain, readable, state)));
+            : DrainMessages.drain(drain, DrainScopes.visible(drain, readable, state)));
     // Other calls must not wait behind a scan of the whole store.
     SerialExecutor.pass();
     var survey = new DrainSurvey(waiting, state, moment.now(), drain, readable);
@@ -243,7 +217,8 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
 
   private static Drain find(long id, ReadState moment, List<Scope> readable) {
     return moment.state().drains().inForce(moment.now()).stream()
-        .filter(drain -> drain.id() == id && !visible(drain, readable, moment.state()).isEmpty())
+        .filter(drain ->
+            drain.id() == id && !DrainScopes.visible(drain, readable, moment.state()).isEmpty())
         .findFirst()
         .orElseThrow(() ->
             new Failure.NotFound(
@@ -323,10 +298,10 @@ final class DrainService extends DrainServiceGrpc.DrainServiceImplBase {
       drains = state.drains();
       access = state.access();
       apexes = state.zones().apexes();
-      List<Scope> readable = scopesOf(state, caller, Role.READER);
+      List<Scope> readable = DrainScopes.scopesOf(state, caller, Role.READER);
       List<Drain> found =
           drains.inForce(now).stream()
-              .filter(drain -> !visible(drain, readable, state).isEmpty())
+              .filter(drain -> !DrainScopes.visible(drain, readable, state).isEmpty())
               .toList();
       ids = found.stream().map(Drain::id).toList();
       nextExpiry =

@@ -39,6 +39,7 @@ import dev.holdfast.v1.ListRecordSetsRequest;
 import dev.holdfast.v1.MembershipServiceGrpc;
 import dev.holdfast.v1.OutcomeServiceGrpc;
 import dev.holdfast.v1.OverrideServiceGrpc;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PlannerServiceGrpc;
@@ -243,6 +244,9 @@ final class MethodAccess {
 
   private void cluster() {
     put(ClusterServiceGrpc.getStatusMethod(), ANYTHING);
+    OverviewServiceGrpc.getServiceDescriptor()
+        .getMethods()
+        .forEach(method -> put(method, ANYTHING));
     put(ClusterServiceGrpc.getConfirmMethod(), BEING_NODE);
     put(MembershipServiceGrpc.getGetMembershipMethod(), ANYTHING);
     // These calls do not pass through the state machine, so this is their only check.

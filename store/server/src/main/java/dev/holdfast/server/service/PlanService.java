@@ -3,6 +3,7 @@ package dev.holdfast.server.service;
 import com.google.protobuf.ByteString;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.server.call.CallerInterceptor;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.PlanMessages;
 import dev.holdfast.server.translation.PlanRequests;
@@ -31,10 +32,12 @@ import dev.holdfast.v1.StageRecordSetsRequest;
 import dev.holdfast.v1.StageRecordSetsResponse;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
+import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -59,8 +62,17 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
   private final PlanDiffs diffs;
   private final RollBackPreviews rollBacks;
   private final WatchStarter watches;
+  private final Collection<String> enactors;
 
-  PlanService(Changes changes, Reads states, ResponseHeaders headers, WatchStarter watches) {
+  /// @param enactors gets the caller of each watch that follows rule changes, for as long as the
+  ///   watch lasts
+  PlanService(
+      Changes changes,
+      Reads states,
+      ResponseHeaders headers,
+      WatchStarter watches,
+      Collection<String> enactors) {
+    this.enactors = enactors;
     this.changes = changes;
     this.reads = new PlanReads(states, headers);
     this.diffs = new PlanDiffs(states, headers, changes.limits());
@@ -183,6 +195,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
         request.getRead(),
         PlanEventMessages.of(request),
         observer);
+    if (request.getWithRuleChanges()) {
+      String caller = CallerInterceptor.name();
+      enactors.add(caller);
+      Context.current().addListener(_ -> enactors.remove(caller), Runnable::run);
+    }
   }
 
   /// Receives one stream of chunks. Only a few chunks are on their way through the log at a time,

@@ -60,10 +60,6 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
     return Names.read(Field.of("zone"), text);
   }
 
-  private static long revision(String field, long value) {
-    return Field.of(field).number(value, 1, Long.MAX_VALUE);
-  }
-
   @Override
   public void setRollOutPolicy(
       SetRollOutPolicyRequest request, StreamObserver<SetRollOutPolicyResponse> observer) {
@@ -164,11 +160,7 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
   @Override
   public void approveStage(
       ApproveStageRequest request, StreamObserver<ApproveStageResponse> observer) {
-    Command command =
-        new Command.ApproveStage(
-            zone(request.getZone()),
-            revision("step", request.getStep()),
-            Field.overrides(request.getOverrideIdsList()));
+    Command command = RollOutMessages.approve(request);
     var moved = changes.make(request, command, Outcome.RollOutMoved.class);
     observer.onNext(
         ApproveStageResponse.newBuilder()
@@ -181,8 +173,7 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
   @Override
   public void abortRollOut(
       AbortRollOutRequest request, StreamObserver<AbortRollOutResponse> observer) {
-    Command command =
-        new Command.AbortRollOut(zone(request.getZone()), revision("id", request.getId()));
+    Command command = RollOutMessages.abort(request);
     var moved = changes.make(request, command, Outcome.RollOutMoved.class);
     observer.onNext(
         AbortRollOutResponse.newBuilder()
@@ -197,7 +188,7 @@ final class RollOutService extends RollOutServiceGrpc.RollOutServiceImplBase {
       ResumeRollOutRequest request, StreamObserver<ResumeRollOutResponse> observer) {
     changes.acknowledge(
         request,
-        new Command.ResumeRollOut(zone(request.getZone()), revision("id", request.getId())),
+        RollOutMessages.resume(request),
         observer,
         ResumeRollOutResponse.getDefaultInstance());
   }

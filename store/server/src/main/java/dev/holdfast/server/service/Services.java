@@ -3,6 +3,7 @@ package dev.holdfast.server.service;
 import dev.holdfast.dns.signer.ClusterSecret;
 import dev.holdfast.dns.subnet.Places;
 import dev.holdfast.dns.transfer.Secondary;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.Replica;
 import dev.holdfast.replica.membership.Configuration;
@@ -18,17 +19,20 @@ import dev.holdfast.server.watch.AuditSignal;
 import dev.holdfast.server.watch.RecentChanges;
 import dev.holdfast.server.watch.WatchRegistry;
 import dev.holdfast.v1.ClusterServiceGrpc;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -74,6 +78,7 @@ public final class Services {
       Consumer<String> refusedRules,
       BiConsumer<String, Duration> targetDelays,
       Supplier<Map<String, Long>> dnsReplies,
+      Supplier<Map<Optional<DomainName>, Map<String, Long>>> zoneReplies,
       Supplier<ClusterSecret> secret,
       Supplier<Places> places) {
 
@@ -96,6 +101,7 @@ public final class Services {
     Reads reads = new Reads(replica, node.peers(), node.changes());
     WatchStarter watches =
         new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());
+    Collection<String> enactors = new ConcurrentLinkedQueue<>();
     KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
     return new Services(
         List.of(
@@ -103,7 +109,8 @@ public final class Services {
             new SigningService(
                 changes, reads, headers, encryption, new OutsideParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),
-            new PlanService(changes, reads, headers, watches),
+            new PlanService(changes, reads, headers, watches, enactors),
+            new OverviewService(reads, headers, node),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
@@ -121,15 +128,7 @@ public final class Services {
             new MembershipService(replica, node.members(), node.refusedRules()),
             new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
-            new ClusterService(
-                replica,
-                reads,
-                node.waiting(),
-                node.refresher(),
-                node.members(),
-                node.version(),
-                node.dnsReplies(),
-                node.secret())),
+            new ClusterService(reads, node, enactors)),
         reads);
   }
 
@@ -186,6 +185,7 @@ public final class Services {
             List.of(
                 PlanServiceGrpc.getRollBackMethod(),
                 ClusterServiceGrpc.getStatusMethod(),
+                OverviewServiceGrpc.getGetOverviewMethod(),
                 ClusterServiceGrpc.getConfirmMethod(),
                 HealthGrpc.getCheckMethod())));
   }

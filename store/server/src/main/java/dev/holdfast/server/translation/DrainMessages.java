@@ -3,9 +3,11 @@ package dev.holdfast.server.translation;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.drain.NetworkText;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.Network;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.DrainInForce;
+import dev.holdfast.v1.UndrainRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -38,6 +40,10 @@ public final class DrainMessages {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  public static Command undrain(UndrainRequest request) {
+    return new Command.Undrain(Field.of("id").number(request.getId(), 1, Long.MAX_VALUE));
   }
 
   /// A drain that has not been started.

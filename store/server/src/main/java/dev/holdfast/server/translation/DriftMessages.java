@@ -25,6 +25,29 @@ public final class DriftMessages {
     };
   }
 
+  /// The cause in a few words.
+  public static String why(DriftCause cause) {
+    return switch (cause) {
+      case DRIFT_CAUSE_CHANGED_BY_HAND -> "changed by hand";
+      case DRIFT_CAUSE_NEWER_FILES -> "another planner has newer files";
+      case DRIFT_CAUSE_HEALTH_UNKNOWN -> "backends not checked yet";
+      case DRIFT_CAUSE_REMOVAL_LIMITED -> "removal limited by a guard";
+      case DRIFT_CAUSE_FILE_ERROR -> "error in a file";
+      case DRIFT_CAUSE_NOT_PROPOSED -> "plan not accepted";
+      case DRIFT_CAUSE_LOOKUP_FAILED -> "lookup of an ALIAS fails";
+      case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
+      case DRIFT_CAUSE_NOT_IN_FILES -> "not in the files";
+      case DRIFT_CAUSE_RETIRING -> "being retired";
+      case DRIFT_CAUSE_FROZEN -> "frozen";
+      case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
+      case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
+      case DRIFT_CAUSE_REFUSED_BY_GUARD -> "refused by a guard";
+      case DRIFT_CAUSE_NO_SUCH_ZONE -> "no such zone";
+      case DRIFT_CAUSE_NOT_EXAMINED -> "waiting, cause not examined";
+      case DRIFT_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version of the command";
+    };
+  }
+
   /// What an operator can do about drift with this cause.
   public static String nextStep(DriftCause cause) {
     return switch (cause) {

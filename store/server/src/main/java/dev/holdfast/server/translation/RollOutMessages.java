@@ -1,6 +1,7 @@
 package dev.holdfast.server.translation;
 
 import dev.holdfast.protocol.controls.RollOutTransitions;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -8,8 +9,11 @@ import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.v1.AbortRollOutRequest;
+import dev.holdfast.v1.ApproveStageRequest;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.GateVerdict;
+import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.RollOutPhase;
 import dev.holdfast.v1.RollOutResult;
 import dev.holdfast.v1.ZoneRollOut;
@@ -65,6 +69,29 @@ public final class RollOutMessages {
     } catch (IllegalArgumentException wrong) {
       throw field.child("gate").invalid(wrong.getMessage());
     }
+  }
+
+  public static Command approve(ApproveStageRequest request) {
+    return new Command.ApproveStage(
+        apex(request.getZone()),
+        revision("step", request.getStep()),
+        Field.overrides(request.getOverrideIdsList()));
+  }
+
+  public static Command abort(AbortRollOutRequest request) {
+    return new Command.AbortRollOut(apex(request.getZone()), revision("id", request.getId()));
+  }
+
+  public static Command resume(ResumeRollOutRequest request) {
+    return new Command.ResumeRollOut(apex(request.getZone()), revision("id", request.getId()));
+  }
+
+  private static DomainName apex(String text) {
+    return Names.read(Field.of("zone"), text);
+  }
+
+  private static long revision(String field, long value) {
+    return Field.of(field).number(value, 1, Long.MAX_VALUE);
   }
 
   public static GateAnswer answer(dev.holdfast.v1.GateAnswer message) {

@@ -6,6 +6,7 @@ const UNKNOWN = 2;
 const NOT_FOUND = 5;
 const PERMISSION_DENIED = 7;
 const PAGE_SIZE = 1000;
+const POLL_EVERY = 2000;
 
 // With these codes a change may have been made. A broken response has none.
 const UNKNOWN_OUTCOME = [undefined, UNKNOWN, 4];
@@ -131,3 +132,25 @@ export const session = {
   begin: token => send('session', 'POST', token),
   end: () => send('session', 'DELETE'),
 };
+
+// Calls `read` again and again until the returned function is called. `done` gets each result, or the error as second argument.
+export function poll(read, done) {
+  let busy = false;
+  let stopped = false;
+  const once = async () => {
+    if (!busy && !document.hidden) {
+      busy = true;
+      const [result, error] = await read().then(found => [found], failure => [undefined, failure]);
+      busy = false;
+      if (!stopped) {
+        done(result, error);
+      }
+    }
+  };
+  once();
+  const timer = setInterval(once, POLL_EVERY);
+  return () => {
+    stopped = true;
+    clearInterval(timer);
+  };
+}

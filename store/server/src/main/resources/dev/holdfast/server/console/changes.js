@@ -14,7 +14,7 @@ export async function rollBack(name, live, earlier) {
     title: 'Roll back',
     preview: div({},
       p({}, `${name} gets back the records of generation ${earlier.generation}, under a new generation:`),
-      difference(live.recordSets, earlier.recordSets),
+      difference(live, earlier),
       verdict({ outcome: refusals.length > 0 ? 'OUTCOME_REFUSED' : 'OUTCOME_ENACTED', refusals })),
     fields: div({},
       refusals.length > 0 && label({}, 'Numbers of overrides ', input({ name: 'overrides', inputmode: 'numeric', autocomplete: 'off' })),

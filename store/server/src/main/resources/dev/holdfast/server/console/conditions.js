@@ -1,9 +1,9 @@
 // The names whose backends are down, drained or unchecked, as the store sees them.
 import { LOCAL, all } from './api.js';
-import { badge, cut, endpointLink, grid, loaded, part, problem, tags } from './parts.js';
-const { a, div } = tags;
+import { badge, cut, endpointLink, grid, loaded, part, problem, tags, wantedLines } from './parts.js';
+const { a, div, h3, p, strong } = tags;
 
-const SHOWN = 500;
+const SHOWN = 50;
 
 const KINDS = {
   CONDITION_KIND_NORMAL: 'normal',
@@ -49,3 +49,19 @@ export const conditionCounts = ({ conditions = [], conditionsOutdated }) => (con
   conditionsOutdated && problem({ message: 'The node has not computed the newest conditions.' }),
   grid('Names by condition', ['condition', 'names'], conditions.map(({ kind, count, needsAttention }) =>
     [a({ href: '#/pools' }, KINDS[kind]), badge(needsAttention ? 'bad' : '', count)]), 'Unknown'));
+
+// Why one name answers as it does: what is wanted, the state of each backend, and what the store makes of them.
+export function explanation(live, condition) {
+  if (!condition) {
+    return p({}, 'The store has no pool and no ALIAS for this name, so it answers with its records as they were written.');
+  }
+  const { kind, obstacle, rule = '', values = [] } = condition;
+  return [
+    p({}, 'Condition: ', strong({}, KINDS[kind]), obstacle && `. What keeps it from a better answer: ${OBSTACLES[obstacle]} ${rule}`),
+    h3({}, 'Wanted'),
+    div({ class: 'records' }, wantedLines(live?.definition).map(line => div({}, line))),
+    grid('Backends', ['type', 'backend', 'health', 'drain', 'result'], values.map(({ type, value, health, drained, answered }) => [
+      type, value, HEALTH[health] ? badge(...HEALTH[health]) : 'no check', drained ? 'drained' : 'none', answered ? strong({}, 'answered') : 'left out',
+    ]), 'No backend'),
+  ];
+}

@@ -1,11 +1,10 @@
 // The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
-import { LOCAL, call } from './api.js';
+import { LOCAL, call, poll } from './api.js';
 import { conditionCounts } from './conditions.js';
 import { badge, cut, endpointLink, grid, loaded, part, planLink, tags, when } from './parts.js';
 const { a, div, h1, li, p, strong, ul } = tags;
 
-const EVERY = 3000;
-const SHOWN = 500;
+const SHOWN = 100;
 const ZONES_SHOWN = 20;
 
 const CAUSES = {
@@ -17,6 +16,8 @@ const CAUSES = {
   DRIFT_CAUSE_FILE_ERROR: 'error in a file',
   DRIFT_CAUSE_NOT_PROPOSED: 'plan not accepted',
   DRIFT_CAUSE_WAITING_FOR_ENACTOR: 'waiting for an enactor',
+  DRIFT_CAUSE_NOT_IN_FILES: 'not in the files',
+  DRIFT_CAUSE_RETIRING: 'being retired',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
   DRIFT_CAUSE_ROLLOUT_ABORTED: 'roll-out aborted',
@@ -27,25 +28,8 @@ const CAUSES = {
 
 const why = cause => CAUSES[cause] || 'unknown';
 
-export function start(zone, set) {
-  let busy = false;
-  const load = async () => {
-    if (busy || document.hidden) {
-      return;
-    }
-    busy = true;
-    try {
-      set({ zone, drift: await call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), error: null });
-    } catch (error) {
-      set({ zone, error });
-    } finally {
-      busy = false;
-    }
-  };
-  load();
-  const timer = setInterval(load, EVERY);
-  return () => clearInterval(timer);
-}
+export const start = (zone, set) =>
+  poll(() => call('PlannerService/ListDrift', { zone, page: { pageSize: SHOWN }, read: LOCAL }), (drift, error) => set({ zone, drift, error }));
 
 // What needs attention beside the names.
 function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) {
@@ -60,12 +44,6 @@ function warnings({ plannerCount, silentPlannerCount, troubledPlannerCount, unli
 const nothing = ({ plannerCount, silentPlannerCount, troubledPlannerCount, unlistedCount }) =>
   !plannerCount ? 'No planner reports'
     : silentPlannerCount || troubledPlannerCount || unlistedCount ? 'No drift is known' : 'All names are as their planners want';
-
-// The short form, for the overview.
-export const summary = counts => div({},
-  warnings(counts),
-  grid('Drift by cause', ['why', 'names', 'oldest'],
-    (counts.causes || []).map(({ cause, count, since }) => [a({ href: '#/drift' }, why(cause)), count, when(since)]), nothing(counts)));
 
 const zoneLink = zone => a({ href: '#/drift/' + encodeURIComponent(zone) }, zone);
 

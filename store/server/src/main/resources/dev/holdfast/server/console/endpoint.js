@@ -1,6 +1,7 @@
 // One endpoint: what each node answers, who made it so, its history, guards and freezes. Without a name: a search.
 import { LOCAL, all, call, findPlan, stream } from './api.js';
-import { confirmation } from './dialog.js';
+import { explanation } from './conditions.js';
+import { confirmation, offer, outcome } from './dialog.js';
 import { freeze, override, rollBack, unfreeze } from './changes.js';
 import { badge, cut, difference, endpointLink, generationLink, grid, loaded, part, planLink, problem, records, tags, when } from './parts.js';
 const { button, div, form, h1, input, label, p } = tags;
@@ -43,13 +44,14 @@ function startOne(name, set) {
   const load = async () => {
     try {
       const status = await call('ClusterService/Status');
-      const [contents, guards, freezes, answers] = await Promise.all([
+      const [contents, conditions, guards, freezes, answers] = await Promise.all([
         historyOf(name),
+        call('ConditionService/ListConditions', { names: [name], read: LOCAL }),
         call('GuardService/GetGuards', { name, read: LOCAL }),
         call('FreezeService/ListFreezes', { holding: name, read: LOCAL }),
         Promise.all((status.members || []).map(member => answer(name, client, member.nodeId, status.nodeId))),
       ]);
-      set({ contents, guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
+      set({ contents, condition: conditions.names?.[0], guards: guards.guards || [], freezes: freezes.freezes || [], answers, error: null });
     } catch (error) {
       set({ error });
     }
@@ -138,17 +140,10 @@ function origin({ plan, author, reason, enactedAt }) {
 const RULE_SOURCES = { SOURCE_ALWAYS: 'always on', SOURCE_ZONE: 'set for the zone', SOURCE_ENDPOINT: 'set here' };
 
 function viewOne(data, user) {
-  const { name, contents, guards = [], freezes = [], answers = [], error, notice, set, load, showClient } = data;
+  const { name, contents, guards = [], freezes = [], answers = [], error, condition, set, load, showClient } = data;
   const hasVariants = answers.some(({ endpoint }) => ((endpoint || {}).recordSets || []).some(one => one.variants));
   const own = freezes.find(held => held.endpoint);
-  const begin = async action => {
-    try {
-      set({ action: await action(), error: null });
-    } catch (failure) {
-      set({ error: failure });
-    }
-  };
-  const offer = (text, action) => user.mayChange && button({ type: 'button', onClick: () => begin(action) }, text);
+  const offered = (text, action) => user.mayChange && offer(text, action, set);
   const inForce = guards.filter(guard => RULE_SOURCES[guard.source]);
   if (!contents) {
     return div({}, h1({}, name), problem(error) || p({ class: 'quiet' }, 'Loading'));
@@ -156,18 +151,19 @@ function viewOne(data, user) {
   return div({},
     h1({}, name),
     problem(error),
-    notice && p({ class: 'notice', role: 'status' }, notice),
+    outcome(data),
     freezes.map(freeze => p({ class: 'problem' },
       `Frozen ${freeze.endpoint ? '' : freeze.zone ? 'with its zone ' : 'with the whole store '}by ${freeze.frozenBy}: ${freeze.reason}`)),
     div({ class: 'actions' },
-      own ? offer('Unfreeze …', () => unfreeze(name, own)) : offer('Freeze …', () => freeze(name, contents[0])),
-      inForce.length > 0 && offer('Grant an override …', () => override(name, inForce))),
+      own ? offered('Unfreeze …', () => unfreeze(name, own)) : offered('Freeze …', () => freeze(name, contents[0])),
+      inForce.length > 0 && offered('Grant an override …', () => override(name, inForce))),
+    part('Why this answer', explanation(contents[0], condition)),
     part('Answers now', grid('Answers', ['node', 'records', 'generation', 'revision'], answers.map(answered), 'Loading'),
       (hasVariants || answers.some(one => one.client)) && clientForm(showClient)),
     part('History', grid('History', ['generation', 'when', 'by', 'reason', 'change', 'restore'], contents.map((content, i) => [
       content.plan ? planLink(content.plan.generation) : `generation ${content.generation}`, when(content.enactedAt), ...origin(content),
-      difference((contents[i + 1] || {}).recordSets, content.recordSets),
-      i > 0 && offer('Roll back …', () => rollBack(name, contents[0], content)),
+      difference(contents[i + 1], content),
+      i > 0 && offered('Roll back …', () => rollBack(name, contents[0], content)),
     ]), 'Nothing')),
     part('Guards', grid('Guards', ['rule', 'limit', 'source'],
       inForce.map(guard => [guard.rule, guard.limit, RULE_SOURCES[guard.source]]), 'None')),

@@ -8,11 +8,12 @@ import * as plan from './plan.js';
 import * as pools from './pools.js';
 import * as audit from './audit.js';
 import * as drift from './drift.js';
+import * as zones from './zones.js';
 const { a, button, div, form, h1, header, img, input, label, main, nav, p, span } = tags;
 
 // By the first part of the address after `#/`.
-const VIEWS = { '': overview, endpoint, plan, pools, audit, drift };
-const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift']];
+const VIEWS = { '': overview, endpoint, plan, pools, audit, drift, zones };
+const LINKS = [['', 'Overview'], ['endpoint', 'Endpoints'], ['plan', 'Plans'], ['pools', 'Pools'], ['audit', 'Audit'], ['drift', 'Drift'], ['zones', 'Zones']];
 
 const LOOK_EVERY = 3000;
 
@@ -88,7 +89,7 @@ function draw() {
 
 // Digits open the views, and `/` goes to the search field.
 function key(event) {
-  if (event.ctrlKey || event.metaKey || event.altKey || /INPUT|TEXTAREA|SELECT/.test(event.target.tagName)) {
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog') || /INPUT|TEXTAREA|SELECT/.test(event.target.tagName)) {
     return;
   }
   const link = LINKS[Number(event.key) - 1];

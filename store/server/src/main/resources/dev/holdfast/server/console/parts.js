@@ -30,17 +30,19 @@ export function grid(caption, columns, rows, empty) {
     : div({ class: 'wide', tabindex: 0, role: 'group', 'aria-label': caption },
       table({},
         thead({}, tr({}, columns.map(name => th({ scope: 'col' }, name)))),
-        tbody({}, rows.map(cells => tr({}, cells.map((cell, i) => td({ 'data-label': columns[i] }, cell)))))));
+        tbody({}, rows.map(cells => tr({}, cells.map((cell, i) => td({ 'data-label': columns[i] }, div({}, cell))))))));
 }
 
 export const part = (name, ...children) => section({ 'aria-label': name }, h2({}, name), ...children);
 
+export const counted = (count, noun) => `${count} ${noun}${Number(count) === 1 ? '' : 's'}`;
+
 export const badge = (kind, text) => span({ class: 'badge ' + kind }, text);
 
-export const endpointLink = name => a({ href: '#/endpoint/' + encodeURIComponent(name) }, name);
+export const endpointLink = name => a({ href: '#/endpoint/' + encodeURIComponent(name), class: 'name' }, name);
 
 // What a command of the audit log was about, with links to endpoints and plans.
-export const subjects = names => div({}, (names || []).map(name => div({}, subject(name))));
+export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => [subject(name), ' ']), names.length > most && '…'];
 
 // An endpoint can have a type behind it: `api.eu.example. A`.
 function subject(text) {
@@ -49,7 +51,7 @@ function subject(text) {
 }
 
 // For a plan that is known to exist.
-export const planLink = generation => a({ href: '#/plan/' + generation }, 'plan ' + generation);
+export const planLink = generation => a({ href: '#/plan/' + generation, class: 'name' }, 'plan ' + generation);
 
 // Whether the store has a plan, by generation. The same generation often stands in many rows, so a result is kept for a while.
 const lookups = new Map();
@@ -114,10 +116,30 @@ export const lines = recordSets =>
 
 export const records = recordSets => div({ class: 'records' }, lines(recordSets).map(line => div({}, line)));
 
-// What is removed and added between two lists of record sets.
+// `fail-open`, from `POLICY_FAIL_OPEN`.
+const word = constant => constant.split('_').slice(1).join('-').toLowerCase();
+
+const member = ({ value, weight = 0, status }) => value + (weight === 1 ? '' : ` (weight ${weight})`) + (status === 'STATUS_OBEY' ? '' : ` (always ${word(status)})`);
+
+const poolLines = (pools = [], clients = '') => pools.map(({ name, members = [] }, i) => `${i ? 'fallback ' + i : 'pool'} ${name}${clients}: ${members.map(member).join(' ')}`);
+
+const checkLine = ({ protocol, port, host, path, intervalMillis, rise, fall }) =>
+  ['check', word(protocol), host, 'port ' + port, path, intervalMillis && `every ${intervalMillis / SECOND} s`, `rise ${rise} fall ${fall}`].filter(Boolean).join(' ');
+
+// A definition, with one line for each pool, check and ALIAS.
+export const wantedLines = ({ pooled = [], aliases = [] } = {}) => [
+  ...pooled.flatMap(set => [
+    ...(set.rules || []).flatMap(({ subnets = [], places = [], pools }) => poolLines(pools, ` for ${[...subnets, ...places].join(' ')}`)),
+    ...poolLines(set.pools),
+    `below ${set.minHealthyPercent || 0} % healthy: ${word(set.policy)}; own values: ${values(set).join(' ')}`,
+    checkLine(set.check),
+  ].map(line => `${set.type} ${line}`)),
+  ...aliases.map(({ type, target }) => `${type} ALIAS ${target}`),
+];
+
+// What is removed and added between two versions of an endpoint.
 export function difference(before, after) {
-  const old = lines(before);
-  const fresh = lines(after);
+  const [old, fresh] = [before, after].map(endpoint => [...lines(endpoint?.recordSets), ...wantedLines(endpoint?.definition)]);
   const changed = [
     ...old.filter(line => !fresh.includes(line)).map(line => ['removed', '− ' + line]),
     ...fresh.filter(line => !old.includes(line)).map(line => ['added', '+ ' + line]),

@@ -1,15 +1,19 @@
 // Plans: all of them, or the difference of one to what is live.
 import { LOCAL, all, call, change, stream } from './api.js';
 import { follow } from './audit.js';
-import { confirmation } from './dialog.js';
-import { badge, cut, difference, endpointLink, grid, loaded, part, planLink, problem, tags, verdict, when } from './parts.js';
+import { actionButtons } from './actions.js';
+import { confirmation, outcome } from './dialog.js';
+import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, problem, tags, verdict, when } from './parts.js';
 import { madeLive, timeline } from './timeline.js';
-const { button, div, h1, li, p, progress, ul } = tags;
+const { button, div, h1, li, p, strong, ul } = tags;
 
 const SHOWN = 50;
 const DRAWN = 20;
 const TOGETHER = 'ENACT_MODE_ATOMIC';
 const EACH = 'ENACT_MODE_INDEPENDENT';
+
+// For a plan that neither waits nor is live.
+const STATES = { PLAN_STATE_OPEN: 'open', PLAN_STATE_SEALED: 'overtaken, nothing left to do', PLAN_STATE_CLEANED: 'cleaned up' };
 
 export const start = (generation, set) => (generation ? startOne(generation, set) : startAll(set));
 
@@ -30,13 +34,14 @@ function startAll(set) {
   const stopAudit = follow({}, entries => set({ enacted: madeLive(entries), auditError: null }), auditError => set({ auditError }));
   const stopPlans = keepLoaded(async () => {
     try {
-      const [{ entries: plans, more }, { entries: targets }] = await Promise.all([
+      const [{ entries: plans, more }, { entries: targets }, { waitingPlans }] = await Promise.all([
         all('PlanService/ListPlans', { read: LOCAL }, 'plans', SHOWN),
         all('TargetService/ListTargets', { read: LOCAL }, 'targets'),
+        call('OverviewService/GetOverview'),
       ]);
       const live = await Promise.all(plans.map(async ({ generation, state }) =>
         (state === 'PLAN_STATE_SEALED' ? (await call('PlanService/GetPlan', { generation, read: LOCAL })).liveEndpointCount : 0)));
-      set({ plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), more, targets, error: null });
+      set({ plans: plans.map((plan, i) => ({ ...plan, live: Number(live[i] || 0) })), more, targets, waitingPlans, error: null });
     } catch (error) {
       set({ error });
     }
@@ -60,8 +65,8 @@ async function review(generation) {
 function startOne(generation, set) {
   const load = async () => {
     try {
-      const found = await call('PlanService/GetPlan', { generation, read: LOCAL });
-      set({ found, error: null });
+      const [found, { waitingPlans }] = await Promise.all([call('PlanService/GetPlan', { generation, read: LOCAL }), call('OverviewService/GetOverview')]);
+      set({ found, waitingPlans, error: null });
       set({ diff: found.plan.state === 'PLAN_STATE_SEALED' && await review(generation) });
     } catch (error) {
       set({ error });
@@ -73,7 +78,13 @@ function startOne(generation, set) {
 
 export const view = (data, user) => (data.generation ? viewOne(data, user) : viewAll(data));
 
-const stateOf = ({ state, live }) => (live > 0 ? badge('good', 'live') : badge('', state.replace('PLAN_STATE_', '').toLowerCase()));
+function stateOf({ generation, state, live }, waitingPlans = []) {
+  const waiting = waitingPlans.find(plan => plan.generation === generation);
+  if (waiting) {
+    return strong({}, `${waiting.state} at ${counted(waiting.nameCount, 'name')}`);
+  }
+  return live > 0 ? badge('good', 'live') : badge('', STATES[state]);
+}
 
 // How far each target is: an enactor that is at work has claimed the plan.
 const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], heldGenerations = [] }) => [
@@ -84,7 +95,7 @@ const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], 
 // What caused a plan: a planner's files, its health checks, or a person or another program.
 const source = plan => (plan.source || '').replace('PLAN_SOURCE_', '').toLowerCase();
 
-const viewAll = ({ plans, more, targets, enacted = {}, error, auditError }) => div({},
+const viewAll = ({ plans, more, targets, waitingPlans, enacted = {}, error, auditError }) => div({},
   h1({}, 'Plans'),
   loaded(plans, error, () => [
     plans.length > 0 && part('Timeline',
@@ -92,14 +103,13 @@ const viewAll = ({ plans, more, targets, enacted = {}, error, auditError }) => d
       timeline(plans.slice(0, DRAWN), enacted),
       cut(plans.length > DRAWN, `The newest ${DRAWN} plans are drawn. The table below has more.`)),
     grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], plans.map(plan => [
-      planLink(plan.generation), stateOf(plan), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
+      planLink(plan.generation), stateOf(plan, waitingPlans), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
       source(plan), plan.author, plan.reason, when(plan.openedAt),
     ]), 'No plan'),
     cut(more, `The newest ${SHOWN} plans are shown. 'holdfast plan list --limit N' lists more.`),
   ]));
 
-const share = (live, count = 0) => div({},
-  progress({ max: Math.max(1, count), value: live, 'aria-label': 'share of endpoints' }), ` ${live} of ${count}`);
+const share = (live, count = 0) => badge('', `${live} of ${counted(count, 'name')}`);
 
 const enact = (generation, diff) => ({
   title: 'Enact',
@@ -110,14 +120,16 @@ const enact = (generation, diff) => ({
 });
 
 function viewOne(data, user) {
-  const { generation, found, diff, error, set, load } = data;
+  const { generation, found, waitingPlans, diff, error, set, load } = data;
   const plan = (found || {}).plan;
   const against = (diff || {}).changeRefusals || [];
   return div({},
     h1({}, `Plan ${generation}`),
     problem(error),
-    plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }), ` by ${plan.author}, `, when(plan.openedAt), `: ${plan.reason || 'no reason given'}`),
-    plan && share(Number(found.liveEndpointCount || 0), Number(plan.endpointCount || 0)),
+    plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }, waitingPlans), ` by ${plan.author}, `, when(plan.openedAt), `: ${plan.reason || 'no reason given'}`),
+    plan && p({}, 'Live at ', share(found.liveEndpointCount || 0, plan.endpointCount)),
+    outcome(data),
+    plan && user.mayChange && actionButtons([{ rollBack: { allOfPlan: generation } }], set),
     diff && part('Difference to what is live',
       p({}, `${diff.wouldEnactCount || 0} endpoints would change, ${diff.alreadyLiveCount || 0} are live already, ${diff.wouldRefuseCount || 0} are refused.`),
       against.length > 0 && div({ class: 'problem' }, ul({}, against.map(refusal => li({}, refusal.message)))),
@@ -125,7 +137,7 @@ function viewOne(data, user) {
         && button({ class: 'go', onClick: () => set({ action: enact(generation, diff) }) }, 'Enact …'),
       grid('Difference', ['endpoint', 'change', 'verdict'], (diff.endpoints || []).map(endpoint => [
         endpointLink(endpoint.name),
-        difference((endpoint.live || {}).recordSets, (endpoint.planned || {}).recordSets),
+        difference(endpoint.live, endpoint.planned),
         verdict(endpoint),
       ]), 'None'),
       cut(diff.nextPageToken, `Only the first endpoints are shown. 'holdfast plan diff ${generation}' lists all.`)),

@@ -1,0 +1,234 @@
+package dev.holdfast.server.overview;
+
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_DRAIN;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_FREEZE;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_ROLL_OUT;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_SIGNING;
+import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
+import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
+import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
+
+import dev.holdfast.access.Role;
+import dev.holdfast.access.Scope;
+import dev.holdfast.drain.Drain;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.freeze.Freezes;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.server.drift.DrainScopes;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.AbortRollOutRequest;
+import dev.holdfast.v1.ApproveStageRequest;
+import dev.holdfast.v1.Concern;
+import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.ResumeRollOutRequest;
+import dev.holdfast.v1.Severity;
+import dev.holdfast.v1.UndrainRequest;
+import dev.holdfast.zone.Zone;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The concerns about roll-outs, drains, freezes and signing.
+record ControlConcerns(Viewer viewer, Concerns concerns) {
+
+  /// Enactors ask a gate far more often than this.
+  private static final Duration OVERDUE = Duration.ofMinutes(2);
+
+  void add() {
+    State state = viewer.state();
+    state.zones().all().stream()
+        .filter(zone -> viewer.seesZone(zone.name()))
+        .forEach(zone -> {
+          zone.rollOut().filter(RollOut::isAborted).ifPresent(it -> aborted(zone, it));
+          zone.rollOut().filter(RollOut::isRunning).ifPresent(it -> running(zone, it));
+          zone.signing()
+              .filter(it -> !it.problem().isEmpty())
+              .ifPresent(it ->
+                  concerns
+                      .add(
+                          CONCERN_KIND_SIGNING,
+                          SEVERITY_WARNING,
+                          "The signing of %s has a problem".formatted(zone.name()))
+                      .setCause(it.problem())
+                      .setNextStep("'holdfast zone signing ZONE' shows the next step."));
+        });
+    List<Scope> readable = DrainScopes.scopesOf(state, viewer.caller(), Role.READER);
+    state.drains().inForce(viewer.now()).stream()
+        .filter(drain -> !DrainScopes.visible(drain, readable, state).isEmpty())
+        .forEach(this::drained);
+    frozen(state.freezes());
+  }
+
+  static boolean needsApproval(Zone zone) {
+    return zone.settings()
+        .rollOutPolicy()
+        .filter(it -> it.gate().kind() == Gate.Kind.APPROVAL)
+        .isPresent();
+  }
+
+  private static OperatorAction.Builder abort(Zone zone, RollOut rollOut) {
+    return OperatorAction.newBuilder()
+        .setAbort(
+            AbortRollOutRequest.newBuilder().setZone(zone.name().toString()).setId(rollOut.id()));
+  }
+
+  private static String gate(RollOut rollOut) {
+    return rollOut
+        .progress()
+        .answer()
+        .map(answer -> " The gate's last answer: " + answer.text())
+        .orElse("");
+  }
+
+  private void aborted(Zone zone, RollOut rollOut) {
+    RollOut.End end = rollOut.progress().end().orElseThrow();
+    int left = rollOut.copies().size();
+    Concern.Builder concern =
+        concerns
+            .add(
+                CONCERN_KIND_ROLL_OUT,
+                SEVERITY_WARNING,
+                "The roll-out in %s is aborted".formatted(zone.name()))
+            .setSince(Times.message(end.by().at()))
+            .setGeneration(rollOut.stage().source().plan())
+            .setCause(
+                "%s restored%s. %s%s"
+                    .formatted(
+                        Concerns.counted(end.endpoints(), "name was", "names were"),
+                        left == 0 ? "" : ", and %d could not be".formatted(left),
+                        Concerns.by(end.by()),
+                        gate(rollOut)))
+            .setNextStep("Correct the plan file. Plans wait for 'holdfast rollout resume ZONE'.")
+            .addAllActions(
+                viewer.permitted(
+                    OperatorAction.newBuilder()
+                        .setResume(
+                            ResumeRollOutRequest.newBuilder()
+                                .setZone(zone.name().toString())
+                                .setId(rollOut.id()))));
+    if (left > 0) {
+      concern.addAllActions(viewer.permitted(abort(zone, rollOut)));
+    }
+  }
+
+  private void running(Zone zone, RollOut rollOut) {
+    RollOutPolicy policy = zone.settings().rollOutPolicy().orElseThrow();
+    Duration left = Duration.between(viewer.now(), rollOut.dueAt(policy));
+    String subject = "The roll-out in " + zone.name();
+    Concern.Builder concern;
+    if (left.isPositive()) {
+      concern =
+          concerns
+              .add(CONCERN_KIND_ROLL_OUT, SEVERITY_NOTICE, subject + " is under way")
+              .setNextStep(
+                  "The stage can %s in %s."
+                      .formatted(
+                          needsApproval(zone) ? "be approved" : "pass",
+                          Times.readable(Duration.ofSeconds(left.toSeconds() + 1))));
+    } else if (needsApproval(zone)) {
+      concern =
+          concerns
+              .add(CONCERN_KIND_ROLL_OUT, SEVERITY_WARNING, subject + " waits for approval")
+              .setNextStep(
+                  "Check the changed names. Then run 'holdfast rollout approve ZONE' or 'holdfast rollout abort ZONE'.")
+              .addAllActions(
+                  viewer.permitted(
+                      OperatorAction.newBuilder()
+                          .setApprove(
+                              ApproveStageRequest.newBuilder()
+                                  .setZone(zone.name().toString())
+                                  .setStep(rollOut.stage().step()))));
+    } else {
+      concern =
+          concerns
+              .add(
+                  CONCERN_KIND_ROLL_OUT,
+                  left.plus(OVERDUE).isNegative() ? SEVERITY_WARNING : SEVERITY_NOTICE,
+                  subject + " waits for its gate")
+              .setNextStep("If this lasts, check that enactors can reach the gate.");
+    }
+    concern
+        .setSince(Times.message(rollOut.progress().begunAt()))
+        .setGeneration(rollOut.stage().source().plan())
+        .setCause(
+            "It is in stage %d of %d, and has changed %s.%s"
+                .formatted(
+                    rollOut.stage().index() + 1,
+                    policy.percents().size(),
+                    Concerns.counted(rollOut.copies().size(), "name", "names"),
+                    gate(rollOut)))
+        .addAllNames(
+            rollOut.copies().keySet().stream()
+                .limit(Concerns.EXAMPLES)
+                .map(DomainName::toString)
+                .toList())
+        .addAllActions(viewer.permitted(abort(zone, rollOut)));
+  }
+
+  private void drained(Drain drain) {
+    concerns
+        .add(
+            CONCERN_KIND_DRAIN,
+            SEVERITY_NOTICE,
+            Concerns.few(drain.networks())
+                + (drain.networks().size() == 1 ? " is drained" : " are drained"))
+        .setSince(Times.message(drain.by().at()))
+        .setCause(Concerns.by(drain.by()))
+        .setNextStep(
+            "'holdfast undrain %d' ends the drain.".formatted(drain.id())
+                + drain
+                    .until()
+                    .map(end ->
+                        " It ends by itself at %s.".formatted(end.truncatedTo(ChronoUnit.SECONDS)))
+                    .orElse(""))
+        .addAllActions(
+            viewer.permitted(
+                OperatorAction.newBuilder()
+                    .setUndrain(UndrainRequest.newBuilder().setId(drain.id()))));
+  }
+
+  private void frozen(Freezes freezes) {
+    freezes
+        .store()
+        .ifPresent(by -> addFreeze(SEVERITY_CRITICAL, "The whole store is frozen", by, "--store"));
+    freezes
+        .zones()
+        .forEach((apex, freeze) -> {
+          if (viewer.seesZone(apex)) {
+            addFreeze(
+                SEVERITY_NOTICE, "Zone %s is frozen".formatted(apex), freeze.by(), "--zone ZONE");
+          }
+        });
+    Map<Change, List<DomainName>> together =
+        freezes.endpoints().keySet().stream()
+            .filter(viewer::seesName)
+            .collect(
+                Collectors.groupingBy(
+                    freezes.endpoints()::get, LinkedHashMap::new, Collectors.toList()));
+    together.forEach((by, names) ->
+        addFreeze(
+                SEVERITY_NOTICE,
+                Concerns.counted(names.size(), "name is frozen", "names are frozen"),
+                by,
+                "NAME")
+            .addAllNames(
+                names.stream().limit(Concerns.EXAMPLES).map(DomainName::toString).toList()));
+  }
+
+  private Concern.Builder addFreeze(Severity severity, String title, Change by, String arguments) {
+    return concerns
+        .add(CONCERN_KIND_FREEZE, severity, title)
+        .setSince(Times.message(by.at()))
+        .setCause(Concerns.by(by))
+        .setNextStep(
+            "Nothing changes or fails over there until 'holdfast unfreeze %s'."
+                .formatted(arguments));
+  }
+}

@@ -1,0 +1,125 @@
+package dev.holdfast.server.overview;
+
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_DRIFT;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_PLAN;
+import static dev.holdfast.v1.Severity.SEVERITY_NOTICE;
+import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
+
+import dev.holdfast.plan.Plan;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.translation.DriftMessages;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.Concern;
+import dev.holdfast.v1.ConcernKind;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.Severity;
+import dev.holdfast.v1.UnfinishedPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The concerns about drift, and the plans that wait.
+record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
+
+  /// Every edit waits for a moment, and that needs nobody.
+  private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
+
+  void add() {
+    survey
+        .byCause(viewer::sees)
+        .forEach((cause, entries) ->
+            add(
+                CONCERN_KIND_DRIFT,
+                "Drift at %s: %s"
+                    .formatted(
+                        entries.getFirst().key().isZone()
+                            ? Concerns.counted(entries.size(), "zone", "zones")
+                            : Concerns.counted(entries.size(), "name", "names"),
+                        DriftMessages.why(cause)),
+                cause,
+                entries));
+  }
+
+  /// Also adds a concern for each plan of a person, because those are no drift.
+  List<UnfinishedPlan> waitingPlans() {
+    List<UnfinishedPlan> plans = new ArrayList<>();
+    survey
+        .byWaitingPlan(viewer::sees)
+        .forEach((generation, entries) -> {
+          DriftCause cause = survey.affordableCause(entries.getFirst());
+          boolean needsApproval =
+              cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
+                  && viewer
+                      .state()
+                      .zones()
+                      .enclosing(entries.getFirst().key().name())
+                      .filter(ControlConcerns::needsApproval)
+                      .isPresent();
+          plans.add(
+              UnfinishedPlan.newBuilder()
+                  .setGeneration(generation)
+                  .setNameCount(entries.size())
+                  .setState(needsApproval ? "waiting for approval" : DriftMessages.why(cause))
+                  .build());
+          Plan plan = viewer.state().plans().find(generation).orElseThrow();
+          if (!plan.origin().isPlanner()) {
+            add(
+                    CONCERN_KIND_PLAN,
+                    "Plan %d is not live at %s: %s"
+                        .formatted(
+                            generation,
+                            Concerns.counted(entries.size(), "name", "names"),
+                            DriftMessages.why(cause)),
+                    cause,
+                    entries)
+                .filter(concern -> concern.getCause().isEmpty())
+                .ifPresent(concern -> concern.setCause(Concerns.by(plan.opened())));
+          }
+        });
+    return plans;
+  }
+
+  /// Adds nothing for names that a roll-out holds, because that has a concern of its own.
+  private Optional<Concern.Builder> add(
+      ConcernKind kind, String title, DriftCause cause, List<DriftSurvey.Entry> entries) {
+    if (cause == DriftCause.DRIFT_CAUSE_WAITING_FOR_STAGE
+        || cause == DriftCause.DRIFT_CAUSE_ROLLOUT_ABORTED) {
+      return Optional.empty();
+    }
+    DriftSurvey.Entry first = entries.getFirst();
+    Concern.Builder concern =
+        concerns
+            .add(kind, severity(cause, first.since()), title)
+            .setSince(Times.message(first.since()))
+            .addAllNames(
+                entries.stream()
+                    .limit(Concerns.EXAMPLES)
+                    .map(entry -> entry.key().name().toString())
+                    .toList());
+    if (cause == DriftCause.DRIFT_CAUSE_NOT_EXAMINED) {
+      return Optional.of(concern.setNextStep("'holdfast drift' shows the causes."));
+    }
+    DriftEntry example = survey.message(first);
+    // The detail can mention names of other zones.
+    return Optional.of(
+        concern
+            .setCause(viewer.seesAll() ? example.getDetail() : example.getRule())
+            .setGeneration(example.getGeneration())
+            .setNextStep(example.getNextStep()));
+  }
+
+  private Severity severity(DriftCause cause, Instant since) {
+    return switch (cause) {
+      case DRIFT_CAUSE_RETIRING -> SEVERITY_NOTICE;
+      case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
+          DRIFT_CAUSE_HEALTH_UNKNOWN,
+          DRIFT_CAUSE_NEWER_FILES,
+          DRIFT_CAUSE_NOT_EXAMINED ->
+          since.plus(USUAL_WAIT).isAfter(viewer.now()) ? SEVERITY_NOTICE : SEVERITY_WARNING;
+      default -> SEVERITY_WARNING;
+    };
+  }
+}

@@ -1,0 +1,133 @@
+package dev.holdfast.server.overview;
+
+import dev.holdfast.protocol.state.AuditEntry;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Routine;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.translation.AuditMessages;
+import dev.holdfast.server.translation.PlanMessages;
+import dev.holdfast.v1.GetOverviewResponse;
+import dev.holdfast.v1.OperatorAction;
+import dev.holdfast.v1.RecentChange;
+import dev.holdfast.v1.RollBackRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Puts the overview together.
+public final class Overview {
+
+  private static final int CHANGES = 10;
+  private static final int REFUSALS = 30;
+
+  /// The commands after which every answer and every rule is the same.
+  private static final Set<String> PREPARING =
+      Stream.of(
+              Command.OpenPlan.class,
+              Command.StageRecordSets.class,
+              Command.SealPlan.class,
+              Command.AbandonPlan.class,
+              Command.CleanUp.class,
+              Command.ClaimEnactment.class,
+              Command.ReportEnactment.class,
+              Command.ReportBackends.class,
+              Command.ForgetPlanner.class)
+          .map(Class::getSimpleName)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private Overview() {}
+
+  public static GetOverviewResponse.Builder of(
+      Viewer viewer, MemberReports members, NameConditions conditions, WaitingNames waiting) {
+    Concerns concerns = new Concerns();
+    NameConcerns.add(viewer, conditions, concerns);
+    new ControlConcerns(viewer, concerns).add();
+    DriftConcerns drift =
+        new DriftConcerns(
+            viewer,
+            new DriftSurvey(waiting, conditions, viewer.state(), viewer.now(), Optional.empty()),
+            concerns);
+    drift.add();
+    Participants participants = new Participants(viewer, concerns);
+    GetOverviewResponse.Builder overview =
+        GetOverviewResponse.newBuilder()
+            .addAllPlanners(participants.planners())
+            .addAllNodes(participants.nodes(members))
+            .addAllEnactors(participants.enactors(members))
+            .addAllWaitingPlans(drift.waitingPlans())
+            .setPartial(!viewer.seesAll());
+    if (viewer.seesAll()) {
+      List<AuditEntry> newestFirst =
+          List.copyOf(viewer.state().audit().entries().values()).reversed();
+      overview.addAllChanges(changes(viewer, newestFirst));
+      Instant anHourAgo = viewer.now().minus(Duration.ofHours(1));
+      newestFirst.stream()
+          .takeWhile(entry -> entry.at().isAfter(anHourAgo))
+          .filter(Overview::hasUnusualRefusal)
+          .limit(REFUSALS)
+          .map(AuditMessages::entry)
+          .forEach(overview::addRefused);
+    }
+    return overview
+        .addAllConcerns(concerns.listed())
+        .setSeverity(concerns.gravest())
+        .setSummary(concerns.summary());
+  }
+
+  private static boolean hasUnusualRefusal(AuditEntry entry) {
+    return entry
+        .facts()
+        .map(facts -> !facts.refusals().stream().allMatch(Routine::isOutOfTurn))
+        .orElse(!entry.refusals().isEmpty());
+  }
+
+  private static List<RecentChange> changes(Viewer viewer, List<AuditEntry> newestFirst) {
+    Set<String> rows = new HashSet<>();
+    return newestFirst.stream()
+        .filter(entry ->
+            !PREPARING.contains(entry.command())
+                && entry.facts().map(AuditEntry.Facts::changed).orElse(entry.accepted()))
+        .filter(entry -> rows.add(row(entry)))
+        .limit(CHANGES)
+        .map(entry -> change(viewer, entry))
+        .toList();
+  }
+
+  /// Entries with the same result share a row.
+  private static String row(AuditEntry entry) {
+    return entry
+        .facts()
+        .filter(it -> it.enactedPlan() > 0 || !it.causes().isEmpty())
+        .map(it ->
+            it.enactedPlan() > 0
+                ? "plan " + it.enactedPlan()
+                : it.causes() + " " + entry.at().truncatedTo(ChronoUnit.MINUTES))
+        .orElse("entry " + entry.sequence());
+  }
+
+  private static RecentChange change(Viewer viewer, AuditEntry entry) {
+    RecentChange.Builder change = RecentChange.newBuilder().setEntry(AuditMessages.entry(entry));
+    viewer
+        .state()
+        .plans()
+        .find(change.getEntry().getEnactedPlan())
+        .ifPresent(plan ->
+            change
+                .setPlan(PlanMessages.plan(plan))
+                .addAllActions(
+                    viewer.permitted(
+                        OperatorAction.newBuilder()
+                            .setRollBack(
+                                RollBackRequest.newBuilder().setAllOfPlan(plan.generation())))));
+    return change.build();
+  }
+}

@@ -1,0 +1,219 @@
+package dev.holdfast.server.overview;
+
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_ENACTOR;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_NODE;
+import static dev.holdfast.v1.ConcernKind.CONCERN_KIND_PLANNER;
+import static dev.holdfast.v1.Severity.SEVERITY_CRITICAL;
+import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.format.Feature;
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.translation.TargetMessages;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.v1.Alarm;
+import dev.holdfast.v1.Claim;
+import dev.holdfast.v1.Participant;
+import dev.holdfast.v1.Severity;
+import dev.holdfast.v1.StatusResponse;
+import dev.holdfast.v1.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The nodes, planners and enactors. Each method also adds the concerns about those that it
+/// returns.
+record Participants(Viewer viewer, Concerns concerns) {
+
+  private static Participant of(String name, String state, boolean isWell) {
+    return Participant.newBuilder().setName(name).setState(state).setWell(isWell).build();
+  }
+
+  private static List<StatusResponse> answers(MemberReports members) {
+    return members.byId().values().stream().flatMap(Optional::stream).toList();
+  }
+
+  List<Participant> nodes(MemberReports members) {
+    List<StatusResponse> answers = answers(members);
+    boolean isLed = answers.stream().anyMatch(status -> !status.getLeaderId().isEmpty());
+    if (!isLed) {
+      addNode(
+          SEVERITY_CRITICAL,
+          "The cluster has no leader",
+          "Nodes that answer: %d of %d. They serve DNS, but nothing changes or fails over."
+              .formatted(answers.size(), members.byId().size()),
+          "Start the lost nodes, or repair the network between the nodes.");
+    }
+    Map<String, Alarm> alarms = new TreeMap<>();
+    answers.forEach(status ->
+        status
+            .getAlarmsList()
+            .forEach(alarm -> alarms.put(alarm.getRule() + alarm.getNodeId(), alarm)));
+    alarms
+        .values()
+        .forEach(alarm ->
+            addNode(
+                SEVERITY_WARNING,
+                "Changes that add data are refused",
+                alarm.getMessage(),
+                "Make room. Deletions, roll-backs and DNS keep working."));
+    answers.stream()
+        .flatMap(status -> status.getDifferingNodeIdsList().stream())
+        .distinct()
+        .forEach(id ->
+            addNode(
+                SEVERITY_CRITICAL,
+                "The copy of the store at %s differs".formatted(id),
+                "Its checksum is not that of the others.",
+                "See 'A copy that differs' in docs/operating.md."));
+    List<Participant> nodes = new ArrayList<>();
+    members
+        .byId()
+        .forEach(
+            (id, status) -> nodes.add(status.isPresent() ? node(status.get(), isLed) : lost(id)));
+    return nodes;
+  }
+
+  private void addNode(Severity severity, String title, String cause, String nextStep) {
+    concerns.add(CONCERN_KIND_NODE, severity, title).setCause(cause).setNextStep(nextStep);
+  }
+
+  private Participant lost(String id) {
+    addNode(
+        SEVERITY_WARNING,
+        "Node %s does not answer".formatted(id),
+        "It is down, overloaded or cut off.",
+        "Start it again. If its data is lost, run 'holdfast cluster replace'.");
+    return of(id, "no answer", false);
+  }
+
+  private Participant node(StatusResponse status, boolean isLed) {
+    String id = status.getNodeId();
+    if (!status.getClockWarning().isEmpty()) {
+      addNode(
+          SEVERITY_WARNING,
+          "The clock of %s is wrong".formatted(id),
+          status.getClockWarning(),
+          "Correct the time of its machine.");
+    }
+    if (!status.getHeapWarning().isEmpty()) {
+      addNode(
+          SEVERITY_WARNING,
+          "Node %s is short of memory".formatted(id),
+          status.getHeapWarning(),
+          "Restart it with a larger heap.");
+    }
+    if (status.hasFailedEntry()) {
+      addNode(
+          SEVERITY_CRITICAL,
+          "Node %s cannot apply a log entry".formatted(id),
+          status.getFailedEntry().getCause(),
+          "See 'A log entry cannot be applied' in docs/runbook.md.");
+      return of(id, "stopped", false);
+    }
+    if (status.getLeaderId().isEmpty()) {
+      if (isLed) {
+        addNode(
+            SEVERITY_WARNING,
+            "Node %s has no contact with the leader".formatted(id),
+            "Its DNS answers may be outdated.",
+            "Check the network between the Raft addresses.");
+      }
+      return of(id, "without a leader", false);
+    }
+    return of(
+        id,
+        switch (status.getRole()) {
+          case ROLE_LEADER -> "leader";
+          case ROLE_FOLLOWER -> "follower";
+          case ROLE_LEARNER -> "learner";
+          default -> "starting";
+        },
+        true);
+  }
+
+  List<Participant> planners() {
+    List<Participant> planners = new ArrayList<>();
+    viewer
+        .state()
+        .planners()
+        .byKey()
+        .forEach((key, status) -> {
+          if (viewer.seesAll() || status.zones().keySet().stream().anyMatch(viewer::seesZone)) {
+            planners.add(planner(Reporter.of(key).planner(), status));
+          }
+        });
+    return planners;
+  }
+
+  private Participant planner(String name, PlannerStatus status) {
+    if (status.isSilent(viewer.now())) {
+      concerns
+          .add(
+              CONCERN_KIND_PLANNER, SEVERITY_WARNING, "Planner %s is stuck or gone".formatted(name))
+          .setSince(Times.message(status.reportedAt()))
+          .setCause(
+              "It has stopped reporting, so it follows neither its files nor its health checks.")
+          .setNextStep(
+              "Restart it. If it has stopped for good, 'holdfast drift' shows how to remove it.");
+      return of(name, "stuck or gone", false);
+    }
+    if (!status.summary().trouble().isEmpty()) {
+      concerns
+          .add(CONCERN_KIND_PLANNER, SEVERITY_WARNING, "Planner %s is in trouble".formatted(name))
+          .setCause(viewer.seesAll() ? status.summary().trouble() : "")
+          .setNextStep("Read the planner's log.");
+      return of(name, "in trouble", false);
+    }
+    return of(name, "reporting", true);
+  }
+
+  List<Participant> enactors(MemberReports members) {
+    List<Participant> enactors = new ArrayList<>();
+    answers(members)
+        .forEach(status ->
+            status.getEnactorsList().stream()
+                .sorted()
+                .forEach(
+                    name -> enactors.add(of(name, "connected to " + status.getNodeId(), true))));
+    // Nodes of earlier releases do not list their enactors.
+    if (enactors.isEmpty()
+        && viewer.state().has(Feature.QUIET_ROLL_OUTS)
+        && !viewer.state().planners().byKey().isEmpty()) {
+      concerns
+          .add(CONCERN_KIND_ENACTOR, SEVERITY_WARNING, "No enactor is connected")
+          .setCause("Edits of the files do not go live. Fail-over and drains work.")
+          .setNextStep("Start 'holdfast enactor'.");
+    }
+    if (viewer.seesAll()) {
+      viewer
+          .state()
+          .targets()
+          .byName()
+          .values()
+          .forEach(target -> enactors.add(outside(TargetMessages.target(target, viewer.now()))));
+    }
+    return enactors;
+  }
+
+  private Participant outside(Target target) {
+    Optional<Claim> expired = target.getClaimsList().stream().filter(Claim::getExpired).findFirst();
+    expired.ifPresent(claim ->
+        concerns
+            .add(
+                CONCERN_KIND_ENACTOR,
+                SEVERITY_WARNING,
+                "The enactor of target %s is late".formatted(target.getName()))
+            .setSince(claim.getExpiresAt())
+            .setGeneration(claim.getGeneration())
+            .setCause("Its claim has expired.")
+            .setNextStep("Read the log of that enactor."));
+    return of(
+        target.getName(),
+        expired.isPresent() ? "outside target, late" : "outside target",
+        expired.isEmpty());
+  }
+}

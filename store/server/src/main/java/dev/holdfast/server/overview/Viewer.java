@@ -1,0 +1,39 @@
+package dev.holdfast.server.overview;
+
+import dev.holdfast.access.Area;
+import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.v1.OperatorAction;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// One caller who looks at one state.
+public record Viewer(State state, Instant now, String caller) {
+
+  boolean seesAll() {
+    return Permissions.mayRead(state, caller, Area.store());
+  }
+
+  public boolean seesZone(DomainName apex) {
+    return Permissions.mayRead(state, caller, Area.zone(apex));
+  }
+
+  boolean seesName(DomainName owner) {
+    return Permissions.mayRead(state, caller, new Area.Name(owner));
+  }
+
+  boolean sees(DriftSurvey.Key key) {
+    return key.isZone() ? seesZone(key.name()) : seesName(key.name());
+  }
+
+  /// Those of `actions` for which the caller has the role.
+  List<OperatorAction> permitted(OperatorAction.Builder... actions) {
+    return Stream.of(actions)
+        .map(OperatorAction.Builder::build)
+        .filter(action -> Permissions.judge(state, caller, ActionPreview.command(action)).isEmpty())
+        .toList();
+  }
+}

@@ -1,0 +1,133 @@
+package dev.holdfast.server.service;
+
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.MaxEndpointsChanged;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.overview.ActionPreview;
+import dev.holdfast.server.overview.Overview;
+import dev.holdfast.server.overview.Viewer;
+import dev.holdfast.server.signing.MemberReports;
+import dev.holdfast.server.translation.GuardMessages;
+import dev.holdfast.server.translation.RollOutMessages;
+import dev.holdfast.server.translation.SigningMessages;
+import dev.holdfast.server.translation.Times;
+import dev.holdfast.server.translation.ZoneMessages;
+import dev.holdfast.v1.Consistency;
+import dev.holdfast.v1.GetOverviewRequest;
+import dev.holdfast.v1.GetOverviewResponse;
+import dev.holdfast.v1.GuardInForce;
+import dev.holdfast.v1.ListZoneSummariesRequest;
+import dev.holdfast.v1.ListZoneSummariesResponse;
+import dev.holdfast.v1.OverviewServiceGrpc;
+import dev.holdfast.v1.PreviewActionRequest;
+import dev.holdfast.v1.PreviewActionResponse;
+import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.ZoneSummary;
+import dev.holdfast.zone.Zone;
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Serves the overview, the summaries of zones, and previews of actions.
+final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase {
+
+  private static final ReadOptions LOCAL =
+      ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_LOCAL).build();
+
+  private final Reads reads;
+  private final ResponseHeaders headers;
+  private final Services.Dependencies node;
+
+  OverviewService(Reads reads, ResponseHeaders headers, Services.Dependencies node) {
+    this.reads = reads;
+    this.headers = headers;
+    this.node = node;
+  }
+
+  private static Viewer viewer(ReadState moment) {
+    return new Viewer(moment.state(), moment.now(), CallerInterceptor.name());
+  }
+
+  @Override
+  public void getOverview(
+      GetOverviewRequest request, StreamObserver<GetOverviewResponse> observer) {
+    // Other calls must not wait while a node is silent.
+    SerialExecutor.pass();
+    MemberReports members = node.askMembers();
+    ReadState moment = reads.at(LOCAL);
+    observer.onNext(
+        Overview.of(viewer(moment), members, node.refresher().currentConditions(), node.waiting())
+            .setHeader(headers.of(moment))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void previewAction(
+      PreviewActionRequest request, StreamObserver<PreviewActionResponse> observer) {
+    ReadState moment = reads.at(ReadOptions.getDefaultInstance());
+    SerialExecutor.pass();
+    observer.onNext(
+        ActionPreview.of(viewer(moment), request.getAction(), node.refresher().currentConditions())
+            .setHeader(headers.of(moment))
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void listZoneSummaries(
+      ListZoneSummariesRequest request, StreamObserver<ListZoneSummariesResponse> observer) {
+    Pagination page = Pagination.of(request);
+    Optional<DomainName> after = page.afterAs(DomainName::of);
+    ReadState moment = reads.at(request.getRead());
+    Viewer viewer = viewer(moment);
+    String part = request.getNamePart().strip().toLowerCase(Locale.ROOT);
+    var zones = moment.state().zones().byName();
+    var filled =
+        page.fill(
+            after.map(last -> zones.tailMap(last, false)).orElse(zones).values().stream()
+                .filter(
+                    zone -> zone.name().toString().contains(part) && viewer.seesZone(zone.name()))
+                .iterator(),
+            zone -> zone.name().toString(),
+            zone -> Optional.of(summary(zone, moment.state(), moment.now())));
+    observer.onNext(
+        ListZoneSummariesResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllZones(filled.messages())
+            .setNextPageToken(filled.nextToken())
+            .build());
+    observer.onCompleted();
+  }
+
+  private static ZoneSummary summary(Zone zone, State state, Instant now) {
+    GuardSettings guards = zone.settings().guards();
+    var signing = SigningMessages.signing(state, zone.name(), now);
+    ZoneSummary.Builder summary =
+        ZoneSummary.newBuilder()
+            .setZone(ZoneMessages.zone(zone, state.freezes()))
+            .setRollout(RollOutMessages.zone(state, zone, now))
+            .setSigning(signing.getStage())
+            .setSigningProblem(signing.getProblem());
+    GuardMessages.inForce(GuardSettings.NONE, guards).stream()
+        .filter(guard -> guard.getSource() == GuardInForce.Source.SOURCE_ZONE)
+        .forEach(summary::addGuards);
+    guards
+        .changeWindow()
+        .ifPresent(window -> {
+          int allowed =
+              MaxEndpointsChanged.budget(
+                  guards.maxEndpointsChangedPercent().orElseThrow(), zone.answering());
+          summary
+              .getBudgetBuilder()
+              .setAllowed(allowed)
+              .setLeft(Math.max(0, allowed - zone.spent().within(window, now)))
+              .setWindow(Times.message(window));
+        });
+    return summary.build();
+  }
+}

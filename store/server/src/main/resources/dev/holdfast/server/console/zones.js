@@ -1,0 +1,76 @@
+// The zones with their protections and their load. The address holds the search text.
+import { LOCAL, all, poll } from './api.js';
+import { badge, cut, duration, grid, loaded, planLink, tags, when } from './parts.js';
+import { followRates, rateText, zoneRates } from './rates.js';
+const { a, details, div, form, h1, input, label, summary } = tags;
+
+const SHOWN = 200;
+
+const VERDICTS = { GATE_VERDICT_PASSED: 'passed', GATE_VERDICT_FAILED: 'failed' };
+
+const SIGNING = {
+  SIGNING_STAGE_STARTING: 'starting',
+  SIGNING_STAGE_SIGNED: 'signed',
+  SIGNING_STAGE_SHARED: 'shared with another signer',
+  SIGNING_STAGE_ENDING: 'ending',
+};
+
+export function start(text, set) {
+  let stopZones = () => {};
+  const search = namePart => {
+    stopZones();
+    history.replaceState(null, '', '#/zones/' + encodeURIComponent(namePart));
+    set({ text: namePart, search });
+    stopZones = poll(() => all('OverviewService/ListZoneSummaries', { namePart, read: LOCAL }, 'zones', SHOWN), (zones, error) => set({ zones, error }));
+  };
+  search(text);
+  const stopRates = followRates({ withZoneReplies: true }, rates => set({ rates }));
+  return () => {
+    stopZones();
+    stopRates();
+  };
+}
+
+function phase({ policy, rollout = {}, readAt }) {
+  const left = (new Date(rollout.dueAt) - new Date(readAt)) / 1000;
+  switch (rollout.phase) {
+    case 'ROLL_OUT_PHASE_RUNNING':
+      return `stage ${rollout.stage} of ${policy.stagePercents.length}, ${left > 0 ? 'due in ' + duration(left) : 'due'}`;
+    case 'ROLL_OUT_PHASE_ABORTED':
+      return badge('bad', `aborted in stage ${rollout.stage}`);
+    default:
+      return 'none under way';
+  }
+}
+
+const gate = ({ policy, trial, rollout: { answer = trial } = {} }) => (policy.gate === 'GATE_KIND_APPROVAL' ? 'by approval'
+  : answer ? [`gate ${VERDICTS[answer.verdict] || 'unclear'}: ${answer.text || ''} `, when(answer.askedAt)] : 'gate not asked yet');
+
+const stages = zone => div({},
+  phase(zone),
+  (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${plan.endpointCount} names`)),
+  div({ class: 'quiet' }, zone.policy.stagePercents.join(', ') + ' %; ', gate(zone)));
+
+const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [
+  [a({ href: '#/drift/' + encodeURIComponent(zone.name), class: 'name' }, zone.name), zone.freeze && [' ', badge('bad', 'frozen')]],
+  zone.endpointCount,
+  guards ? details({}, summary({}, `${guards.length} set`), guards.map(({ rule, limit }) => div({}, `${rule}: ${limit}`))) : 'none',
+  budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'no budget',
+  rollout.policy ? stages(rollout) : 'no stages',
+  [SIGNING[signing] || (zone.signed ? 'signed elsewhere' : 'unsigned'), signingProblem && div({ class: 'removed' }, signingProblem)],
+  codes ? rateText(codes) : 'none counted',
+];
+
+export function view({ text, search, zones, error, rates = {} }) {
+  const silent = Object.keys(rates).filter(id => rates[id].error);
+  return div({},
+    h1({}, 'Zones'),
+    form({ role: 'search', onSubmit: event => event.preventDefault() },
+      label({}, 'Part of the name ', input({ type: 'search', value: text, onInput: event => search(event.target.value) }))),
+    loaded(zones, error, ({ entries, more }) => [
+      cut(silent.length, `The queries of these nodes are missing, because they do not answer: ${silent.join(', ')}.`),
+      cut(more, `The first ${entries.length} zones are shown. Type more of the name to see others.`),
+      grid('Zones', ['zone', 'names', 'guards', 'budget left', 'roll-out', 'signing', 'queries'],
+        entries.map(one => row(one, zoneRates(rates, one.zone.name))), 'No zone'),
+    ]));
+}
