@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs Holdfast in the current namespace of kubectl. docs/kubernetes.md explains the steps.
+# Runs Holdfast in the current namespace of kubectl. docs/tasks/kubernetes.md explains the steps.
 #   create IMAGE      starts a new cluster, and writes its certificates into ./certs
 #   plans FOLDER      gives the planners these plan files
 #   restart [IMAGE]   applies the manifests, and restarts the nodes one after the other
@@ -15,9 +15,9 @@ nodes() { kubectl get statefulset -l app=holdfast,role=node -o 'jsonpath={range 
 image() { kubectl get deployment holdfast-admin -o 'jsonpath={.spec.template.spec.containers[0].image}'; }
 manifest() { sed "s|__IMAGE__|$image|; s|__ID__|${2:-}|g" "$manifests/$1"; }
 
-await_pod() {
+await_pod() { # the node's id, and another condition than readiness
   kubectl wait "pod/holdfast-$1-0" --for=create --timeout=10m
-  kubectl wait "pod/holdfast-$1-0" --for=condition=Ready --timeout=10m
+  kubectl wait "pod/holdfast-$1-0" --for="${2:-condition=Ready}" --timeout=10m
 }
 
 store_key() { # its owner, and further files
@@ -103,6 +103,8 @@ replace() {
   # shellcheck disable=SC2086 # one word for each id
   store_members $others "$new"
   add_node "$new" HOLDFAST_JOIN
+  # It becomes ready only as a member.
+  await_pod "$new" 'jsonpath={.status.containerStatuses[0].started}=true'
   admin cluster replace "$old" "$new" --raft "holdfast-$new:7101" --grpc "holdfast-$new:7201" --dns "holdfast-$new:5300" --http "holdfast-$new:7301"
   end_first_start "$new"
   echo "To free the old volume: kubectl delete pvc data-holdfast-$old-0"

@@ -1,5 +1,5 @@
 # All of a cluster except its nodes, its secrets and its plan files. kubernetes.sh fills in the image, and applies this file.
-# docs/kubernetes.md has the steps.
+# docs/tasks/kubernetes.md has the steps.
 ---
 # The settings that all nodes share. A node reads them at its start.
 apiVersion: v1

@@ -70,7 +70,8 @@ Depart(p) ==
     /\ p \in present /\ present # {p}
     /\ present' = present \ {p}
     /\ orphans' = [orphans EXCEPT ![p] = {}]
-    /\ old' = [old EXCEPT ![p] = {}]
+    /\ old' = [q \in Planners |->
+          {n \in old[q] \cap orphans'[q] : DepartureKeepsDelay => n \notin orphans[p] \ old[p]}]
     /\ disputed' = [q \in Planners |->
           {n \in orphans'[q] : n \in disputed[q] \/ n \notin orphans[p] \ disputed[p]}]
     /\ UNCHANGED <<permission, live, spent, retired, restored>>
@@ -140,6 +141,10 @@ TruncationDeletesNothing ==
 
 (* The loss of a planner, or of its files, must not delete its names.      *)
 DepartureDeletesNothing == [][\A q \in present : JustRetired \cap disputed[q] = {}]_vars
+
+(* Nor may that loss cut the delay short.                                  *)
+DepartureHurriesNothing ==
+    [][\A p \in present \ present', q \in present' : old'[q] \cap orphans[p] \subseteq old[p]]_vars
 
 (* A name that a roll-back has brought back must not be retired again.     *)
 RestoredStays == restored \subseteq live

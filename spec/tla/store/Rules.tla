@@ -42,7 +42,7 @@ ASSUME Without \subseteq
       "unchecked waits", "waiting plans checked", "undo by record set",
       "roll-back outlives refresh", "kept in write", "version is one plan",
       "overtaken names replanned", "return is free", "undo refunds",
-      "second pool leaves",
+      "second pool leaves", "departure keeps delay",
       "give-back ends mark", "replacement is free", "drain spares working",
       "drain leaves one", "drain is no failure", "regions borrow",
       "new names count", "apex goes last", "empty stage waits",
@@ -657,6 +657,9 @@ WholeListCounts == "whole list counts" \notin Without
 
 \* A name that a departed planner still had is not retired.
 DepartureDisputes == "departure disputes" \notin Without
+
+\* The other planners wait as long as the departed one would have waited.
+DepartureKeepsDelay == "departure keeps delay" \notin Without
 
 \* A retired name that was brought back by hand is no orphan.
 RestoredIsKept == "restored is kept" \notin Without

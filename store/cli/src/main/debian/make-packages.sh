@@ -30,7 +30,7 @@ make_package() { # distribution, architecture, sentence on Java, further line of
   put /usr/share/holdfast/etc "$sources"/etc/*
   put /usr/share/holdfast/monitoring "$root"/docs/monitoring/*
   put /usr/share/doc/holdfast "$root"/docs/*.md "$root/CHANGELOG.md" "$root/LICENSE"
-  put /usr/share/doc/holdfast/reference "$root"/docs/reference/*.md
+  for kind in tasks explanations reference; do put /usr/share/doc/holdfast/$kind "$root"/docs/$kind/*.md; done
 
   put /DEBIAN "$sources"/control/p*
   size=$(du -sk --exclude=DEBIAN "$work")

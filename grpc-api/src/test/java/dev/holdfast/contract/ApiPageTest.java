@@ -56,7 +56,7 @@ class ApiPageTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("grpcurl (?:-max-time \\d+ )?-d '([^']*)' \\$NODE (\\S+)/(\\w+)");
 
-  private final String page = Files.readString(Path.of("../docs/api.md"));
+  private final String page = Files.readString(Path.of("../docs/reference/api.md"));
 
   ApiPageTest() throws IOException {}
 
@@ -103,7 +103,7 @@ class ApiPageTest {
             .orElseThrow()
             .group(1);
 
-    assertThat(Path.of("../docs/api.md"))
+    assertThat(Path.of("../docs/reference/api.md"))
         .content()
         .contains("`dev.holdfast:holdfast-grpc-api:" + version + "`");
     assertThat(Path.of("../docs/examples/pom.xml"))

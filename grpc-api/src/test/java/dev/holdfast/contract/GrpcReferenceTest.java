@@ -36,8 +36,8 @@ class GrpcReferenceTest {
       """
       # gRPC reference
 
-      This page lists every service, call, message, field and enum value of the package `holdfast.v1`. [The API](../api.md) shows how to use
-      them, and [the protocol](../protocol.md#concepts) defines terms such as endpoint, plan and generation.
+      This page lists every service, call, message, field and enum value of the package `holdfast.v1`. [The API](api.md) shows how to use
+      them, and [the protocol](../explanations/protocol.md#concepts) defines terms such as endpoint, plan and generation.
 
       The errors of a call are given as a gRPC status code, followed by the rules that can refuse the call with that code.
       [`Refusal`](#refusal) explains each rule.

@@ -192,7 +192,7 @@ class DiskFaultsIT {
     node.start();
     assertThat(node.awaitExit(TIMEOUT)).isNotZero();
     String log = Files.readString(node.logFile()).substring((int) before);
-    assertThat(log).contains(why, "see 'A node that lost its data' in docs/operating.md");
+    assertThat(log).contains(why, "see 'A node that lost its data' in docs/tasks/operating.md");
   }
 
   /// A new term creates and renames files. None of these names may be relied on before the folder

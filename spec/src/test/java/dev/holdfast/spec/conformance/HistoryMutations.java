@@ -12,7 +12,7 @@ final class HistoryMutations {
       Mutation.ofHistory(
           "only one earlier content remembered",
           "RollBack",
-          edit("zone/ZoneSettings.java", "TreePMap.empty(), 10,", "TreePMap.empty(), 1,"));
+          edit("zone/ZoneSettings.java", " 10,", " 1,"));
 
   private HistoryMutations() {}
 

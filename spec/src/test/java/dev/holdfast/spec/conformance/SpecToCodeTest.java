@@ -40,7 +40,14 @@ class SpecToCodeTest {
     List<String> actions = new ArrayList<>(SpecToCode.commands());
     assertThat(map.modules())
         .containsOnlyKeys(
-            "Access", "Backends", "Drains", "Planners", "RollOut", "SigningSteps", "Wanted");
+            "Access",
+            "Backends",
+            "Drains",
+            "Planners",
+            "Retirement",
+            "RollOut",
+            "SigningSteps",
+            "Wanted");
     for (String module : map.modules().keySet()) {
       String spec = Resources.module(module).orElseThrow();
       assertThat(map.modules().get(module))

@@ -38,9 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Type;
 
-/// Carries out every procedure of `docs/dnssec.md` with the commands of that page and short times.
-/// The procedures run at the same time, each in a zone of its own. A caching unbound is asked
-/// throughout, and may neither reject an answer nor stop validating a zone that is still signed.
+/// Carries out every procedure of `docs/tasks/dnssec.md` with the commands of that page and short
+/// times. The procedures run at the same time, each in a zone of its own. A caching unbound is
+/// asked throughout, and may neither reject an answer nor stop validating a zone that is still
+/// signed.
 ///
 /// Knot is the registry of `test.`, and the other signer of the zones that move.
 @Tag("long")
@@ -93,7 +94,7 @@ class DnssecProceduresIT {
 
   @BeforeEach
   void start() throws Exception {
-    page = new ManualPage(Path.of("../../docs/dnssec.md"));
+    page = new ManualPage(Path.of("../../docs/tasks/dnssec.md"));
     KnotSigner registry = keep(new KnotSigner("test.", folder.resolve("registry")));
     registry.generate(13, true);
     registry.generate(13, false);

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.xbill.DNS.Type;
 
-/// A zone that takes the place of `eu.example.` in the commands of `docs/dnssec.md`. It has a
+/// A zone that takes the place of `eu.example.` in the commands of `docs/tasks/dnssec.md`. It has a
 /// resolver of its own, and every wait fails as soon as the resolver's client has had a failure.
 final class ManualZone implements AutoCloseable {
 

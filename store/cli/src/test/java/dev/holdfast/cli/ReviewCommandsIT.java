@@ -101,7 +101,7 @@ class ReviewCommandsIT {
     LiveNodes.done("records", "delete", "n1." + zone);
     assertThat(LiveNodes.run("records", "delete", "n2." + zone).err())
         .contains("beyond the budget");
-    assertThat(LiveNodes.done("retire", "list").out()).containsPattern(zone + " +1h +1/1h +0");
+    assertThat(LiveNodes.done("retire", "list").out()).containsPattern(zone + " +1h0m +1/1h0m +0");
 
     LiveNodes.done("retire", "revoke", zone);
     assertThat(LiveNodes.done("retire", "list").out()).doesNotContain(zone);

@@ -78,7 +78,9 @@ class RollOutCommandIT {
       agents.execute(() -> hangUp(gate));
       String url = "http://127.0.0.1:" + gate.getLocalPort();
       done("rollout", "set", ZONE, "--stages", "25%,100%", "--wait", "1s", "--gate", url);
+      awaitOutput("Trial:     unclear", "rollout", "show", ZONE);
       write("192.0.2.2");
+      awaitOutput("is in stage 1 of 2", "rollout", "show", ZONE);
       awaitOutput("unclear", "rollout", "show", ZONE);
     }
     assertThat(done("rollout", "show", ZONE))

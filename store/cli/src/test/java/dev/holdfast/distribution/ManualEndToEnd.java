@@ -78,7 +78,7 @@ class ManualEndToEnd {
 
   @Test
   void thePageOnGitChecksReviewsDeploysAndDeletes() throws Exception {
-    List<Transcript> page = transcripts("docs/git.md");
+    List<Transcript> page = transcripts("docs/tasks/git.md");
     assertThat(page).hasSizeGreaterThan(20);
     assignments.append(
         "export GIT_CONFIG_GLOBAL=/dev/null EMAIL=test@example.invalid GIT_AUTHOR_NAME=test GIT_COMMITTER_NAME=test; ");

@@ -26,6 +26,7 @@ interface Rule {
         new CommentedOutCode(),
         new Whitespace(),
         new MachinePath(),
+        new BrokenLink(),
         new DescribedPackage(),
         new MarkdownJavadoc(),
         new UnskippableTest(),

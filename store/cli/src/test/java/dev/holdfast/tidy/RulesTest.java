@@ -17,6 +17,17 @@ class RulesTest {
   @TempDir Path root;
 
   @Test
+  void linksNeedTheirPagesAndHeadings() throws IOException {
+    write("a.md", "# A title\n[1](#a-title) [2](a.md)\n[3](#gone) [4](b.md)\n");
+    write("c.sh", "# see docs/" + "c.md\n");
+    assertThat(breaches(new BrokenLink()))
+        .containsExactly(
+            "a.md:3 [broken-link] ](#gone)",
+            "a.md:3 [broken-link] ](b.md)",
+            "c.sh:1 [broken-link] docs/" + "c.md");
+  }
+
+  @Test
   void marksOfUnfinishedWorkAreFoundInEveryKindOfFile() throws IOException {
     write("a.java", "class A {\n  // TO" + "DO later\n}\n");
     write("b.md", "FIX" + "ME\n");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the scripts in `src/test/resources/golden` and compares their outcomes to the letter. The
-/// scripts are examples of the protocol; read them beside `docs/protocol.md`.
+/// scripts are examples of the protocol; read them beside `docs/explanations/protocol.md`.
 ///
 /// After an intended change: run with `-Dgolden.rewrite=true` and read the difference.
 final class GoldenScriptTest {

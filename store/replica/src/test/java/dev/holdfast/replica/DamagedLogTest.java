@@ -150,7 +150,7 @@ class DamagedLogTest {
       assertThatThrownBy(() -> RatisReplica.start(at(folder.resolve("n1"))).close())
           .as("octet %d of %d", where, end)
           .isInstanceOf(StorageException.class)
-          .hasMessageContaining("see 'A node that lost its data' in docs/operating.md");
+          .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
     }
   }
 
@@ -180,7 +180,7 @@ class DamagedLogTest {
     assertThatThrownBy(() -> RatisReplica.start(at(folder.resolve("n1"))))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(why)
-        .hasMessageContaining("see 'A node that lost its data' in docs/operating.md");
+        .hasMessageContaining("see 'A node that lost its data' in docs/tasks/operating.md");
   }
 
   /// Without the marks, only the content of the log shows whether an entry was acknowledged.

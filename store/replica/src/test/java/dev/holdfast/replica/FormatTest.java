@@ -116,7 +116,10 @@ class FormatTest {
           Arrays.stream(Command.class.getPermittedSubclasses())
               .map(Class::getSimpleName)
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
-              .filter(name -> format >= 7 || !Set.of("Refresh", "GiveBack").contains(name))
+              .filter(name ->
+                  format >= 7
+                      || !Set.of("Refresh", "GiveBack", "SetRetirement", "ReportOrphans")
+                          .contains(name))
               .filter(name ->
                   format >= 6
                       || !Set.of(

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 class NodeFilesTest {
 
-  private static final Path MANUAL = Path.of("../../docs/operating.md");
+  private static final Path MANUAL = Path.of("../../docs/tasks/operating.md");
 
   /// Files that exist only after a failure, or after a node has left service.
   private static final List<String> RARE =

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The patches of Ratis take effect in a real node. Each test fails if its patch is removed, or if
-/// a new release of Ratis bypasses it. `docs/consensus.md` lists the tests of the other patches.
+/// a new release of Ratis bypasses it. `ratis/README.md` lists the tests of the other patches.
 @Tag("thorough")
 class RatisPatchesTest {
 

@@ -45,6 +45,7 @@ import dev.holdfast.server.metrics.RollOutMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
 import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
+import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.service.BackendHistory;
 import dev.holdfast.server.service.Services;
@@ -163,6 +164,7 @@ public final class Node implements AutoCloseable {
             Runtime.getRuntime().maxMemory() / HEAP_OCTETS_PER_CHANGED_NAME,
             config.dns().transfers()::hasSecondaries);
     BackendHistory backends = new BackendHistory();
+    LostPlanners lostPlanners = new LostPlanners();
     Replica replica =
         closing.add(
             replication.open(
@@ -171,6 +173,7 @@ public final class Node implements AutoCloseable {
                 step -> {
                   changes.add(step);
                   backends.add(step);
+                  lostPlanners.add(step.after().planners());
                   history.add(step.after().zones());
                 }));
     changes.beginAt(replica.applied().state().revision());
@@ -211,6 +214,7 @@ public final class Node implements AutoCloseable {
             watches,
             audit,
             backends,
+            lostPlanners,
             waiting,
             refresher,
             secondaries::secondaries,

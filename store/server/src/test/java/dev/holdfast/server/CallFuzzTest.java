@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 class CallFuzzTest {
 
-  /// All that `docs/api.md` lists except INTERNAL, an internal error, and UNKNOWN, which needs the
-  /// loss of a leader.
+  /// All that `docs/reference/api.md` lists except INTERNAL, an internal error, and UNKNOWN, which
+  /// needs the loss of a leader.
   private static final Set<Status.Code> ENDS =
       EnumSet.of(
           Status.Code.OK,

@@ -4,6 +4,7 @@ import static dev.holdfast.server.PooledNames.pooled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DrainServiceGrpc;
@@ -14,8 +15,12 @@ import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.GetOverviewResponse;
 import dev.holdfast.v1.OperatorAction;
 import dev.holdfast.v1.OverviewServiceGrpc;
+import dev.holdfast.v1.Participant;
+import dev.holdfast.v1.PlannerServiceGrpc;
 import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.PreviewActionResponse;
+import dev.holdfast.v1.ReportPlannerRequest;
+import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.UnfinishedPlan;
 import dev.holdfast.v1.WatchPlansRequest;
@@ -121,5 +126,34 @@ class OverviewTest {
       await().atMost(Duration.ofMinutes(1)).until(() -> overview().getEnactorsCount() == 1);
     }
     await().atMost(Duration.ofMinutes(1)).until(() -> overview().getEnactorsCount() == 0);
+  }
+
+  @Test
+  void aLostPlannerIsShownAlthoughAPeerHasItsZone() {
+    report("one");
+    report("two");
+    report("one");
+    State state = one.replica().applied().state();
+    one.replica().continueFrom(state.at(state.clock().plus(Duration.ofMinutes(2))));
+
+    report("two");
+
+    assertThat(one.replica().applied().state().planners().byKey()).hasSize(1);
+    assertThat(overview().getConcernsList())
+        .extracting(Concern::getTitle)
+        .contains("Planner one is stuck or gone", "No enactor is connected");
+    report("renamed");
+    assertThat(overview().getPlannersList())
+        .extracting(Participant::getName)
+        .containsExactly("renamed", "two");
+  }
+
+  private void report(String planner) {
+    PlannerServiceGrpc.newBlockingStub(one.node().channel())
+        .reportPlanner(
+            ReportPlannerRequest.newBuilder()
+                .setPlanner(planner)
+                .addZones(ReportedZone.newBuilder().setName("example."))
+                .build());
   }
 }

@@ -37,7 +37,16 @@ final class RecordReader {
               KEYS,
               SECTIONS,
               List.of(
-                  "pools", "rules", "healthcheck", "ignored", "excluded", "included", "lenient"))
+                  "pools",
+                  "rules",
+                  "healthcheck",
+                  "ignored",
+                  "excluded",
+                  "included",
+                  "lenient",
+                  "weight",
+                  "fallback",
+                  "policy"))
           .flatMap(List::stream)
           .toList();
 

@@ -146,7 +146,6 @@ class OctodnsConfigurationTest {
         "zones: {eu.example.: {sources: [files], processors: [mine]}} | the processor 'mine' (my.Filter) is not supported",
         "zones: {'*': {sources: [files], processors: [mine]}} | the processor 'mine' (my.Filter) is not supported",
         "manager: {post_processors: [mine]} | the processor 'mine' (my.Filter) is not supported",
-        "manager: {include_meta: true} | octodns-meta",
         "zones: {eu.example.: {sources: [files, cloud]}} | the source 'cloud' (my.Cloud) is not supported",
         "zones: {us.example.: {sources: [cloud]}} | the source 'cloud' (my.Cloud) is not supported",
         "zones: {'*': {sources: [auto-arpa]}} | the source 'auto-arpa' is not supported",

@@ -76,7 +76,7 @@ class OctodnsLayoutTest {
     assertThat(contents.endpoints()).containsOnlyKeys(WWW);
     assertThat(contents.endpoints().get(WWW).has(RecordType.A)).isFalse();
     assertThat(contents.kept().get(WWW)).containsExactly(RecordType.A);
-    assertThat(contents.kept()).containsOnlyKeys(WWW);
+    assertThat(contents.kept()).containsOnlyKeys(WWW, DomainName.of("all.eu.example."));
   }
 
   @Test

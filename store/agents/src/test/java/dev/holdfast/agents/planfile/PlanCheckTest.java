@@ -41,9 +41,14 @@ class PlanCheckTest {
         f: {type: CNAME, value: elsewhere.example.}
         '*.wild': {type: A, value: 192.0.2.1}
         """);
-    write("us.example.zone", "$TTL 60\nok CNAME f.eu.example.\nwww CNAME gone\n");
+    write(
+        "us.example.zone",
+        "$TTL 60\nok CNAME f.eu.example.\nwww CNAME gone\n@ NS ns1.example.net.\n");
 
-    assertThat(places(PlanCheck.of(PlanSource.of(folder)).warnings()))
+    PlanCheck check = PlanCheck.of(PlanSource.of(folder));
+
+    assertThat(check.errors()).isEmpty();
+    assertThat(places(check.warnings()))
         .containsExactly(
             "eu.example.yaml:1", "eu.example.yaml:2", "eu.example.yaml:3", "us.example.zone:3");
   }

@@ -61,7 +61,7 @@ final class CheckupText {
             .collect(Collectors.joining(", "));
     return nodes.isEmpty()
         ? ""
-        : "COPIES OF THE STORE DIFFER at %s; see 'A copy that differs' in docs/operating.md.%n%n"
+        : "COPIES OF THE STORE DIFFER at %s; see 'A copy that differs' in docs/tasks/operating.md.%n%n"
             .formatted(nodes);
   }
 }

@@ -104,7 +104,7 @@ record ClusterFiles(String cluster, Map<String, String> hosts, String admin, Pat
                         address(node.getValue(), HTTP)))
             .collect(Collectors.joining());
     return """
-    # All settings: docs/configuration.md
+    # All settings: docs/reference/configuration.md
     cluster: '%s'
     node: '%s'
     data: /var/lib/holdfast/data

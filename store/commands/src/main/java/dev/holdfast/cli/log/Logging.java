@@ -77,6 +77,12 @@ public final class Logging extends ContextAwareBase implements Configurator {
     // that once.
     context.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender").setLevel(Level.ERROR);
     context.getLogger("io.grpc").setLevel(Level.INFO);
+    // These log a stack trace for each attempt to resolve a lost member. Holdfast reports a silent
+    // member itself.
+    context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
+    context
+        .getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl")
+        .setLevel(Level.ERROR);
     context.getLogger("io.netty").setLevel(Level.INFO);
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();

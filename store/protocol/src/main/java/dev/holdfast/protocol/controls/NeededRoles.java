@@ -40,7 +40,7 @@ final class NeededRoles {
     }
   }
 
-  /// The roles that a command needs, and where. `docs/access.md` describes this table.
+  /// The roles that a command needs, and where. `docs/tasks/access.md` describes this table.
   static List<Need> of(State state, Command command) {
     return switch (command) {
       case Command.OpenPlan _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));

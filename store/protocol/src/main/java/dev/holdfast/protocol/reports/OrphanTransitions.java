@@ -161,11 +161,29 @@ public final class OrphanTransitions {
                             .map(it ->
                                 isLost.test(it.owner())
                                     ? new Orphans.Name(it.owner(), it.since(), true)
-                                    : it)
+                                    : notBefore(it, listedBy(before, was, it.owner())))
                             .toList()));
       }
     }
     return marked;
+  }
+
+  /// The loss of the planner that was the last to lack a name must not shorten the delay.
+  private static Orphans.Name notBefore(Orphans.Name own, Optional<Orphans.Name> other) {
+    return other
+        .map(Orphans.Name::since)
+        .filter(own.since()::isBefore)
+        .map(since -> new Orphans.Name(own.owner(), since, own.isDisputed()))
+        .orElse(own);
+  }
+
+  private static Optional<Orphans.Name> listedBy(
+      State state, PlannerStatus planner, DomainName owner) {
+    return state
+        .zones()
+        .enclosing(owner)
+        .flatMap(zone -> planner.filesOf(owner, zone.name()))
+        .flatMap(files -> files.listed().find(owner));
   }
 
   /// Whether the planner's report speaks against the retirement of the name.

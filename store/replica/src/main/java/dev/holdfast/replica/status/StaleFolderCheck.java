@@ -116,7 +116,7 @@ public final class StaleFolderCheck {
             outOfService.accept(found);
           } else {
             LOG.error(
-                "This node goes on, but {}. See 'Copies of a data folder' in docs/operating.md",
+                "This node goes on, but {}. See 'Copies of a data folder' in docs/tasks/operating.md",
                 found);
           }
         });

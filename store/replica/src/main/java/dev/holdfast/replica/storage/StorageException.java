@@ -5,7 +5,8 @@ package dev.holdfast.replica.storage;
 public sealed class StorageException extends RuntimeException permits DamagedSnapshotException {
 
   /// The next step where data cannot be restored; many messages end with it.
-  public static final String WAY_BACK = "see 'A node that lost its data' in docs/operating.md";
+  public static final String WAY_BACK =
+      "see 'A node that lost its data' in docs/tasks/operating.md";
 
   private static final long serialVersionUID = 1L;
 

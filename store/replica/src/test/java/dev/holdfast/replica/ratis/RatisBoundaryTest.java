@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// An upgrade of Ratis has to review only this package and the list in `docs/consensus.md`.
+/// An upgrade of Ratis has to review only this package and the list in `ratis/README.md`.
 class RatisBoundaryTest {
 
   private static final Path ROOT = Path.of("../..");
@@ -58,7 +58,7 @@ class RatisBoundaryTest {
             .group(1);
 
     assertThat(page().contains("Ratis " + version))
-        .as("check each patch in docs/consensus.md against Ratis %s, and name it there", version)
+        .as("check each patch in ratis/README.md against Ratis %s, and name it there", version)
         .isTrue();
   }
 
@@ -82,7 +82,7 @@ class RatisBoundaryTest {
   }
 
   private static String page() throws IOException {
-    return Files.readString(ROOT.resolve("docs/consensus.md"));
+    return Files.readString(Path.of("src/main/java/dev/holdfast/replica/ratis/README.md"));
   }
 
   /// The Java files of all modules.

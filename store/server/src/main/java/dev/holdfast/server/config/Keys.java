@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// All configuration keys. To add one, add a line here: reading, printing and the table in
-/// `docs/configuration.md` follow it, and a test compares that table.
+/// `docs/reference/configuration.md` follow it, and a test compares that table.
 final class Keys {
 
   private static final List<Key<?>> TABLE = new ArrayList<>();
@@ -35,7 +35,7 @@ final class Keys {
       optional(
           "secret_file",
           ValueTypes.PATH,
-          "The file with the [secret](dnssec.md#the-secret) that encrypts the DNSSEC and"
+          "The file with the [secret](../tasks/dnssec.md#the-secret) that encrypts the DNSSEC and"
               + " TSIG keys in the store. All nodes need the same secret. A change of the file"
               + " takes effect without a restart.");
   static final Key<Boolean> INITIALISE =
@@ -91,29 +91,29 @@ final class Keys {
       optional(
           "listen.raft",
           ValueTypes.list(ValueTypes.ADDRESS),
-          "The [addresses](production.md#addresses) at which this node listens for replication. Without this key, it listens at its address in `members`.");
+          "The [addresses](../tasks/production.md#addresses) at which this node listens for replication. Without this key, it listens at its address in `members`.");
   static final Key<List<HostPort>> LISTEN_GRPC =
       optional(
           "listen.grpc",
           ValueTypes.list(ValueTypes.ADDRESS),
-          "The [addresses](production.md#addresses) at which this node listens for gRPC calls. Without this key, it listens at its address in `members`.");
+          "The [addresses](../tasks/production.md#addresses) at which this node listens for gRPC calls. Without this key, it listens at its address in `members`.");
   static final Key<List<HostPort>> LISTEN_DNS =
       optional(
           "listen.dns",
           ValueTypes.list(ValueTypes.ADDRESS),
-          "The [addresses](production.md#addresses) at which this node listens for DNS over UDP and TCP. Without this key, it listens at its address in `members`.");
+          "The [addresses](../tasks/production.md#addresses) at which this node listens for DNS over UDP and TCP. Without this key, it listens at its address in `members`.");
   static final Key<List<HostPort>> LISTEN_HTTP =
       optional(
           "listen.http",
           ValueTypes.list(ValueTypes.ADDRESS),
-          "The [addresses](production.md#addresses) at which this node listens for HTTP. Without this key, it listens at its address in `members`.");
+          "The [addresses](../tasks/production.md#addresses) at which this node listens for HTTP. Without this key, it listens at its address in `members`.");
 
   static final Key<Path> TLS_CERTIFICATE =
       optional(
           "tls.certificate",
           ValueTypes.PATH,
           "The PEM file with this node's certificate and any intermediate certificates."
-              + " With it, every port except that of plain DNS uses [TLS](tls.md).");
+              + " With it, every port except that of plain DNS uses [TLS](../tasks/tls.md).");
   static final Key<Path> TLS_KEY =
       optional(
           "tls.key",
@@ -219,7 +219,7 @@ final class Keys {
       optional(
           "dns.places",
           ValueTypes.PATH,
-          "A MaxMind DB file of countries or cities, for [answers by place](variants.md#places). The node reads it again when it changes.");
+          "A MaxMind DB file of countries or cities, for [answers by place](../tasks/variants.md#places). The node reads it again when it changes.");
   static final Key<Integer> DNS_CONNECTIONS =
       key(
           "dns.connections",
@@ -227,7 +227,7 @@ final class Keys {
           "512",
           "The maximum number of open DNS connections over TCP. The same number is"
               + " allowed over TLS. At the limit, new connections [replace idle"
-              + " ones](limits.md#connections).");
+              + " ones](../explanations/limits.md#connections).");
   static final Key<Integer> DNS_CONNECTIONS_PER_CLIENT =
       key(
           "dns.connections_per_client",
@@ -269,14 +269,14 @@ final class Keys {
       optional(
           "dns.transfer_to",
           ValueTypes.list(ValueTypes.forZone(ValueTypes.NETWORK)),
-          "The networks that may [transfer zones](transfers.md) without a TSIG key. An"
+          "The networks that may [transfer zones](../tasks/transfers.md) without a TSIG key. An"
               + " entry applies to all zones, unless it starts with the name of one.");
   static final Key<Boolean> DNS_LOCAL_UPDATES =
       key(
           "dns.local_updates",
           ValueTypes.FLAG,
           "false",
-          "Accepts [DNS updates](updates.md) without a TSIG key from this machine, as"
+          "Accepts [DNS updates](../tasks/updates.md) without a TSIG key from this machine, as"
               + " long as access control is disabled.");
 
   static final Key<List<ForZone<KeyedAddress>>> DNS_NOTIFY =
@@ -291,7 +291,7 @@ final class Keys {
       optional(
           "dns.catalog",
           ValueTypes.NAME,
-          "The name of a [catalog zone](transfers.md#catalog-zone), which lists all zones"
+          "The name of a [catalog zone](../tasks/transfers.md#catalog-zone), which lists all zones"
               + " for secondary servers. It must be the same on all nodes.");
 
   static final Key<HostPort> DNS_RESOLVER =
@@ -299,7 +299,7 @@ final class Keys {
           "dns.resolver",
           ValueTypes.ADDRESS,
           "The recursive resolver through which the node finds the name servers of the"
-              + " parent of a [signed zone](dnssec.md).");
+              + " parent of a [signed zone](../tasks/dnssec.md).");
   static final Key<Integer> CALLS =
       key(
           "limits.calls",
@@ -328,7 +328,7 @@ final class Keys {
           "limits.connections",
           ValueTypes.count(2, 1_000_000),
           "4096",
-          "The maximum number of open [connections](limits.md#connections) for gRPC"
+          "The maximum number of open [connections](../explanations/limits.md#connections) for gRPC"
               + " calls. One IPv4 address or IPv6 /64 network may have at most half of them.");
   static final Key<Integer> CALLS_PER_CONNECTION =
       key(
@@ -365,7 +365,7 @@ final class Keys {
       optional(
           "trace.file",
           ValueTypes.PATH,
-          "The file in which the node records a [trace](traces.md) of every command that"
+          "The file in which the node records a [trace](../tasks/traces.md) of every command that"
               + " it applies. A second file beside it gets the steps of the consensus. Without"
               + " this key, the node records no trace.");
   static final Key<Long> TRACE_MAX_OCTETS =

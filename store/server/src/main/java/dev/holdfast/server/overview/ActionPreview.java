@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Step;
 import dev.holdfast.protocol.write.AnswerWriter;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.DrainMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Field;
@@ -113,7 +114,10 @@ public final class ActionPreview {
 
   private static LiveEndpoint message(Zone zone, DomainName owner, Optional<Endpoint> endpoint) {
     return endpoint
-        .map(it -> EndpointMessages.live(zone.name(), owner, it.live()))
+        .map(it ->
+            DefinitionMessages.with(
+                EndpointMessages.live(zone.name(), owner, it.live()),
+                it.live().wanted().definition()))
         .orElseGet(() -> EndpointMessages.name(zone.name(), owner));
   }
 }

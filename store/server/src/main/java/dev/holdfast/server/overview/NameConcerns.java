@@ -61,6 +61,7 @@ final class NameConcerns {
     private final NameCondition.Kind kind;
     private final List<DomainName> names = new ArrayList<>();
     private final Set<Backend> down = new LinkedHashSet<>();
+    private final Set<Backend> undrained = new LinkedHashSet<>();
     private final Set<Backend> drained = new LinkedHashSet<>();
     private final Set<NameCondition.Obstacle> obstacles =
         EnumSet.noneOf(NameCondition.Obstacle.class);
@@ -77,8 +78,14 @@ final class NameConcerns {
         guards.add(condition.guard());
       }
       for (NameCondition.Value value : condition.values()) {
-        if (value.fact().isOut()) {
-          (value.fact().isDrained() ? drained : down).add(new Backend(value.type(), value.value()));
+        Backend backend = new Backend(value.type(), value.value());
+        if (value.fact().isDown()) {
+          down.add(backend);
+        }
+        if (value.fact().isDrained()) {
+          drained.add(backend);
+        } else if (value.fact().isDown()) {
+          undrained.add(backend);
         }
       }
     }
@@ -90,7 +97,7 @@ final class NameConcerns {
           .setNextStep(nextStep())
           .addAllNames(names.stream().limit(Concerns.EXAMPLES).map(DomainName::toString).toList())
           .addAllDownAddresses(
-              down.stream()
+              undrained.stream()
                   .filter(it -> it.type().isAddress())
                   .limit(Drain.MAX_NETWORKS)
                   .map(Backend::toString)
@@ -101,7 +108,8 @@ final class NameConcerns {
       return switch (kind) {
         case ANSWERS_DEAD, WITHDRAWN -> SEVERITY_CRITICAL;
         case ANSWERS_DRAINED, UNCHECKED -> SEVERITY_WARNING;
-        case NORMAL, DEGRADED, ON_FALLBACK -> down.isEmpty() ? SEVERITY_NOTICE : SEVERITY_WARNING;
+        case NORMAL, DEGRADED, ON_FALLBACK ->
+            undrained.isEmpty() ? SEVERITY_NOTICE : SEVERITY_WARNING;
       };
     }
 
@@ -146,7 +154,10 @@ final class NameConcerns {
       if (kind == NameCondition.Kind.UNCHECKED) {
         return "Check that a planner runs for these names. 'holdfast conditions' lists them.";
       }
-      return down.isEmpty()
+      if (kind.compareTo(NameCondition.Kind.ANSWERS_DRAINED) >= 0) {
+        return "Repair the backends, or give these names working ones. 'holdfast conditions' lists the names.";
+      }
+      return undrained.isEmpty()
           ? "'holdfast conditions' lists the names."
           : "Repair the backends, and drain them if they come and go. 'holdfast health' shows why their checks fail.";
     }

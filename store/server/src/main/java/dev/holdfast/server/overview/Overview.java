@@ -16,8 +16,9 @@ import dev.holdfast.v1.RollBackRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -47,7 +48,11 @@ public final class Overview {
   private Overview() {}
 
   public static GetOverviewResponse.Builder of(
-      Viewer viewer, MemberReports members, NameConditions conditions, WaitingNames waiting) {
+      Viewer viewer,
+      MemberReports members,
+      NameConditions conditions,
+      WaitingNames waiting,
+      LostPlanners lost) {
     Concerns concerns = new Concerns();
     NameConcerns.add(viewer, conditions, concerns);
     new ControlConcerns(viewer, concerns).add();
@@ -60,7 +65,7 @@ public final class Overview {
     Participants participants = new Participants(viewer, concerns);
     GetOverviewResponse.Builder overview =
         GetOverviewResponse.newBuilder()
-            .addAllPlanners(participants.planners())
+            .addAllPlanners(participants.planners(lost))
             .addAllNodes(participants.nodes(members))
             .addAllEnactors(participants.enactors(members))
             .addAllWaitingPlans(drift.waitingPlans())
@@ -91,15 +96,13 @@ public final class Overview {
   }
 
   private static List<RecentChange> changes(Viewer viewer, List<AuditEntry> newestFirst) {
-    Set<String> rows = new HashSet<>();
-    return newestFirst.stream()
-        .filter(entry ->
-            !PREPARING.contains(entry.command())
-                && entry.facts().map(AuditEntry.Facts::changed).orElse(entry.accepted()))
-        .filter(entry -> rows.add(row(entry)))
-        .limit(CHANGES)
-        .map(entry -> change(viewer, entry))
-        .toList();
+    Map<String, List<AuditEntry>> rows =
+        newestFirst.stream()
+            .filter(entry ->
+                !PREPARING.contains(entry.command())
+                    && entry.facts().map(AuditEntry.Facts::changed).orElse(entry.accepted()))
+            .collect(Collectors.groupingBy(Overview::row, LinkedHashMap::new, Collectors.toList()));
+    return rows.values().stream().limit(CHANGES).map(entries -> change(viewer, entries)).toList();
   }
 
   /// Entries with the same result share a row.
@@ -114,8 +117,11 @@ public final class Overview {
         .orElse("entry " + entry.sequence());
   }
 
-  private static RecentChange change(Viewer viewer, AuditEntry entry) {
-    RecentChange.Builder change = RecentChange.newBuilder().setEntry(AuditMessages.entry(entry));
+  private static RecentChange change(Viewer viewer, List<AuditEntry> entries) {
+    RecentChange.Builder change =
+        RecentChange.newBuilder()
+            .setEntry(AuditMessages.entry(entries.getFirst()))
+            .setEntryCount(entries.size());
     viewer
         .state()
         .plans()

@@ -68,7 +68,7 @@ record Participants(Viewer viewer, Concerns concerns) {
                 SEVERITY_CRITICAL,
                 "The copy of the store at %s differs".formatted(id),
                 "Its checksum is not that of the others.",
-                "See 'A copy that differs' in docs/operating.md."));
+                "See 'A copy that differs' in docs/tasks/operating.md."));
     List<Participant> nodes = new ArrayList<>();
     members
         .byId()
@@ -135,17 +135,15 @@ record Participants(Viewer viewer, Concerns concerns) {
         true);
   }
 
-  List<Participant> planners() {
+  List<Participant> planners(LostPlanners lost) {
     List<Participant> planners = new ArrayList<>();
-    viewer
-        .state()
-        .planners()
-        .byKey()
-        .forEach((key, status) -> {
-          if (viewer.seesAll() || status.zones().keySet().stream().anyMatch(viewer::seesZone)) {
-            planners.add(planner(Reporter.of(key).planner(), status));
-          }
-        });
+    Map<String, PlannerStatus> reports = lost.at(viewer.now());
+    reports.putAll(viewer.state().planners().byKey());
+    reports.forEach((key, status) -> {
+      if (viewer.seesAll() || status.zones().keySet().stream().anyMatch(viewer::seesZone)) {
+        planners.add(planner(Reporter.of(key).planner(), status));
+      }
+    });
     return planners;
   }
 
@@ -158,7 +156,7 @@ record Participants(Viewer viewer, Concerns concerns) {
           .setCause(
               "It has stopped reporting, so it follows neither its files nor its health checks.")
           .setNextStep(
-              "Restart it. If it has stopped for good, 'holdfast drift' shows how to remove it.");
+              "Restart it. 'holdfast drift' lists it only if no other planner has all its zones.");
       return of(name, "stuck or gone", false);
     }
     if (!status.summary().trouble().isEmpty()) {

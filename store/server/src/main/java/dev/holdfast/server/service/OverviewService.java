@@ -60,7 +60,12 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
     MemberReports members = node.askMembers();
     ReadState moment = reads.at(LOCAL);
     observer.onNext(
-        Overview.of(viewer(moment), members, node.refresher().currentConditions(), node.waiting())
+        Overview.of(
+                viewer(moment),
+                members,
+                node.refresher().currentConditions(),
+                node.waiting(),
+                node.lostPlanners())
             .setHeader(headers.of(moment))
             .build());
     observer.onCompleted();

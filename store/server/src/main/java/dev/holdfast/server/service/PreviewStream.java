@@ -89,7 +89,11 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
       throw new Failure.OverLimit("previews at this node", MOST_BYTES + " bytes", "more")
           .toException();
     }
-    for (Command.Desired desired : PlanRequests.desired(request.getEndpointsList())) {
+    List<Command.Desired> named =
+        request.getEndpointsCount() == 0
+            ? List.of()
+            : PlanRequests.desired(request.getEndpointsList());
+    for (Command.Desired desired : named) {
       if (endpoints.put(desired.owner(), desired) != null) {
         throw Field.of("endpoints").invalid("names %s twice".formatted(desired.owner()));
       }

@@ -281,7 +281,11 @@ final class RecordSetService extends RecordSetServiceGrpc.RecordSetServiceImplBa
                   .filter(contents -> contents.generation() < before)
                   .iterator(),
               contents -> Long.toString(contents.generation()),
-              (Live contents) -> Optional.of(EndpointMessages.live(zone.name(), owner, contents)));
+              (Live contents) ->
+                  Optional.of(
+                      DefinitionMessages.with(
+                          EndpointMessages.live(zone.name(), owner, contents),
+                          contents.wanted().definition())));
       GetHistoryResponse.Builder response =
           GetHistoryResponse.newBuilder()
               .setHeader(headers.of(moment))

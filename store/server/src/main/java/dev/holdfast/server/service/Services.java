@@ -12,6 +12,7 @@ import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.signing.OutsideParents;
@@ -67,6 +68,7 @@ public final class Services {
       WatchRegistry watches,
       AuditSignal audit,
       BackendHistory backends,
+      LostPlanners lostPlanners,
       WaitingNames waiting,
       Refresher refresher,
       Supplier<List<Secondary>> secondaries,

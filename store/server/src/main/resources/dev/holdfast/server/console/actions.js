@@ -96,6 +96,9 @@ async function prepare(action) {
 
 export const actionButtons = (actions = [], set) => actions.map(action => offer(ACTIONS[Object.keys(action)[0]].title + ' …', () => prepare(action), set));
 
+// `last address`, from `DRAIN_CAUSE_LAST_ADDRESS`.
+const obstacle = cause => (cause === 'DRAIN_CAUSE_WAITING_FOR_REFRESH' ? '' : cause.split('_').slice(2).join(' ').toLowerCase());
+
 async function prepareDrain({ networks: typed, force: forced }) {
   const request = { networks: typed.value.split(/[\s,;]+/).filter(Boolean), force: forced.checked };
   const { drain, summary, names = [], nextPageToken } = await call('DrainService/SurveyDrain', { ...request, page: { pageSize: SHOWN } });
@@ -105,8 +108,8 @@ async function prepareDrain({ networks: typed, force: forced }) {
     preview: [
       p({}, `Names that have ${drain.networks.join(', ')}: ${concernedCount}. Names that answer with these addresses: ${remainingCount}.`),
       remainingCount - pendingCount > 0 && problem({ message: `${counted(remainingCount - pendingCount, 'name')} would keep a drained address.` }),
-      names.length > 0 && grid('Changes of names', ['name', 'drained', 'answer afterwards', 'remark'],
-        names.map(({ name, addresses = [], expected = [], detail }) => [name, addresses.join(' '), expected.join(' '), detail])),
+      names.length > 0 && grid('Changes of names', ['name', 'drained', 'answer afterwards', 'obstacle'],
+        names.map(({ name, addresses = [], expected = ['the same'], cause, detail }) => [name, addresses.join(' '), expected.join(' '), detail || obstacle(cause)])),
       cut(nextPageToken, `The first ${names.length} are shown.`),
     ],
     fields: label({}, 'Hours, if it is to end by itself ', input({ name: 'hours', type: 'number', min: 1 })),

@@ -2,9 +2,9 @@
 import { call, poll } from './api.js';
 import { actionButtons, drainButton } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
-import { cut, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
+import { counted, cut, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
 import { followRates, rateText } from './rates.js';
-const { a, details, div, h1, h3, li, ol, p, span, strong, summary, ul } = tags;
+const { a, details, div, h1, h2, h3, li, ol, p, span, strong, summary, ul } = tags;
 
 const PARTICIPANTS_SHOWN = 6;
 
@@ -35,7 +35,7 @@ const concern = ({ kind, severity, title, cause, nextStep, since, names = [], ge
   li({ class: SEVERITIES[severity], key: title + (since || '') },
     span({ class: 'severity' }, SEVERITIES[severity]),
     div({},
-      h3({}, PAGES[kind] ? a({ href: '#/' + PAGES[kind] }, title) : title), ' ', span({ class: 'quiet' }, when(since)),
+      h2({}, PAGES[kind] ? a({ href: '#/' + PAGES[kind] }, title) : title), ' ', span({ class: 'quiet' }, when(since)),
       div({}, cause, ' ', span({ class: 'links' }, generation && planLink(generation), names.map(name => [' ', endpointLink(name)]))),
       div({ class: 'quiet' }, nextStep)),
     div({ class: 'actions' }, downAddresses && user.mayChange && drainButton(downAddresses, set), actionButtons(actions, set)));
@@ -57,9 +57,10 @@ const picture = ({ planners, nodes, enactors }, rates = {}) => div({ class: 'pic
   column('Nodes', nodes, id => queries(id, rates[id])), arrow('plans to enact'),
   column('Enactors', enactors));
 
-const changed = ({ entry, plan, actions }, set) => [
+const changed = ({ entry, entryCount, plan, actions }, set) => [
   when(entry.at),
-  plan ? [planLink(plan.generation), ` with ${plan.endpointCount} ${plan.endpointCount === '1' ? 'name' : 'names'}`] : entry.result,
+  plan ? [planLink(plan.generation), ` with ${counted(plan.endpointCount, 'name')}`]
+    : entry.result + (entryCount > 1 ? ` (the last of ${entryCount} steps)` : ''),
   subjects(plan ? [] : entry.subjects, 2),
   plan ? plan.author : entry.caller,
   plan ? plan.reason : entry.reason,

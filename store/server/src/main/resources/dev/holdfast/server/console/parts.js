@@ -24,13 +24,15 @@ export function when(timestamp) {
   return time({ datetime: timestamp, title: at.toISOString() }, age < 1 ? 'now' : duration(age) + ' ago');
 }
 
+const isShortWord = cell => typeof cell === 'string' && /^\S{1,32}$/.test(cell);
+
 export function grid(caption, columns, rows, empty) {
   return rows.length === 0
     ? p({ class: 'quiet' }, empty)
     : div({ class: 'wide', tabindex: 0, role: 'group', 'aria-label': caption },
       table({},
         thead({}, tr({}, columns.map(name => th({ scope: 'col' }, name)))),
-        tbody({}, rows.map(cells => tr({}, cells.map((cell, i) => td({ 'data-label': columns[i] }, div({}, cell))))))));
+        tbody({}, rows.map(cells => tr({}, cells.map((cell, i) => td({ 'data-label': columns[i] }, div({ class: isShortWord(cell) ? 'word' : undefined }, cell))))))));
 }
 
 export const part = (name, ...children) => section({ 'aria-label': name }, h2({}, name), ...children);
@@ -42,7 +44,7 @@ export const badge = (kind, text) => span({ class: 'badge ' + kind }, text);
 export const endpointLink = name => a({ href: '#/endpoint/' + encodeURIComponent(name), class: 'name' }, name);
 
 // What a command of the audit log was about, with links to endpoints and plans.
-export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => [subject(name), ' ']), names.length > most && '…'];
+export const subjects = (names = [], most = Infinity) => [names.slice(0, most).map(name => div({}, subject(name))), names.length > most && '…'];
 
 // An endpoint can have a type behind it: `api.eu.example. A`.
 function subject(text) {
@@ -155,5 +157,9 @@ const OUTCOMES = {
   OUTCOME_REFUSED: badge('bad', 'refused'),
 };
 
+// The refusals that need nobody, by their rules.
+const ROUTINE = { 'staged-rollout': 'waits for the roll-out', 'stale-generation': 'overtaken by a newer change' };
+
 // What a change would do at an endpoint, with each rule that refuses it.
-export const verdict = ({ outcome, refusals = [] }) => div({}, OUTCOMES[outcome], refusals.map(refusal => div({}, refusal.message)));
+export const verdict = ({ outcome, refusals = [] }) => (refusals.length === 1 && ROUTINE[refusals[0].rule])
+  || div({}, OUTCOMES[outcome], refusals.map(refusal => div({}, refusal.message)));

@@ -19,7 +19,7 @@ export function start(text, set) {
   let stopZones = () => {};
   const search = namePart => {
     stopZones();
-    history.replaceState(null, '', '#/zones/' + encodeURIComponent(namePart));
+    history.replaceState(null, '', '#/zones' + (namePart && '/' + encodeURIComponent(namePart)));
     set({ text: namePart, search });
     stopZones = poll(() => all('OverviewService/ListZoneSummaries', { namePart, read: LOCAL }, 'zones', SHOWN), (zones, error) => set({ zones, error }));
   };
@@ -49,7 +49,7 @@ const gate = ({ policy, trial, rollout: { answer = trial } = {} }) => (policy.ga
 const stages = zone => div({},
   phase(zone),
   (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${plan.endpointCount} names`)),
-  div({ class: 'quiet' }, zone.policy.stagePercents.join(', ') + ' %; ', gate(zone)));
+  div({ class: 'quiet' }, zone.policy.stagePercents.join(' %, ') + ' %; ', gate(zone)));
 
 const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [
   [a({ href: '#/drift/' + encodeURIComponent(zone.name), class: 'name' }, zone.name), zone.freeze && [' ', badge('bad', 'frozen')]],
@@ -58,7 +58,7 @@ const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) 
   budget ? badge(budget.left ? '' : 'bad', `${budget.left || 0} of ${budget.allowed} in ${duration(parseFloat(budget.window))}`) : 'no budget',
   rollout.policy ? stages(rollout) : 'no stages',
   [SIGNING[signing] || (zone.signed ? 'signed elsewhere' : 'unsigned'), signingProblem && div({ class: 'removed' }, signingProblem)],
-  codes ? rateText(codes) : 'none counted',
+  codes ? rateText(codes) : '–',
 ];
 
 export function view({ text, search, zones, error, rates = {} }) {

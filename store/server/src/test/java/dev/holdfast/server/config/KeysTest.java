@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class KeysTest {
 
   private static final PageTable DOCUMENTED =
-      new PageTable(Path.of("../../docs/configuration.md"), "| key | default | values | meaning |");
+      new PageTable(
+          Path.of("../../docs/reference/configuration.md"), "| key | default | values | meaning |");
 
   private static String row(KeyDescription key) {
     String standard =

@@ -22,7 +22,7 @@ class LimitsPageTest {
       """
       # Limits of the store and of a call
 
-      These limits are the same in every cluster. [Limits](../limits.md) explains what happens when you reach one, and has the limits of
+      These limits are the same in every cluster. [Limits](../explanations/limits.md) explains what happens when you reach one, and has the limits of
       connections, planners and enactors.
 
       ## The store
