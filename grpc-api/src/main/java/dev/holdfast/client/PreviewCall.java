@@ -67,9 +67,9 @@ record PreviewCall(
         whole.mergeFrom(part);
       }
       return whole.build();
-    } catch (TimeoutException _) {
+    } catch (TimeoutException ignored) {
       throw new Failure.TooLate("the node did not answer the preview in time").toException();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       throw Status.CANCELLED.withDescription("interrupted").asException();
     } finally {

@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public record Retirement(DomainName suffix, Terms terms, Change by, Spending spe
   /// @param budget how many names may be deleted within `window`
   public record Terms(Duration delay, int budget, Duration window) {
 
-    public static final int LARGEST_BUDGET = 1_000;
+    public static final int LARGEST_BUDGET = Orphans.MOST_LISTED;
     public static final Duration SHORTEST = Duration.ofSeconds(1);
     public static final Duration LONGEST = Duration.ofDays(30);
 

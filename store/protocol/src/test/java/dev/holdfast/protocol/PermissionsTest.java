@@ -280,6 +280,7 @@ class PermissionsTest {
             .getKey();
     boolean anywhere =
         command instanceof Command.OpenPlan
+            || command instanceof Command.ReportOrphans
             || command instanceof Command.ClaimEnactment
             || command instanceof Command.ReportBackends
             || command instanceof Command.ReportPlanner;

@@ -151,7 +151,6 @@ class RollOutTest {
     pass();
     assertThat(store.refusals(late)).isNotEmpty();
     store.apply(report(GateAnswer.Verdict.FAILED));
-    enact(plan);
 
     assertThat(store.state().audit().after(first))
         .extracting(AuditEntry::command)
