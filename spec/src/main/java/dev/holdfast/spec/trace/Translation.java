@@ -157,6 +157,10 @@ final class Translation {
           "selected or merged records, which Wanted.tla is about");
       return;
     }
+    if (event.action().equals("SetRetirement") || event.action().equals("ReportOrphans")) {
+      rows.addNothing(event, "permissions and orphans, which Retirement.tla is about");
+      return;
+    }
     // This comes first, because OperationRows takes every command whose name begins with "Set".
     if (OF_ROLL_OUTS.contains(event.action())) {
       rollOut(event);

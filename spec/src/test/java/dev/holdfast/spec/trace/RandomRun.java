@@ -1,8 +1,11 @@
 package dev.holdfast.spec.trace;
 
 import dev.holdfast.access.Scope;
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.Protocol;
@@ -126,6 +129,43 @@ final class RandomRun {
               List.of(state.lastOverride())));
     }
     record(recorder, new Command.CleanUp(1, Duration.ofHours(1), Optional.of(Duration.ZERO)));
+  }
+
+  /// Records the retirement of `api.eu.example.`, and a refused deletion beyond the budget.
+  void recordRetirement(Recorder recorder) {
+    DomainName zone = ZONES.getFirst();
+    recorder.begin(index, state);
+    record(recorder, new Command.CreateZone(zone, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
+    record(
+        recorder,
+        new Command.PutRecordSets(
+            NAMES.subList(1, 3).stream().map(name -> new Command.Put(name, address())).toList(),
+            List.of(),
+            List.of()));
+    record(
+        recorder,
+        new Command.SetRetirement(
+            zone,
+            Optional.of(new Retirement.Terms(Duration.ofSeconds(1), 1, Duration.ofHours(1)))));
+    record(
+        recorder,
+        new Command.ReportPlanner(
+            "planner",
+            new PlannerStatus.Summary("", 0, 0),
+            false,
+            List.of(new Command.ReportedZone(zone, "")),
+            List.of(),
+            List.of(),
+            List.of()));
+    Command report =
+        new Command.ReportOrphans("planner", Orphans.Report.of(zone, List.of(NAMES.get(1)), false));
+    record(recorder, report);
+    now = now.plusSeconds(2);
+    record(recorder, report);
+    record(
+        recorder,
+        new Command.DeleteRecordSets(
+            List.of(new Command.Deletion(NAMES.get(2), Optional.empty())), List.of(), List.of()));
   }
 
   /// Records commands at names with pools and aliases, among those of [#record].

@@ -149,6 +149,20 @@ class TraceIT {
   }
 
   @Test
+  void explainsARetirement() throws Exception {
+    Path trace = folder.resolve("retirement");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS))) {
+      new RandomRun(SEED).recordRetirement(recorder);
+    }
+
+    TraceReport report = check(trace);
+
+    assertThat(report.accepted()).as(report.text()).isTrue();
+    assertThat(trace).content().containsPattern("\"ReportOrphans\".*\"derived\"");
+  }
+
+  @Test
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = folder.resolve("large");
     try (Recorder recorder =

@@ -33,6 +33,7 @@ class NodeFilesTest {
       List.of(
           "removed",
           "out-of-service",
+          "own-addresses",
           "**.part",
           "**.damaged",
           "raft/*/current/raft-meta.conf.outdated",

@@ -2,6 +2,7 @@ package dev.holdfast.replica.codec;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.protocol.state.Backend;
@@ -125,10 +126,22 @@ final class Samples {
           random.nextBoolean(),
           List.of("192.0.2.1:53"));
     }
+    if (type == Retirement.Terms.class) {
+      return new Retirement.Terms(
+          Duration.ofSeconds(random.nextInt(1, 100_000)),
+          random.nextInt(1, 1_000),
+          Duration.ofHours(random.nextInt(1, 100)));
+    }
     if (type == RollOutPolicy.class) {
       List<Gate> gates =
           List.of(
               Gate.APPROVAL,
+              new Gate(
+                  Gate.Kind.PROMETHEUS,
+                  "http://127.0.0.1",
+                  "up",
+                  Optional.of("0.5"),
+                  Optional.of("2.0")),
               Gate.http("http://127.0.0.1/healthy"),
               new Gate(Gate.Kind.PROMETHEUS, "http://127.0.0.1", (String) of(String.class)));
       return new RollOutPolicy(

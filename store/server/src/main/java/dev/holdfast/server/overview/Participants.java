@@ -28,6 +28,9 @@ import java.util.TreeMap;
 /// returns.
 record Participants(Viewer viewer, Concerns concerns) {
 
+  /// In log entries. The nodes do not report at the same moment.
+  private static final int USUAL_LAG = 1_000;
+
   private static Participant of(String name, String state, boolean isWell) {
     return Participant.newBuilder().setName(name).setState(state).setWell(isWell).build();
   }
@@ -69,11 +72,12 @@ record Participants(Viewer viewer, Concerns concerns) {
                 "The copy of the store at %s differs".formatted(id),
                 "Its checksum is not that of the others.",
                 "See 'A copy that differs' in docs/tasks/operating.md."));
+    long committed = answers.stream().mapToLong(StatusResponse::getCommitIndex).max().orElse(0);
     List<Participant> nodes = new ArrayList<>();
     members
         .byId()
-        .forEach(
-            (id, status) -> nodes.add(status.isPresent() ? node(status.get(), isLed) : lost(id)));
+        .forEach((id, status) ->
+            nodes.add(status.isPresent() ? node(status.get(), isLed, committed) : lost(id)));
     return nodes;
   }
 
@@ -90,7 +94,7 @@ record Participants(Viewer viewer, Concerns concerns) {
     return of(id, "no answer", false);
   }
 
-  private Participant node(StatusResponse status, boolean isLed) {
+  private Participant node(StatusResponse status, boolean isLed, long committed) {
     String id = status.getNodeId();
     if (!status.getClockWarning().isEmpty()) {
       addNode(
@@ -123,6 +127,15 @@ record Participants(Viewer viewer, Concerns concerns) {
             "Check the network between the Raft addresses.");
       }
       return of(id, "without a leader", false);
+    }
+    long behind = committed - status.getAppliedIndex();
+    if (behind > USUAL_LAG) {
+      addNode(
+          SEVERITY_WARNING,
+          "Node %s is behind".formatted(id),
+          "It has yet to apply %d log entries, so its DNS answers are outdated.".formatted(behind),
+          "If it does not catch up, check its disk and its log.");
+      return of(id, "behind", false);
     }
     return of(
         id,
