@@ -25,6 +25,7 @@ class WatchedConfigurationTest extends FolderFixture {
           split_extension: .d
           shared_filename: all.yaml
           default_ttl: %d
+        unshared: {class: octodns.provider.yaml.YamlProvider, directory: zones}
       processors: {mine: {class: my.Filter}}
       zones: {%s}
       """;
@@ -76,7 +77,7 @@ class WatchedConfigurationTest extends FolderFixture {
         CONFIGURATION.formatted(
             30,
             EU
-                + ", us.example.: {sources: [files], processors: [mine]}, no.example.: {sources: [files]}"));
+                + ", us.example.: {sources: [files], processors: [mine]}, no.example.: {sources: [unshared]}, parked.example.: {sources: [files]}"));
     FolderContents read =
         lookUntil(it ->
             zone(it, "us.example.").problem().isPresent() && ttl(it, "www.eu.example.") == 30);
@@ -84,6 +85,7 @@ class WatchedConfigurationTest extends FolderFixture {
     assertThat(zone(read, "us.example.").problem().orElseThrow()).contains("'mine'");
     assertThat(ttl(read, "www.us.example.")).isEqualTo(60);
     assertThat(logged("zones.no.example.")).hasSize(1);
+    lookUntil("all.parked.example.", 1);
   }
 
   @Test
