@@ -3,6 +3,7 @@ package dev.holdfast.client;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.GetOverviewRequest;
 import dev.holdfast.v1.GetOverviewResponse;
+import dev.holdfast.v1.Member;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
@@ -52,7 +53,21 @@ public final class ClusterClient {
     for (List<String> next = calls.nodes().addresses(); !next.isEmpty(); next = unasked(reports)) {
       reports.addAll(next.parallelStream().map(address -> report(address, request)).toList());
     }
-    return List.copyOf(reports);
+    return reports.stream().filter(report -> !isRepeated(report, reports)).toList();
+  }
+
+  /// Whether a node has answered at a further address, such as that of a load balancer, beside its
+  /// own.
+  private static boolean isRepeated(NodeReport report, List<NodeReport> all) {
+    return report instanceof NodeReport.Answered answered
+        && answered.status().getMembersList().stream()
+            .filter(member -> member.getNodeId().equals(answered.status().getNodeId()))
+            .map(Member::getGrpcAddress)
+            .filter(own -> !own.equals(report.address()))
+            .anyMatch(own ->
+                all.stream()
+                    .anyMatch(other ->
+                        other instanceof NodeReport.Answered && other.address().equals(own)));
   }
 
   /// What needs attention, as the node at `address` sees it. This needs no leader.

@@ -43,6 +43,8 @@ final class RulesInReach {
           Rule.TOO_MANY_DRAINS,
           // So are plans that wait for checks, in Wanted.tla.
           Rule.UNCHECKED,
+          // So is the permission to delete, in Retirement.tla.
+          Rule.RETIREMENT,
           // So are roll-outs, in RollOut.tla.
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,

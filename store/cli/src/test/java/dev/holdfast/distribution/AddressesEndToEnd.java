@@ -70,6 +70,11 @@ class AddressesEndToEnd {
         "{dns: ['0.0.0.0:53', '[::]:53', '0.0.0.0:54'], raft: ['127.0.0.1:8101', '10.77.0.2:8101'], grpc: '0.0.0.0:8201', http: '0.0.0.0:8301'}");
     holdfast("zone create eu.example. --name-server ns1.example.net. --server '[fd00::1]:7201'");
     eventually(() -> holdfast("cluster transfer n2 --server 10.77.0.3:7201"));
+    eventually(() ->
+        assertThat(holdfast("status --server '[fd00::1]:7201'"))
+            .containsOnlyOnce("10.77.0.1:53")
+            .contains("DNS is well")
+            .doesNotContain("Read locally"));
     eventually(() -> run(2, update("127.0.0.53")));
     eventually(() -> run(CLIENT, "curl -sf --noproxy '*' 'http://[fd00::1]:7301/readyz'"));
 
@@ -155,8 +160,8 @@ class AddressesEndToEnd {
     return result.output();
   }
 
-  private void holdfast(String arguments) throws Exception {
-    run(CLIENT, "\"$HOLDFAST\" %s --timeout 3m".formatted(arguments));
+  private String holdfast(String arguments) throws Exception {
+    return run(CLIENT, "\"$HOLDFAST\" %s --timeout 3m".formatted(arguments));
   }
 
   private void answers(String query, String... texts) {

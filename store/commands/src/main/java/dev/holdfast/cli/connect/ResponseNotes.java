@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Times;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.ResponseHeader;
 import io.grpc.CallOptions;
@@ -34,6 +35,10 @@ final class ResponseNotes implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+    // The table of `status` already says when each node has heard from a leader.
+    if (method.equals(OverviewServiceGrpc.getGetOverviewMethod())) {
+      return next.newCall(method, options);
+    }
     return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
       private volatile RequestHeader asked = RequestHeader.getDefaultInstance();
 
