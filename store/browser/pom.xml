@@ -16,6 +16,8 @@
 
   <properties>
     <integration.compiler>-XX:TieredStopAtLevel=1</integration.compiler>
+    <!-- Each test runs a cluster and a browser, beside the tests of store/cli. -->
+    <tests.jvms>1</tests.jvms>
   </properties>
 
   <dependencies>

@@ -299,6 +299,13 @@ class ConsoleIT {
   }
 
   @Test
+  void anOvertakenPlanDoesNotLookStuck() {
+    try (Page page = open("plan/" + SUPERSEDED)) {
+      assertThat(page.locator("main")).containsText("overtaken, nothing left to do");
+    }
+  }
+
+  @Test
   void listsSealedPlanUntilItIsLive() {
     try (Page page = open("");
         HoldfastClient client = cluster.client("ada")) {

@@ -146,17 +146,24 @@ class NightIT {
 
   private void rollOutTheCorrectionAndRollItBack() throws IOException {
     visit("plan", "roll-out aborted");
-    int rows = page.locator("tbody tr").count();
-    write("192.0.2.9");
-    assertThat(page.locator("tbody tr")).hasCount(rows + 1);
-    assertThat(page.locator("tbody tr").nth(1))
-        .containsText(Pattern.compile("overtaken|cleaned up"));
     page.keyboard().press("1");
+    write("192.0.2.50");
+    // The preview shows the wrong plan until the planner has read the correction.
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> {
+          choose("Resume …");
+          String preview = page.locator("dialog").innerText();
+          page.keyboard().press("Escape");
+          assertThat(page.locator("dialog")).hasCount(0);
+          return preview.contains("192.0.2.50");
+        });
     choose("Resume …");
-    confirm("+ A 1 192.0.2.9", "the typo is corrected");
+    confirm("+ A 1 192.0.2.50", "the typo is corrected");
     choose("Approve …");
     confirm("goes on in stage 2", "the first names work");
-    awaitAnswer("app3", "192.0.2.9");
+    awaitAnswer("app3", "192.0.2.50");
     assertThat(concerns(page)).containsText("stage 2 of 2, and has changed 4 names");
     choose("Approve …");
     confirm("can no longer be aborted", "all names work");

@@ -53,6 +53,11 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   @Override
   public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
+    observer.onNext(status(request));
+    observer.onCompleted();
+  }
+
+  StatusResponse status(StatusRequest request) {
     NodeStanding standing = replica.standing();
     Applied applied = replica.applied();
     State state = applied.state();
@@ -120,8 +125,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
           .setStateHash(ByteString.copyFrom(StateHash.of(state).toBytes()))
           .setStateHashIndex(Math.max(0, applied.index()));
     }
-    observer.onNext(status.build());
-    observer.onCompleted();
+    return status.build();
   }
 
   private void zoneReplies(State state, StatusResponse.Builder status) {

@@ -25,6 +25,7 @@ import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PreviewActionRequest;
 import dev.holdfast.v1.PreviewActionResponse;
 import dev.holdfast.v1.ReadOptions;
+import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.ZoneSummary;
 import dev.holdfast.zone.Zone;
 import io.grpc.stub.StreamObserver;
@@ -41,8 +42,11 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
   private final Reads reads;
   private final ResponseHeaders headers;
   private final Services.Dependencies node;
+  private final ClusterService cluster;
 
-  OverviewService(Reads reads, ResponseHeaders headers, Services.Dependencies node) {
+  OverviewService(
+      Reads reads, ResponseHeaders headers, Services.Dependencies node, ClusterService cluster) {
+    this.cluster = cluster;
     this.reads = reads;
     this.headers = headers;
     this.node = node;
@@ -57,7 +61,8 @@ final class OverviewService extends OverviewServiceGrpc.OverviewServiceImplBase 
       GetOverviewRequest request, StreamObserver<GetOverviewResponse> observer) {
     // Other calls must not wait while a node is silent.
     SerialExecutor.pass();
-    MemberReports members = node.askMembers();
+    MemberReports members =
+        node.askMembers().with(cluster.status(StatusRequest.getDefaultInstance()));
     ReadState moment = reads.at(LOCAL);
     observer.onNext(
         Overview.of(

@@ -104,6 +104,7 @@ public final class Services {
     WatchStarter watches =
         new WatchStarter(replica, reads, node.changes(), node.watches(), node.bookmarkInterval());
     Collection<String> enactors = new ConcurrentLinkedQueue<>();
+    ClusterService cluster = new ClusterService(reads, node, enactors);
     KeyEncryption encryption = new KeyEncryption(node.secret(), node::askMembers);
     return new Services(
         List.of(
@@ -112,7 +113,7 @@ public final class Services {
                 changes, reads, headers, encryption, new OutsideParents(node.resolver())),
             new RecordSetService(changes, reads, headers, watches, node.places()),
             new PlanService(changes, reads, headers, watches, enactors),
-            new OverviewService(reads, headers, node),
+            new OverviewService(reads, headers, node, cluster),
             new CleanUpService(changes),
             new OverrideService(changes, reads, headers),
             new FreezeService(changes, reads, headers),
@@ -130,7 +131,7 @@ public final class Services {
             new MembershipService(replica, node.members(), node.refusedRules()),
             new AccessService(changes, reads, headers, encryption),
             new OutcomeService(reads, headers),
-            new ClusterService(reads, node, enactors)),
+            cluster),
         reads);
   }
 

@@ -50,6 +50,14 @@ public record MemberReports(SortedMap<String, Optional<StatusResponse>> byId) {
     }
   }
 
+  /// These reports with the node's own status, which a busy node may not have sent to itself in
+  /// time.
+  public MemberReports with(StatusResponse own) {
+    SortedMap<String, Optional<StatusResponse>> all = new TreeMap<>(byId);
+    all.put(own.getNodeId(), Optional.of(own));
+    return new MemberReports(all);
+  }
+
   /// A member that did not answer.
   Optional<String> silent() {
     return byId.keySet().stream().filter(id -> byId.get(id).isEmpty()).findFirst();

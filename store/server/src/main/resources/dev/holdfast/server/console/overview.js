@@ -48,7 +48,7 @@ const column = (title, participants = [], more = () => {}) => div({ role: 'regio
     li({ class: well ? 'well' : 'critical' }, strong({}, name), ' ', span({}, state), more(name)))),
   cut(participants.length > PARTICIPANTS_SHOWN, `and ${participants.length - PARTICIPANTS_SHOWN} more`));
 
-const queries = (id, node) => node?.codes && div({ class: 'quiet' }, plot(`DNS queries per second of ${id}`, node.totals), ' ', rateText(node.codes));
+const queries = (id, node) => node?.codes && [plot(`DNS queries per second of ${id}`, node.totals), div({ class: 'quiet' }, rateText(node.codes))];
 
 const arrow = text => div({ class: 'arrow' }, text);
 

@@ -39,4 +39,4 @@ export function zoneRates(nodes, zone) {
 }
 
 export const rateText = codes => Object.entries(codes).filter(([, rate]) => rate > 0)
-  .map(([code, rate]) => `${code}\u00a0${rate.toFixed(rate < 10 ? 1 : 0)}/s`).join(', ') || '0/s';
+  .map(([code, rate]) => `${code}\u00a0${rate.toFixed(rate < 10 ? 1 : 0)}/s`).join(', ') || 'no queries';
