@@ -29,8 +29,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// @param unjudged why the store's rules were not checked; empty if they were Asks the store what
-///   plan files would do. Only the endpoints that differ from the live ones are sent.
+/// Asks the store what plan files would do. Only the endpoints that differ from the live ones are
+/// sent.
+///
+/// @param unjudged why the store's rules were not checked; empty if they were
 record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
 
   /// The other names of a zone may be all leases of a DHCP server.
