@@ -145,7 +145,8 @@ class ConfigCommandsTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.lines())
         .anyMatch(line -> line.matches("cluster +required +1 to 63 letters.*"))
-        .anyMatch(line -> line.matches("trace\\.file +none +path +.*\\(see docs/traces\\.md\\).*"));
+        .anyMatch(
+            line -> line.matches("trace\\.file +none +path +.*\\(see docs/tasks/traces\\.md\\).*"));
     assertThat(run.out()).doesNotContain("`", "](");
   }
 

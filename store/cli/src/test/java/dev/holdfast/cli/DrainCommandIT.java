@@ -97,7 +97,8 @@ class DrainCommandIT {
         .containsPattern("last.site.test. +192.0.2.1 +last address")
         .contains("7 names. 5 still answer", "Caches may keep the removed addresses for 30s");
     assertThat(live("spare")).contains("198.51.100.9").doesNotContain("192.0.2.");
-    assertThat(done("status").out()).contains("1 drain; see 'holdfast drains'");
+    assertThat(done("status").out())
+        .contains(SITE + " is drained", "power work", "'holdfast undrain ");
     assertThat(done("health").out()).contains("are drained", SITE, "power work");
     assertThat(done("health", "--output", "json").out()).contains("\"backends\"", SITE);
     assertThat(done("audit").out()).containsPattern("ada +Drain .*192.0.2.0/24.*power work");
@@ -154,8 +155,7 @@ class DrainCommandIT {
         .containsPattern("spare.site.test. +on fallback +- +198.51.100.9 +192.0.2.1 \\(drained\\)");
     assertThat(done("conditions", "web." + ZONE, "--check").out()).contains("degraded");
     assertThat(run("conditions", "fixed." + ZONE).err()).contains("neither pools nor an ALIAS");
-    assertThat(done("status").out())
-        .contains("ATTENTION", "answers with drained backends: 3 names");
+    assertThat(done("status").out()).contains("WARNING: 3 names answer with drained backends");
     assertThat(done("records", "history", "web." + ZONE).out())
         .contains("192.0.2.1 is drained (drain)");
   }

@@ -30,7 +30,8 @@ final class ListKeys implements Callable<Integer> {
   /// Removes the Markdown. A link keeps its text, and names its page.
   private static String plain(String markdown) {
     return markdown
-        .replaceAll("\\[([^]]+)]\\(([a-z-]+\\.md)[^)]*\\)", "$1 (see docs/$2)")
+        .replaceAll("\\[([^]]+)]\\(([./a-z-]+\\.md)[^)]*\\)", "$1 (see docs/reference/$2)")
+        .replace("reference/../", "")
         .replace("`", "");
   }
 }
