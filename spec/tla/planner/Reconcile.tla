@@ -22,7 +22,7 @@ CONSTANTS
 
 ASSUME Disturbances \subseteq
     { "edit", "remove", "put", "roll back", "abandon", "freeze",
-      "alarm", "restart" }
+      "alarm", "restart", "restart with state" }
 
 VARIABLES
     files,        \* name -> its entry in the files, as their author has them
@@ -359,11 +359,19 @@ EndAlarm ==
     /\ alarm' = FALSE
     /\ UNCHANGED <<files, frozen, disturbed, storeVars, planners, edits>>
 
-(* A planner restarts, and keeps only its name.  Its folder may still have *)
-(* old files.                                                              *)
+(* A planner with a state file restarts with unchanged files.              *)
+Resume(p) ==
+    /\ Disturb("restart with state")
+    /\ IF VersionSurvivesRestart
+       THEN /\ planners' = [planners EXCEPT ![p] = Started(Version(p), Since(p), {}, NoneEntered)]
+            /\ UNCHANGED <<storeVars, edits>>
+       ELSE TakeIn(p, Version(p), {}, NoneEntered)
+
+(* A planner restarts.  Without a state file, it keeps only its name.  Its *)
+(* folder may still have old files.                                        *)
 Restart(p) ==
-    /\ Disturb("restart")
-    /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
+    /\ \/ Resume(p)
+       \/ Disturb("restart") /\ \E version \in {Version(p), files} : TakeIn(p, version, {}, NoneEntered)
     /\ UNCHANGED <<files, frozen, alarm>>
 
 -----------------------------------------------------------------------------
@@ -465,6 +473,11 @@ NewestFilesCount == \A n \in Named(Version(Latest)) : Drift(Latest, n) # "newer 
 ReturnEndsHandEdit ==
     [][\A p \in Planners, n \in Names :
           n \notin Named(Version(p)) => (n \in Named(Version(p)) => ~KeepsHandEdit(p, n))']_vars
+
+(* A restart with a state file must not make a planner propose old files   *)
+(* again.                                                                  *)
+RestartPlansNothing ==
+    [][\A p \in Planners : Resume(p) => ToPropose(p)' \subseteq ToPropose(p)]_vars
 
 (* Planners must come to rest, even while they have different files: each  *)
 (* disturbance may lead to only a few generations.                         *)

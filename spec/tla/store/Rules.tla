@@ -66,7 +66,7 @@ ASSUME Without \subseteq
       "plans withdrawn", "only older withdrawn", "hand edits stay",
       "hand edits end", "equal plan ends mark",
       "overtaken plan counts", "mark starts again", "types apart",
-      "types add up", "newer files win",
+      "types add up", "newer files win", "version survives restart",
       "same files share", "files ordered by intake", "mark keeps origin",
       "return ends mark", "silent reports stay" }
     \cup
@@ -262,6 +262,9 @@ TypesAddUp == "types add up" \notin Without
 
 \* A planner leaves a name to a planner with newer files.
 NewerFilesWin == "newer files win" \notin Without
+
+\* A planner with a state file keeps the version of unchanged files.
+VersionSurvivesRestart == "version survives restart" \notin Without
 
 \* Files of the same version are not newer.
 SameFilesShare == "same files share" \notin Without

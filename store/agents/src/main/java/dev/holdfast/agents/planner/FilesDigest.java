@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.DynamicRecord;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.collection.SortedTable;
@@ -10,44 +11,69 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/// Identifies what plan files say, whatever their layout and the health of their backends. Both
+/// Identifies what plan files say, whatever their layout and the health of their backends. All
 /// parts are sums over the names, so that a change costs what has changed.
 ///
 /// @param ofRecords the digest of the record sets, with each pool as if all its backends were up
 /// @param ofPools the digest of pools, checks, policies and kept types
-record FilesDigest(PlannedContents files, long ofRecords, long ofPools) {
+/// @param byZone both digests together for each zone that has names
+record FilesDigest(
+    PlannedContents files, long ofRecords, long ofPools, SortedTable<DomainName, Long> byZone) {
 
-  static final FilesDigest NONE = new FilesDigest(PlannedContents.NONE, 0, 0);
+  static final FilesDigest NONE = new FilesDigest(PlannedContents.NONE, 0, 0, SortedTable.empty());
 
   long whole() {
     return ofRecords + ofPools;
   }
 
   FilesDigest next(PlannedContents changed) {
-    return new FilesDigest(
-        changed,
-        ofRecords + difference(files.endpoints(), changed.endpoints(), FilesDigest::records),
+    Map<DomainName, Long> changes = new HashMap<>();
+    long records =
+        ofRecords + difference(changed, PlannedContents::endpoints, FilesDigest::records, changes);
+    long pools =
         ofPools
-            + difference(files.pools(), changed.pools(), FilesDigest::pools)
-            + difference(files.kept(), changed.kept(), FilesDigest::kept));
+            + difference(changed, PlannedContents::pools, FilesDigest::pools, changes)
+            + difference(changed, PlannedContents::kept, FilesDigest::kept, changes);
+    SortedTable<DomainName, Long> zones = byZone;
+    for (Map.Entry<DomainName, Long> change : changes.entrySet()) {
+      long sum = zones.getOrDefault(change.getKey(), 0L) + change.getValue();
+      zones = sum == 0 ? zones.minus(change.getKey()) : zones.plus(change.getKey(), sum);
+    }
+    return new FilesDigest(changed, records, pools, zones);
   }
 
-  private static <V> long difference(
-      SortedTable<DomainName, V> before,
-      SortedTable<DomainName, V> after,
-      BiFunction<DomainName, V, Digest> digest) {
+  /// Returns by how much the sum over one part of the files changes, and adds the share of each
+  /// zone to `ofZones`.
+  private <V> long difference(
+      PlannedContents changed,
+      Function<PlannedContents, SortedTable<DomainName, V>> part,
+      BiFunction<DomainName, V, Digest> digest,
+      Map<DomainName, Long> ofZones) {
     long[] sum = {0};
-    before.differences(
-        after,
-        (owner, was, is) -> {
-          was.ifPresent(value -> sum[0] -= number(digest.apply(owner, value)));
-          is.ifPresent(value -> sum[0] += number(digest.apply(owner, value)));
-        });
+    part.apply(files)
+        .differences(
+            part.apply(changed),
+            (owner, was, is) -> {
+              long before = was.map(value -> number(digest.apply(owner, value))).orElse(0L);
+              long after = is.map(value -> number(digest.apply(owner, value))).orElse(0L);
+              sum[0] += after - before;
+              ofZones.merge(zoneOf(owner, files), -before, Long::sum);
+              ofZones.merge(zoneOf(owner, changed), after, Long::sum);
+            });
     return sum[0];
+  }
+
+  private static DomainName zoneOf(DomainName owner, PlannedContents contents) {
+    return owner.isOuterSide()
+        ? owner.outerZone()
+        : Delegation.zoneOf(owner, contents).orElse(DomainName.ROOT);
   }
 
   private static long number(Digest digest) {

@@ -13,6 +13,7 @@ import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -87,6 +88,7 @@ public final class Planner {
   private final Set<Long> withdrawals = new TreeSet<>();
 
   private volatile FilesInForce files = FilesInForce.NONE;
+  private Optional<VersionFile> versionFile = Optional.empty();
   private boolean hasNewZone;
 
   private volatile boolean waitsForFormat;
@@ -133,6 +135,11 @@ public final class Planner {
     this.findings = new Findings(clock, report);
     this.checks = new CheckList(name, store, health);
     this.lastFullComparison = clock.instant();
+  }
+
+  /// Keeps the version of the plan files in `file`. Call this before the first step.
+  void keepStateIn(Path file) {
+    versionFile = Optional.of(new VersionFile(file));
   }
 
   /// The part of this planner that finds the names which have left its files. It has steps of its
@@ -219,6 +226,7 @@ public final class Planner {
                 read.problem(),
                 health.trouble(),
                 watchTrouble(),
+                versionFile.flatMap(VersionFile::trouble),
                 checks.trouble())
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")));
@@ -246,10 +254,15 @@ public final class Planner {
     hasNewZone = false;
     PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
     digest = digest.next(contents);
-    boolean isSame = digest.whole() == before.version().digest();
-    FilesVersion version = isSame ? before.version() : new FilesVersion(digest.whole(), revision);
+    FilesVersion version =
+        digest.whole() == before.version().digest()
+            ? before.version()
+            : versionFile
+                .flatMap(file -> file.versionOf(read, digest, revision))
+                .orElse(new FilesVersion(digest.whole(), revision));
+    versionFile.ifPresent(file -> file.save(version, digest));
     FilesInForce after = new FilesInForce(read, contents, version, digest.ofRecords());
-    if (!isSame) {
+    if (!version.equals(before.version())) {
       remember(before.version().digest());
     }
     List<DomainName> suspects = differences(before, after);

@@ -136,6 +136,12 @@ public final class PlannerLoop implements AutoCloseable {
             () -> Thread.sleep(ORPHANS_PAUSE));
   }
 
+  /// Keeps the version of the plan files in `file`, so that a restart does not make old files the
+  /// newest. Call this before [#run].
+  public void keepStateIn(Path file) {
+    planner.keepStateIn(file);
+  }
+
   /// Works until its thread is interrupted.
   public void run() throws InterruptedException {
     AtomicBoolean running = new AtomicBoolean(true);

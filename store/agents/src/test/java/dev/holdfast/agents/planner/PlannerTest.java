@@ -1036,6 +1036,38 @@ class PlannerTest {
     }
 
     @Test
+    void doesNotBringOldFilesBackAfterARestart(@TempDir Path own) throws Exception {
+      planner.restartWith(own.resolve("state"));
+      planner.publish(a("www", ONE));
+      other.publish(a("www", TWO));
+
+      planner.restartWith(own.resolve("state"));
+
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.NEWER_FILES));
+    }
+
+    @Test
+    void plansFilesThatWereRevertedWhileItWasStopped(@TempDir Path own) throws Exception {
+      planner.restartWith(own.resolve("state"));
+      planner.publish(a("www", ONE));
+      other.publish(a("www", TWO));
+      planner.publish(a("www", TWO));
+
+      planner.restartWith(own.resolve("state"));
+
+      assertThat(planner.publish(a("www", ONE))).hasSize(1);
+    }
+
+    @Test
+    void plansAndReportsTroubleIfItCannotWriteItsStateFile(@TempDir Path own) throws Exception {
+      planner.restartWith(own.resolve("missing/state"));
+
+      assertThat(planner.publish(a("www", ONE))).hasSize(1);
+      assertThat(planner.trouble).contains("cannot write its state file");
+    }
+
+    @Test
     void failsOverWhereAPlannerWithOlderFilesHasMadeTheLastPlan() throws Exception {
       other.publish(pool("", ONE, TWO, THREE, FOUR));
       planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE));

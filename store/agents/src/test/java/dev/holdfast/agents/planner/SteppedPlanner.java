@@ -87,6 +87,12 @@ final class SteppedPlanner implements AutoCloseable {
     planner = new Planner(name, "plans", () -> files, health, store, () -> now);
   }
 
+  /// Like [#restart], with a state file.
+  void restartWith(Path stateFile) {
+    restart();
+    planner.keepStateIn(stateFile);
+  }
+
   /// Replaces the zone's file, without a step of the planner.
   void write(String yaml) throws IOException {
     Files.writeString(folder.resolve(zone.name() + "yaml"), yaml);

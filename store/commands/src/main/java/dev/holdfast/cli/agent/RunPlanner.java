@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -118,6 +119,13 @@ public final class RunPlanner extends ClusterCommand {
               + " folder.")
   private String name;
 
+  @Option(
+      names = "--state-file",
+      paramLabel = "FILE",
+      description =
+          "A file in which this planner notes which plan files it has read. Give each planner one if planners have separate copies of the files. Without it, a planner that restarts takes its files for the newest, even if they are outdated.")
+  private Optional<Path> stateFile = Optional.empty();
+
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
 
@@ -141,6 +149,7 @@ public final class RunPlanner extends ClusterCommand {
             settle,
             checks,
             resolvers.addresses())) {
+      stateFile.ifPresent(planner::keepStateIn);
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;
