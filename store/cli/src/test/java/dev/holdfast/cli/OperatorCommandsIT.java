@@ -85,6 +85,7 @@ class OperatorCommandsIT {
         LiveNodes.done("plan", "rollback", api, "--to", first, "--reason", "new ones are down");
 
     assertThat(back.out()).contains("Frozen. To unfreeze: holdfast unfreeze " + api);
+    assertThat(back.err()).contains("do not fail over");
     assertThat(live()).contains("192.0.2.1", "192.0.2.2").doesNotContain("192.0.2.4");
     assertThat(LiveNodes.done("records", "history", api).out())
         .contains("(live)", "ada", "set up", "192.0.2.3", "rolled back: new ones are down");
@@ -106,6 +107,25 @@ class OperatorCommandsIT {
     Cli run = LiveNodes.run("zone", "keep-history", zone, "101");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("0..100");
+  }
+
+  @Test
+  void aFreezeWarnsThatFailOverStops() {
+    assertThat(LiveNodes.done("freeze", api, "--reason", "looking").err())
+        .contains("do not fail over");
+    LiveNodes.done("unfreeze", api);
+  }
+
+  @Test
+  void settingGuardsNamesThoseThatItRemoves() {
+    assertThat(
+            LiveNodes.done("guards", "set", zone, "--min-addresses", "2", "--max-removal", "50%")
+                .err())
+        .isEmpty();
+
+    assertThat(LiveNodes.done("guards", "set", zone, "--min-addresses", "1").err())
+        .contains("were removed", "--max-removal 50%")
+        .doesNotContain("--min-addresses");
   }
 
   @Test

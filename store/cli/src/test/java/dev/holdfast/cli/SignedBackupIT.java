@@ -52,6 +52,8 @@ class SignedBackupIT {
                 .contains("format %d.".formatted(Formats.NEWEST)));
     done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
     done("zone", "sign", "saved.test.");
+    assertThat(done("access", "token", "create", "ns2", "--for", "ns2", "--tsig").err())
+        .doesNotContain("Warning");
     backup = folder.resolve("signed.backup");
     done("backup", "save", backup.toString());
   }
@@ -79,7 +81,7 @@ class SignedBackupIT {
       System.setIn(in);
     }
     assertThat(save.out()).isEmpty();
-    assertThat(save.err()).contains("saved.test.");
+    assertThat(save.err()).contains("saved.test.", "No backup contains the secret file");
 
     Path pipe = folder.resolve("pipe");
     Program.of("mkfifo", pipe.toString()).output();
@@ -113,7 +115,18 @@ class SignedBackupIT {
         Cli.run(
             "backup", "restore", signed, "--config", config.toString(), "--allow-missing-secret");
     assertThat(forced.exitCode()).as(forced.err()).isZero();
-    assertThat(forced.err()).contains(needed, "SERVFAIL");
+    assertThat(forced.err())
+        .contains(needed, "SERVFAIL", "DS record for: saved.test.", "Revoke again");
+  }
+
+  @Test
+  void signingAgainSaysThatItCancelsTheUnsigning() {
+    done("zone", "create", "ending.test.", "--name-server", "ns1.test.");
+    assertThat(done("zone", "sign", "ending.test.").err()).doesNotContain("cancelled");
+    done("zone", "unsign", "ending.test.");
+
+    assertThat(done("zone", "sign", "ending.test.", "--validity", "30d").err())
+        .contains("cancelled the unsigning");
   }
 
   private static Cli done(String... arguments) {

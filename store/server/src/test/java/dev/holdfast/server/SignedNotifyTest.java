@@ -9,6 +9,7 @@ import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.AccessServiceGrpc;
 import dev.holdfast.v1.AddTokenRequest;
+import dev.holdfast.v1.AddTokenResponse;
 import dev.holdfast.v1.ListSecondariesRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
@@ -113,8 +114,16 @@ class SignedNotifyTest {
     return AccessServiceGrpc.newBlockingStub(one.node().channel());
   }
 
-  private void addKey() {
-    access()
+  @Test
+  void aNodeWithoutASecretWarnsThatItCannotEncryptTheKey() {
+    assertThat(addKey().getHeader().getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("without encryption");
+  }
+
+  private AddTokenResponse addKey() {
+    return access()
         .addToken(
             AddTokenRequest.newBuilder()
                 .setHeader(REASON)

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "audit",
     description = {
-      "Shows the audit log: each change or refusal, with its caller and its result.",
+      "Shows the audit log: changes and refusals, with their callers and results.",
       "The store keeps the last 10 000 entries, numbered in order and without gaps. To"
           + " collect all entries, use --follow --output json, which prints one object per"
           + " line. After an interruption, continue with the last sequence number that you"

@@ -44,7 +44,12 @@ final class BackupText {
                     .map(count -> "%s: %d".formatted(count.getKey(), count.getValue()))
                     .collect(Collectors.joining(", ")));
     NeededSecrets needed = NeededSecrets.of(backup.state());
-    String text = needed.isEmpty() ? head : head + "Its keys need %s.\n".formatted(needed);
+    String text =
+        needed.isEmpty()
+            ? head
+            : head
+                + "Its keys need %s. No backup contains the secret file, so keep a copy of it.\n"
+                    .formatted(needed);
     return backup.state().zones().all().isEmpty() ? text.strip() : text + zones(backup.state());
   }
 

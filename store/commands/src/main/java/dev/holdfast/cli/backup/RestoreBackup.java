@@ -1,10 +1,12 @@
 package dev.holdfast.cli.backup;
 
+import dev.holdfast.access.Access;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
 import dev.holdfast.protocol.Restoration;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.backup.Seed;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.server.NewMember;
@@ -12,11 +14,14 @@ import dev.holdfast.server.config.ConfigSources;
 import dev.holdfast.server.config.EffectiveConfig;
 import dev.holdfast.server.config.InvalidConfigException;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.zone.Signatures;
+import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -91,7 +96,37 @@ final class RestoreBackup implements Callable<Integer> {
     }
     console.out().println(conclusion(seed, nodes.getFirst()));
     console.out().flush();
+    warnOfOldContents(seed.state(), console);
     return ExitCode.DONE.code();
+  }
+
+  private static void warnOfOldContents(State restored, Console console) {
+    if (!restored.access().equals(Access.NONE)) {
+      console.note(
+          "Roles and tokens are as in the backup. Revoke again those that you revoked after it was saved.");
+    }
+    warnOfZones(
+        restored,
+        zone -> zone.signing().isPresent(),
+        "Resolvers reject a zone whose keys were rolled after the backup. Compare 'holdfast zone signing' with the parent's DS record for",
+        console);
+    warnOfZones(
+        restored,
+        zone -> zone.signing().isEmpty() && Signatures.areIn(zone),
+        "Imported signatures do not match the raised serial, and are not sent. Sign again with a higher serial, and import",
+        console);
+  }
+
+  private static void warnOfZones(
+      State restored, Predicate<Zone> isAffected, String warning, Console console) {
+    List<String> zones =
+        restored.zones().all().stream()
+            .filter(isAffected)
+            .map(zone -> zone.name().toString())
+            .toList();
+    if (!zones.isEmpty()) {
+      console.note("%s: %s".formatted(warning, String.join(" ", zones)));
+    }
   }
 
   private void checkSecrets(NeededSecrets needed, NodeConfig node, Console console) {

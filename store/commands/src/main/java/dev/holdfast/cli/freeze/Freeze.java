@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     description = {
       "Freezes endpoints, a zone or the whole store, so that their records cannot" + " change.",
       "The store refuses every change until you run 'holdfast unfreeze', and no"
-          + " override lifts a freeze. Reads and DNS keep working."
+          + " override lifts a freeze. Reads and DNS keep working, but fail-over stops."
     },
     footer = {
       "  holdfast freeze api.eu.example. --reason 'half of it does not answer, looking'",
@@ -25,6 +25,10 @@ import picocli.CommandLine.Option;
       "  holdfast freeze --store --reason 'nobody touches anything now'"
     })
 public final class Freeze extends ClusterCommand {
+
+  /// The note of every command that freezes names.
+  public static final String STOPS_FAIL_OVER =
+      "Frozen names do not fail over, so a backend that fails stays in their answers.";
 
   @ArgGroup(multiplicity = "1")
   private HeldOptions held;
@@ -59,6 +63,7 @@ public final class Freeze extends ClusterCommand {
         () ->
             "%s %s frozen. To unfreeze: holdfast unfreeze %s"
                 .formatted(held.text(), held.verb(), held.arguments()));
+    console.note(STOPS_FAIL_OVER);
     return ExitCode.DONE;
   }
 }

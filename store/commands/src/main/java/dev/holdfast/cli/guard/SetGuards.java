@@ -6,6 +6,9 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.InvalidInputException;
+import dev.holdfast.client.NotFoundException;
+import dev.holdfast.client.NotPermittedException;
 import dev.holdfast.v1.GetGuardsRequest;
 import dev.holdfast.v1.GetGuardsResponse;
 import dev.holdfast.v1.GuardSettings;
@@ -70,8 +73,23 @@ final class SetGuards extends ClusterCommand {
             .setEndpoint(endpoint)
             .setSettings(settings)
             .build();
+    GuardSettings.Builder removed = earlier(client).toBuilder();
     console.show(client.guards().set(request), () -> text(stored(client)));
+    settings.getAllFields().keySet().forEach(removed::clearField);
+    String lost = GuardTexts.options(removed.build());
+    if (!clear && !lost.isEmpty()) {
+      console.note("These guards were removed, because you did not repeat them: " + lost);
+    }
     return ExitCode.DONE;
+  }
+
+  /// A wrong name or a missing role is left to the change itself, whose error is the clearer one.
+  private GuardSettings earlier(HoldfastClient client) {
+    try {
+      return stored(client);
+    } catch (NotPermittedException | NotFoundException | InvalidInputException _) {
+      return GuardSettings.getDefaultInstance();
+    }
   }
 
   private GuardSettings stored(HoldfastClient client) {

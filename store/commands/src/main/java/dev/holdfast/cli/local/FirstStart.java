@@ -5,6 +5,7 @@ import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.ListPlansRequest;
 import dev.holdfast.v1.PlanState;
 import dev.holdfast.v1.RequestHeader;
@@ -37,13 +38,18 @@ final class FirstStart implements AutoCloseable {
         .run(ZoneFileReader.read(zoneFile), "the example zone");
   }
 
-  /// Returns when a plan of the planner is live, or after a while without: its files are the user's
-  /// business.
-  void awaitFirstPlan() throws InterruptedException {
+  /// Waits for a limited time only, because the user may have changed the plan files.
+  ///
+  /// @return whether a plan of the planner is live
+  boolean awaitFirstPlan() throws InterruptedException {
     long began = System.nanoTime();
-    while (!plannersPlanIsLive() && System.nanoTime() - began < TIMEOUT.toNanos()) {
+    while (!plannersPlanIsLive()) {
+      if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+        return false;
+      }
       Thread.sleep(GLANCE);
     }
+    return true;
   }
 
   private boolean plannersPlanIsLive() {
@@ -56,10 +62,7 @@ final class FirstStart implements AutoCloseable {
         .anyMatch(plan ->
             client
                     .plans()
-                    .page(
-                        dev.holdfast.v1.GetPlanRequest.newBuilder()
-                            .setGeneration(plan.getGeneration())
-                            .build())
+                    .page(GetPlanRequest.newBuilder().setGeneration(plan.getGeneration()).build())
                     .getLiveEndpointCount()
                 > 0);
   }

@@ -61,7 +61,10 @@ record Start(
       furnished.write(folder);
       furnishing.writeConfigs(furnished);
       cluster.startAgents();
-      first.awaitFirstPlan();
+      if (!first.awaitFirstPlan()) {
+        err.println("The plan files are not live yet. 'holdfast drift' shows why.");
+        err.flush();
+      }
     }
   }
 }

@@ -138,6 +138,10 @@ final class GrantOverride extends ClusterCommand {
     }
     GrantOverrideResponse response = client.overrides().grant(request.build());
     console.show(response, () -> text(response.getOverride()));
+    if (forEnactors && !isWithoutEnd()) {
+      console.note(
+          "It serves any plan that needs it, including one that already waits or that arrives later.");
+    }
     return ExitCode.DONE;
   }
 

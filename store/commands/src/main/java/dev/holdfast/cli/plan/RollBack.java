@@ -6,6 +6,7 @@ import dev.holdfast.cli.connect.OverrideOptions;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Texts;
+import dev.holdfast.cli.freeze.Freeze;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.v1.PlanRollBackScope;
 import dev.holdfast.v1.RollBackRequest;
@@ -82,6 +83,9 @@ final class RollBack extends ClusterCommand {
     to.ifPresent(request::setToGeneration);
     RollBackResponse response = client.plans().rollBack(request.build());
     console.show(response, () -> text(response) + names(response.getScope()));
+    if (response.getFrozen()) {
+      console.note(Freeze.STOPS_FAIL_OVER);
+    }
     if (isCut(response.getScope())) {
       console.note(
           "Not all names are listed. 'holdfast plan show %d --contents' lists the plan's endpoints, and 'holdfast records history NAME' shows whether one was restored."

@@ -111,7 +111,8 @@ final class SetPolicy extends ClusterCommand {
         client.rollOuts().setPolicy(request.build()),
         () ->
             off
-                ? "Plans change zone %s at once.".formatted(zone)
+                ? "Plans change zone %s at once, including those that wait for a stage."
+                    .formatted(zone)
                 : "Plans change zone %s in stages: %s"
                     .formatted(zone, RollOutText.policy(request.getPolicy())));
     query.flatMap(QueryWarnings::of).ifPresent(console::note);

@@ -102,6 +102,8 @@ final class RollKey extends ClusterCommand {
             .build();
     RollKeyResponse response = client.signing().roll(request);
     console.show(response, () -> SigningText.of(response.getSigning()));
+    console.note(
+        "Save a backup when the roll-over has ended, because earlier backups lack the new key.");
     return ExitCode.DONE;
   }
 }

@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The folder of one node: a lock, a marker, Raft's log and the snapshots.
 ///
@@ -27,6 +29,7 @@ public final class NodeFolder implements AutoCloseable {
   /// The folder with Raft's own files.
   public static final String RAFT = "raft";
 
+  private static final Logger LOG = LoggerFactory.getLogger(NodeFolder.class);
   private static final String LOCK = "lock";
 
   private final Path folder;
@@ -86,6 +89,10 @@ public final class NodeFolder implements AutoCloseable {
     requireNotCondemned();
     if (marker().exists()) {
       checkMarker();
+      if (mayInitialise) {
+        LOG.warn(
+            "This node has run before, but 'initialise' or 'join' is still set. Remove that setting, so that the node cannot start empty after a loss of its data.");
+      }
     } else if (holdsLog()) {
       throw new StorageException(
           ("data folder %s holds a Raft log but its marker %s is gone; "

@@ -3,6 +3,7 @@ package dev.holdfast.replica.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,21 @@ class NodeFolderTest {
 
     open().close();
     open(member("c", "n1", "127.0.0.1:1"), false).close();
+  }
+
+  @Test
+  void warnsIfAFolderWithDataMayStillBeInitialised() throws IOException {
+    try (LogLines log = LogLines.of(NodeFolder.class.getName())) {
+      initialise();
+      open(member("c", "n1", "127.0.0.1:1"), false).close();
+      assertThat(log.lines()).isEmpty();
+
+      open().close();
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .contains("'initialise' or 'join' is still set");
+    }
   }
 
   @Test

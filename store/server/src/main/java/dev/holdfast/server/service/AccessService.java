@@ -108,9 +108,15 @@ final class AccessService extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void addToken(AddTokenRequest request, StreamObserver<AddTokenResponse> observer) {
-    Command add =
+    Command.AddToken add =
         encryption.encrypted(AccessRequests.addToken(request), changes.state().rules().format());
     var added = changes.make(request, add, Outcome.TokenAdded.class);
+    if (add.tsig().isPresent() && add.key().isEmpty()) {
+      added =
+          added.withWarnings(
+              List.of(
+                  "Warning: the key is stored without encryption, so data folders and backups reveal it. Give all nodes the same secret_file, and then replace the key."));
+    }
     AddTokenResponse.Builder response = AddTokenResponse.newBuilder().setHeader(added.header());
     added.outcome().expiresAt().ifPresent(end -> response.setExpiresAt(Times.message(end)));
     observer.onNext(response.build());

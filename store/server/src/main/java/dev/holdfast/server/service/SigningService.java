@@ -29,6 +29,7 @@ import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.signing.Stage;
 import dev.holdfast.v1.CancelRolloverRequest;
 import dev.holdfast.v1.CancelRolloverResponse;
 import dev.holdfast.v1.ConfirmDsRequest;
@@ -103,7 +104,19 @@ final class SigningService extends SigningServiceGrpc.SigningServiceImplBase {
     if (change instanceof KeyChange.SignZone first && !changes.isAnswered(request.getHeader())) {
       checkOutsideParent(first);
     }
-    var made = changes.make(request, new Command.ChangeKeys(change), Outcome.KeysChanged.class);
+    boolean wasEnding =
+        signing(changes.state(), zone)
+            .filter(it -> it.stage().kind() == Stage.Kind.ENDING)
+            .isPresent();
+    var made =
+        changes
+            .make(request, new Command.ChangeKeys(change), Outcome.KeysChanged.class)
+            .withWarnings(
+                wasEnding
+                    ? List.of(
+                        "This has cancelled the unsigning. To start it again: holdfast zone unsign "
+                            + zone)
+                    : List.of());
     observer.onNext(
         SignZoneResponse.newBuilder()
             .setHeader(made.header())
