@@ -20,6 +20,7 @@ import dev.holdfast.v1.SetRollOutPolicyRequest;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,15 +33,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Goal: a node exports its metrics under the documented names.
 class MetricsTest {
 
-  private static final String PAGE =
-      """
-      # All metrics
-
-      A node exports these metrics at `/metrics`. [Metrics](../tasks/metrics.md) explains how to read them, and what their labels mean.
-
-      | name | type | labels | meaning |
-      |---|---|---|---|
-      """;
+  private static final PageTable DOCUMENTED =
+      new PageTable(
+          Path.of("../../docs/reference/metrics.md"), "| name | type | labels | meaning |");
   private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"");
 
   @RegisterExtension private final OneNode one = new OneNode(TestCertificates.create()::protect);
@@ -191,19 +186,19 @@ class MetricsTest {
     names.awaitMetric("holdfast_condition_names.*");
     List<String> lines = scrape().lines().toList();
     Map<String, String> types = comments("TYPE", lines);
-    String rows =
+    List<String> rows =
         comments("HELP", lines).entrySet().stream()
             .filter(help -> !help.getKey().endsWith("_max"))
             .map(help ->
-                "| `%s` | %s | %s | %s. |\n"
+                "| `%s` | %s | %s | %s. |"
                     .formatted(
                         help.getKey(),
                         types.get(help.getKey()),
                         labels(help.getKey(), lines),
                         help.getValue()))
-            .collect(Collectors.joining());
+            .toList();
 
-    GeneratedPage.assertHasText("metrics.md", MetricsTest.class, PAGE + rows);
+    DOCUMENTED.assertHasRows(rows);
   }
 
   /// The texts of the lines `# KIND metric text`, sorted by metric.

@@ -17,6 +17,7 @@ class MonitoringFilesTest {
 
   private static final Path DOCS = Path.of("../../docs");
   private static final Pattern METRIC = Pattern.compile("holdfast_[a-z_]+");
+  private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(holdfast_\\w+)`");
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
   private static final Pattern ROW = Pattern.compile("<a id=\"(\\w+)\">");
 
@@ -31,7 +32,7 @@ class MonitoringFilesTest {
   /// [MetricsTest] compares the page with what a node exports.
   @Test
   void alertsAndDashboardUseDocumentedMetrics() throws IOException {
-    Set<String> documented = found(METRIC, 0, "reference/metrics.md");
+    Set<String> documented = found(METRIC_ROW, 1, "reference/metrics.md");
 
     assertThat(
             Stream.concat(

@@ -21,6 +21,8 @@
 ///   `plan`, `contents`, `cleaned`, `zone`, `frozen`, `held`, `claimed_until`.
 /// - `after` has `derived` if the store has selected or merged the records, and each endpoint then
 ///   has `changed_by`. An endpoint has `fence` if that differs from its generation.
+/// - In `start`, each endpoint has `changed_by`, and an override for enactors has the plans in
+///   `used_by`. The arguments `for_enactors` and `wanted_only` appear only where they are true.
 /// - `end` has `reason` (`closed`, `full`, `fell-behind`) and `events`.
 ///
 /// Record sets are not recorded. A content has a `digest` (32 hexadecimal digits) and what guards

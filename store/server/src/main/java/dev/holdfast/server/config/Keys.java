@@ -227,7 +227,7 @@ final class Keys {
           "512",
           "The maximum number of open DNS connections over TCP. The same number is"
               + " allowed over TLS. At the limit, new connections [replace idle"
-              + " ones](../explanations/limits.md#connections).");
+              + " ones](limits.md#connections).");
   static final Key<Integer> DNS_CONNECTIONS_PER_CLIENT =
       key(
           "dns.connections_per_client",
@@ -328,7 +328,7 @@ final class Keys {
           "limits.connections",
           ValueTypes.count(2, 1_000_000),
           "4096",
-          "The maximum number of open [connections](../explanations/limits.md#connections) for gRPC"
+          "The maximum number of open [connections](limits.md#connections) for gRPC"
               + " calls. One IPv4 address or IPv6 /64 network may have at most half of them.");
   static final Key<Integer> CALLS_PER_CONNECTION =
       key(

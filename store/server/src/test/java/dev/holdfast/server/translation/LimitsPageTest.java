@@ -5,45 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.RecordSet;
-import dev.holdfast.server.GeneratedPage;
+import dev.holdfast.server.PageTable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Goal: the page of limits has the limits of the code.
 ///
-/// `-Dgolden.rewrite=true` writes it anew.
+/// `-Dgolden.rewrite=true` writes its two tables anew.
 class LimitsPageTest {
 
-  private static final String PAGE =
-      """
-      # Limits of the store and of a call
-
-      These limits are the same in every cluster. [Limits](../explanations/limits.md) explains what happens when you reach one, and has the limits of
-      connections, planners and enactors.
-
-      ## The store
-
-      | what is limited | at most | rule that refuses more |
-      |---|--:|---|
-      %s
-      ## One call
-
-      | what is limited | at most |
-      |---|--:|
-      %s\
-      """;
+  private static final Path PAGE = Path.of("../../docs/reference/limits.md");
 
   @Test
   void thePageHasEveryLimit() throws IOException {
-    String ofTheStore =
-        Arrays.stream(Limit.values()).map(LimitsPageTest::row).collect(Collectors.joining());
-
-    GeneratedPage.assertHasText(
-        "limits.md", LimitsPageTest.class, PAGE.formatted(ofTheStore, String.join("", ofCalls())));
+    new PageTable(PAGE, "| what is limited | at most | rule that refuses more |")
+        .assertHasRows(Arrays.stream(Limit.values()).map(LimitsPageTest::row).toList());
+    new PageTable(PAGE, "| what is limited | at most |").assertHasRows(ofCalls());
   }
 
   @Test
@@ -57,7 +38,7 @@ class LimitsPageTest {
   }
 
   private static String row(Limit limit) {
-    return "| %s | %s | `%s` |\n".formatted(limit.what(), number(limit.usual()), limit.rule());
+    return "| %s | %s | `%s` |".formatted(limit.what(), number(limit.usual()), limit.rule());
   }
 
   private static List<String> ofCalls() {
@@ -86,7 +67,7 @@ class LimitsPageTest {
   }
 
   private static String row(long most, String what) {
-    return "| %s | %s |\n".formatted(what, number(most));
+    return "| %s | %s |".formatted(what, number(most));
   }
 
   /// A number in the format of the documentation, and in MiB if it is a multiple of that: only
