@@ -40,12 +40,18 @@ public final class LostPlanners {
     if (isReport) {
       lost.putAll(last.byKey());
     }
-    // A planner may return under another name.
+
     lost.entrySet()
-        .removeIf(it ->
-            next.byKey().containsKey(it.getKey())
-                || firstSeen.values().stream().anyMatch(it.getValue().reportedAt()::isBefore));
+        .removeIf(it -> next.byKey().containsKey(it.getKey()) || hasSuccessor(it.getValue(), next));
     last = next;
+  }
+
+  /// A planner may return under another name.
+  private boolean hasSuccessor(PlannerStatus gone, Planners present) {
+    return present.byKey().entrySet().stream()
+        .anyMatch(it ->
+            firstSeen.get(it.getKey()).isAfter(gone.reportedAt())
+                && it.getValue().zones().keySet().containsAll(gone.zones().keySet()));
   }
 
   /// Their last reports, by their keys.
