@@ -11,12 +11,10 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
-import util.ToolIO;
 import util.UniqueString;
 
 /// `Access.tla`, evaluated by TLC inside this JVM, as [Specification] does it for the store.
@@ -59,14 +57,7 @@ final class AccessSpec {
   }
 
   static AccessSpec load(String configuration) {
-    ToolIO.setMode(ToolIO.TOOL);
-    ToolIO.reset();
-    try (SpecFolder folder = SpecFolder.of(configuration)) {
-      return new AccessSpec(new FastTool("Access", configuration, folder));
-    } catch (RuntimeException e) {
-      String output = String.join("\n", ToolIO.getAllMessages());
-      throw new IllegalStateException("TLC cannot read Access.tla: " + output, e);
-    }
+    return new AccessSpec(SpecFolder.load("Access", configuration));
   }
 
   Node start() {

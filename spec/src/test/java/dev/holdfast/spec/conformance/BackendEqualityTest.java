@@ -27,10 +27,8 @@ import org.junit.jupiter.api.Test;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
-import util.ToolIO;
 import util.UniqueString;
 
 /// In every state of the reports, `Backends.tla` and the state machine agree on whether the backend
@@ -44,7 +42,7 @@ class BackendEqualityTest {
   /// As in `Backends_commands`: one caller runs p2 and p3, and that of p4 plans in another zone.
   private static final State ROLES = roles();
 
-  private final Tool tool = load();
+  private final Tool tool = SpecFolder.load("Backends", "Backends_commands");
   private final Set<SortedMap<String, String>> compared = new HashSet<>();
   private int steps;
 
@@ -167,13 +165,5 @@ class BackendEqualityTest {
             state.lookup(UniqueString.uniqueStringOf("reports")),
             TlcValues::name,
             TlcValues::name));
-  }
-
-  private static Tool load() {
-    ToolIO.setMode(ToolIO.TOOL);
-    ToolIO.reset();
-    try (SpecFolder folder = SpecFolder.of("Backends_commands")) {
-      return new FastTool("Backends", "Backends_commands", folder);
-    }
   }
 }

@@ -19,13 +19,11 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
-import util.ToolIO;
 import util.UniqueString;
 
 /// Compares a module that has a small store of its own with the state machine.
@@ -68,24 +66,11 @@ final class ModuleComparison {
   ///   sample is the same in every run
   static Result of(
       String configuration, Function<Map<String, Object>, Counterpart<?>> machine, int width) {
-    ToolIO.setMode(ToolIO.TOOL);
-    ToolIO.reset();
     FP64.Init();
-    forgetSymbols();
-    try (SpecFolder folder = SpecFolder.of(configuration)) {
-      ModuleComparison comparison =
-          new ModuleComparison(new FastTool(module(configuration), configuration, folder));
-      Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
-      return new Result(comparison.seen.size(), comparison.taken, comparison.refused, difference);
-    } finally {
-      forgetSymbols();
-    }
-  }
-
-  /// TLC keeps the position of each variable and definition in a static table of names. A position
-  /// from one module would give the same name a wrong meaning in the next.
-  private static void forgetSymbols() {
-    UniqueString.internTbl.toMap().values().forEach(name -> name.setLoc(-1));
+    ModuleComparison comparison =
+        new ModuleComparison(SpecFolder.load(module(configuration), configuration));
+    Optional<String> difference = comparison.search(machine.apply(comparison.constants()), width);
+    return new Result(comparison.seen.size(), comparison.taken, comparison.refused, difference);
   }
 
   static String module(String configuration) {

@@ -46,11 +46,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
-import util.ToolIO;
 import util.UniqueString;
 
 /// In every state of `SigningSteps.tla`, the state machine takes the same step for every command
@@ -103,7 +101,7 @@ class SigningEqualityTest {
 
   private void compare(String model, boolean oneKey, int keys, int leastStates) throws IOException {
     this.configuration = Resources.model(model).orElseThrow();
-    this.tool = load(model);
+    this.tool = SpecFolder.load("SigningSteps", model);
     this.oneKey = oneKey;
     Set<String> compared = new HashSet<>();
     Queue<Node> open = new ArrayDeque<>(List.of(start()));
@@ -349,13 +347,5 @@ class SigningEqualityTest {
     return bound instanceof LazyValue lazy
         ? tool.eval(lazy.expr, lazy.con, TLCState.Empty)
         : (IValue) bound;
-  }
-
-  private static Tool load(String model) {
-    ToolIO.setMode(ToolIO.TOOL);
-    ToolIO.reset();
-    try (SpecFolder folder = SpecFolder.of(model)) {
-      return new FastTool("SigningSteps", model, folder);
-    }
   }
 }

@@ -10,7 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.Tool;
 import util.FilenameToStream;
+import util.ToolIO;
+import util.UniqueString;
 
 /// A temporary folder with one configuration and the modules that TLC loads. TLC reads only files,
 /// while the modules are in jars; and when TLC unpacks its own modules, it uses the same names as
@@ -25,7 +29,22 @@ final class SpecFolder implements FilenameToStream, AutoCloseable {
     this.folder = folder;
   }
 
-  static SpecFolder of(String configuration) {
+  /// Loads a model into TLC in this JVM. Earlier models of other modules cannot be used afterwards.
+  static Tool load(String module, String configuration) {
+    ToolIO.setMode(ToolIO.TOOL);
+    ToolIO.reset();
+    // TLC stores the position of each variable and definition in a table of names that all models
+    // share. An old position would give a name the meaning of another one.
+    UniqueString.internTbl.toMap().values().forEach(name -> name.setLoc(-1));
+    try (SpecFolder folder = of(configuration)) {
+      return new FastTool(module, configuration, folder);
+    } catch (RuntimeException e) {
+      String output = String.join("\n", ToolIO.getAllMessages());
+      throw new IllegalStateException("TLC cannot read %s.tla: %s".formatted(module, output), e);
+    }
+  }
+
+  private static SpecFolder of(String configuration) {
     String model =
         Resources.model(configuration)
             .orElseThrow(() -> new IllegalArgumentException("there is no model " + configuration));

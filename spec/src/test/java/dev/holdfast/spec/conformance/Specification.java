@@ -13,12 +13,10 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
-import util.ToolIO;
 import util.UniqueString;
 
 /// `Commands.tla` under one configuration, evaluated by TLC inside this JVM: the result of each
@@ -50,14 +48,7 @@ final class Specification {
 
   /// @param configuration name of a model of `Commands.tla`
   static Specification load(String configuration) {
-    ToolIO.setMode(ToolIO.TOOL);
-    ToolIO.reset();
-    try (SpecFolder folder = SpecFolder.of(configuration)) {
-      return new Specification(new FastTool("Commands", configuration, folder));
-    } catch (RuntimeException e) {
-      String said = String.join("\n", ToolIO.getAllMessages());
-      throw new IllegalStateException("TLC cannot read Commands.tla: " + said, e);
-    }
+    return new Specification(SpecFolder.load("Commands", configuration));
   }
 
   Bounds bounds() {
