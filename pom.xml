@@ -55,7 +55,8 @@
     <integration.order>reversealphabetical</integration.order>
     <!-- A test that waits for what never comes fails instead of holding up the build, and what all threads were at stands
          in its output. In a thread of its own, since not all waiting can be interrupted. -->
-    <tests.timeouts>junit.jupiter.execution.timeout.default = 20 m
+    <tests.timeout>20 m</tests.timeout>
+    <tests.timeouts>junit.jupiter.execution.timeout.default = ${tests.timeout}
       junit.jupiter.execution.timeout.threaddump.enabled = true
       junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD</tests.timeouts>
     <!-- Fuzz tests only repeat their known inputs, for which nothing needs to be instrumented; the profile "fuzz" looks for
@@ -653,6 +654,19 @@
   </build>
 
   <profiles>
+    <!-- At the full size, one test checks all long models, which take up to a few minutes each. -->
+    <profile>
+      <id>full-size</id>
+      <activation>
+        <property>
+          <name>tests.size</name>
+          <value>full</value>
+        </property>
+      </activation>
+      <properties>
+        <tests.timeout>3 h</tests.timeout>
+      </properties>
+    </profile>
     <profile>
       <!-- Where Maven runs on an older JDK and no new one is installed, the toolchain plugin would ask for a file that nobody
            needs to write. This comes first and says what to install. -->
