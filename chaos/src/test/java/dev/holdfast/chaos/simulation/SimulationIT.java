@@ -30,6 +30,12 @@ class SimulationIT {
     simulate(1, 20);
   }
 
+  /// In this run, a name with a dead backend leaves the files while a claimed plan waits for it.
+  @Test
+  void aPlanThatCancelsAClaimedOneStatesTheWholePool() throws InterruptedException {
+    simulate(1188, 1);
+  }
+
   /// The first seed and the number of seeds of each batch.
   static List<Arguments> batches() {
     return TestSize.choose(

@@ -15,6 +15,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.PooledSet;
 import dev.holdfast.wanted.Wanted;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,9 +79,18 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     }
     return Verdict.of(
         known.irrevocable().contains(plan.generation())
-            ? proposal(
-                name, new Command.Desired(name.owner(), name.live(), Intent.of(name.definition())))
+            ? proposal(name, unchanged(name))
             : new Action.Withdraw(plan.generation()));
+  }
+
+  /// States what the name wants already. As in every plan, its record sets ignore health and
+  /// drains.
+  private static Command.Desired unchanged(EndpointStatus name) {
+    RecordSets contents = name.live();
+    for (PooledSet set : name.definition().pooled()) {
+      contents = contents.with(set.whole());
+    }
+    return new Command.Desired(name.owner(), contents, Intent.of(name.definition()));
   }
 
   private boolean isOwn(PlanOrigin origin) {
