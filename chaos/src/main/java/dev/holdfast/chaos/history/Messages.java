@@ -215,7 +215,8 @@ final class Messages {
         request.hasAfterRevision() ? request.getAfterRevision() : -1,
         request.getCurrentFirst(),
         named(request.getSelection().getZone()),
-        named(request.getSelection().getUnder()));
+        named(request.getSelection().getUnder()),
+        request.getEditsOnly());
   }
 
   private static String named(String text) {

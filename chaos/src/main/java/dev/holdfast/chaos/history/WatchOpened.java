@@ -9,6 +9,7 @@ import java.time.Duration;
 /// @param currentFirst whether the stream begins with all selected endpoints
 /// @param zone selected zone; empty for all
 /// @param under selects the names below this one; empty for all
+/// @param editsOnly whether changes that only follow health checks and drains are left out
 public record WatchOpened(
     String session,
     int stream,
@@ -16,7 +17,8 @@ public record WatchOpened(
     long afterRevision,
     boolean currentFirst,
     String zone,
-    String under)
+    String under,
+    boolean editsOnly)
     implements Entry {
 
   @Override

@@ -1,6 +1,8 @@
 package dev.holdfast.chaos.judge;
 
 import dev.holdfast.chaos.history.Refusal;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +15,13 @@ final class ExpectedResponse {
   private ExpectedResponse() {}
 
   /// The numbers of the response by name, without zeros.
-  static SortedMap<String, Long> figures(Outcome outcome) {
+  static SortedMap<String, Long> figures(Command command, Outcome outcome) {
     SortedMap<String, Long> figures = new TreeMap<>(all(outcome));
+    if (outcome instanceof Outcome.PlanOpened
+        && command instanceof Command.OpenPlan open
+        && open.stated().filter(PlanOrigin::statesDefinitions).isPresent()) {
+      figures.put("states_definitions", 1L);
+    }
     figures.values().removeIf(value -> value == 0);
     return figures;
   }

@@ -40,7 +40,7 @@ record Response(
         !(reply.outcome() instanceof dev.holdfast.protocol.state.Outcome.Refused),
         reply.revision(),
         reply.repeat(),
-        ExpectedResponse.figures(reply.outcome()),
+        ExpectedResponse.figures(request.command(), reply.outcome()),
         refusals,
         refusals.size());
   }

@@ -20,10 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 
 /// A good run from a seed: clients with overlapping calls change the same names, lose responses,
 /// retry and come late. The store is the protocol alone.
@@ -273,7 +271,7 @@ final class RandomRun {
       return;
     }
     seen[client] = Math.max(seen[client], reply.revision());
-    add(client, call, outcome(applied.at(), reply));
+    add(client, call, outcome(call.change.orElseThrow().command(), applied.at(), reply));
   }
 
   /// The call is never applied, or long after its client has given up.
@@ -301,15 +299,15 @@ final class RandomRun {
             outcome));
   }
 
-  private static Outcome outcome(Position at, Reply reply) {
+  private static Outcome outcome(Command command, Position at, Reply reply) {
     List<Refusal> refusals = ExpectedResponse.refusals(reply.outcome());
     return reply.outcome() instanceof dev.holdfast.protocol.state.Outcome.Refused
         ? new Outcome.Refused(at, reply.revision(), reply.repeat(), refusals, refusals.size())
         : new Outcome.Acknowledged(
-            at, reply.revision(), reply.repeat(), new TreeMap<>(figures(reply)), refusals);
-  }
-
-  private static Map<String, Long> figures(Reply reply) {
-    return ExpectedResponse.figures(reply.outcome());
+            at,
+            reply.revision(),
+            reply.repeat(),
+            ExpectedResponse.figures(command, reply.outcome()),
+            refusals);
   }
 }

@@ -32,7 +32,7 @@ final class RandomWatches {
 
   private void watch(String session, String under) {
     int stream = 1;
-    entries.add(new WatchOpened(session, stream, tick(), -1, false, ModelStore.ZONE, under));
+    entries.add(new WatchOpened(session, stream, tick(), -1, false, ModelStore.ZONE, under, false));
     long complete = store.changes().firstKey();
     send(session, stream, complete, List.of(), false);
     for (Map.Entry<Long, List<Endpoint>> change :
@@ -40,7 +40,8 @@ final class RandomWatches {
       if (random.nextInt(10) == 0) {
         stream++;
         entries.add(
-            new WatchOpened(session, stream, tick(), complete, false, ModelStore.ZONE, under));
+            new WatchOpened(
+                session, stream, tick(), complete, false, ModelStore.ZONE, under, false));
       }
       List<Endpoint> owed =
           change.getValue().stream()

@@ -53,7 +53,7 @@ class WatchJudgeTest {
   }
 
   private static WatchOpened opened(int stream, long after) {
-    return new WatchOpened("w", stream, Duration.ofMillis(1), after, false, "", "");
+    return new WatchOpened("w", stream, Duration.ofMillis(1), after, false, "", "", false);
   }
 
   private static WatchMessage message(int stream, long revision, Endpoint... endpoints) {
@@ -87,11 +87,20 @@ class WatchJudgeTest {
 
   @Test
   void aWatchOfOneNameReceivesOnlyItsChanges() {
-    WatchOpened one = new WatchOpened("w", 1, Duration.ZERO, 1, false, ModelStore.ZONE, OTHER);
+    WatchOpened one =
+        new WatchOpened("w", 1, Duration.ZERO, 1, false, ModelStore.ZONE, OTHER, false);
 
     assertThat(found(one, message(1, 3, BESIDE), message(1, 4))).isEmpty();
     assertThat(found(one, message(1, 4))).containsExactly(WatchedStream.BOOKMARK);
     assertThat(found(one, message(1, 3, SECOND, BESIDE))).containsExactly(WatchedStream.CONTENTS);
+  }
+
+  @Test
+  void aWatchOfEditsMustNotSkipAnEdit() {
+    WatchOpened edits = new WatchOpened("w", 1, Duration.ZERO, 2, false, "", "", true);
+
+    assertThat(found(edits, message(1, 3, SECOND, BESIDE))).isEmpty();
+    assertThat(found(edits, message(1, 3))).containsExactly(WatchedStream.BOOKMARK);
   }
 
   @Test
@@ -159,7 +168,7 @@ class WatchJudgeTest {
 
   @Test
   void reportsAnIncompleteInitialState() {
-    WatchOpened current = new WatchOpened("w", 1, Duration.ZERO, -1, true, "", OTHER);
+    WatchOpened current = new WatchOpened("w", 1, Duration.ZERO, -1, true, "", OTHER, false);
     WatchMessage all = new WatchMessage("w", 1, Duration.ZERO, 3, true, false, List.of(BESIDE));
     WatchMessage none = new WatchMessage("w", 1, Duration.ZERO, 3, true, false, List.of());
 

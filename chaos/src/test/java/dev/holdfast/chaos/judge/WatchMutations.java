@@ -107,7 +107,8 @@ final class WatchMutations {
                       message.revision(),
                       false,
                       opened.zone(),
-                      opened.under()));
+                      opened.under(),
+                      opened.editsOnly()));
         });
   }
 

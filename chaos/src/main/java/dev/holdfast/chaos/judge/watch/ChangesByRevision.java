@@ -33,7 +33,7 @@ final class ChangesByRevision implements Replay.Audience {
   }
 
   /// An endpoint after a change.
-  record Entry(String zone, Endpoint endpoint) {}
+  record Entry(String zone, Endpoint endpoint, boolean isRefresh) {}
 
   static ChangesByRevision of(CommittedLog log, Set<Long> wanted) {
     ChangesByRevision book = new ChangesByRevision(wanted);
@@ -51,7 +51,8 @@ final class ChangesByRevision implements Replay.Audience {
             changed.add(
                 new Entry(
                     one.zone().toString(),
-                    HistoryText.endpoint(one.owner(), one.endpoint().live())));
+                    HistoryText.endpoint(one.owner(), one.endpoint().live()),
+                    one.endpoint().live().change().isRefresh()));
         case Event.ZoneRemoved gone ->
             before
                 .zones()
@@ -79,7 +80,8 @@ final class ChangesByRevision implements Replay.Audience {
                     entry.getKey().toString(),
                     entry.getValue().live().generation(),
                     revision,
-                    Collections.emptySortedMap())))
+                    Collections.emptySortedMap()),
+                false))
         .toList();
   }
 
@@ -94,7 +96,8 @@ final class ChangesByRevision implements Replay.Audience {
           .map(entry ->
               new Entry(
                   zone.name().toString(),
-                  HistoryText.endpoint(entry.getKey(), entry.getValue().live())))
+                  HistoryText.endpoint(entry.getKey(), entry.getValue().live()),
+                  false))
           .forEach(all::add);
     }
     stateAt.put(state.revision(), all);

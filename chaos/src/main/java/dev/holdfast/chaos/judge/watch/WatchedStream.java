@@ -155,6 +155,7 @@ public final class WatchedStream {
   private List<Endpoint> selected(List<ChangesByRevision.Entry> entries) {
     return entries.stream()
         .filter(entry -> opened.zone().isEmpty() || opened.zone().equals(entry.zone()))
+        .filter(entry -> !opened.editsOnly() || !entry.isRefresh())
         .map(ChangesByRevision.Entry::endpoint)
         .filter(endpoint -> isUnder(endpoint.name()))
         .toList();
