@@ -4,9 +4,12 @@ import com.google.protobuf.TextFormat;
 import dev.holdfast.v1.DrainResponse;
 import dev.holdfast.v1.GetRollOutResponse;
 import dev.holdfast.v1.GrantOverrideResponse;
+import dev.holdfast.v1.ListPlansResponse;
 import dev.holdfast.v1.OpenPlanResponse;
+import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.RollOut;
 import dev.holdfast.v1.StageRecordSetsResponse;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,7 @@ final class Subjects {
       }
       """;
 
+  private static final int OPEN_PLANS_KEPT = 48;
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\w+)");
   private static final AtomicInteger NUMBERS = new AtomicInteger();
 
@@ -139,7 +143,19 @@ final class Subjects {
   /// The zone comes first, so that the plan is newer than its records.
   private String open() {
     value("zone");
+    makeRoomForPlans();
     return Long.toString(((OpenPlanResponse) api.call("OpenPlan", "")).getGeneration());
+  }
+
+  /// An old leader accepts every field that it does not know, so its sweep of chunks leaves more
+  /// open plans than one caller may have.
+  private void makeRoomForPlans() {
+    var open = (ListPlansResponse) api.call("ListPlans", "states: PLAN_STATE_OPEN");
+    open.getPlansList().stream()
+        .map(Plan::getGeneration)
+        .sorted(Comparator.reverseOrder())
+        .skip(OPEN_PLANS_KEPT)
+        .forEach(generation -> api.call("AbandonPlan", "generation: " + generation));
   }
 
   /// A roll-out of `$plan` that waits for an approval.

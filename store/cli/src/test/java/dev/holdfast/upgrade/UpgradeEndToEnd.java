@@ -77,6 +77,8 @@ class UpgradeEndToEnd {
       // case, because it could write something that the old member cannot read.
       if (TestSize.isFull()) {
         sendEverything(cluster.first, "the old leader");
+        // Two sweeps leave more open plans than one caller may have.
+        abandonPlans(client, cluster.first.api());
       } else {
         breakEveryGuard(cluster.first.api());
       }
@@ -246,11 +248,7 @@ class UpgradeEndToEnd {
   private void startOldAgents(HoldfastClient client, int port) throws IOException {
     Api api = cluster.second.api();
     // The enactor would make the plans of the sweeps live, and signing would change their zones.
-    client
-        .plans()
-        .list(ListPlansRequest.getDefaultInstance())
-        .toList()
-        .forEach(plan -> api.refusals("AbandonPlan", "generation: " + plan.getGeneration()));
+    abandonPlans(client, api);
     for (FreezeInForce freeze :
         client.freezes().list(ListFreezesRequest.getDefaultInstance()).toList()) {
       api.call(
@@ -269,6 +267,14 @@ class UpgradeEndToEnd {
     cluster.start("planner", cluster.command(old, "planner", "plans"));
     cluster.start("enactor", cluster.command(old, "enactor"));
     awaitAddresses(client, "web." + PLANNED, "127.0.0.1", "127.0.0.2");
+  }
+
+  private static void abandonPlans(HoldfastClient client, Api api) {
+    client
+        .plans()
+        .list(ListPlansRequest.getDefaultInstance())
+        .toList()
+        .forEach(plan -> api.refusals("AbandonPlan", "generation: " + plan.getGeneration()));
   }
 
   /// The override is needed once the parent has the zone's DS record.
