@@ -5,13 +5,13 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// How a plan differs from what is live at one name, whether or not it may go live there. It
 /// compares what a write would store, so records that the nodes make themselves are no difference.
@@ -29,10 +29,7 @@ public record PlannedChange(
         new Proposals(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
     return owner -> {
       NameState name = state.zones().at(owner);
-      RecordSets stated = plan.contents().endpoints().get(owner);
-      Edit edit =
-          Edit.of(plan, owner, stated, name)
-              .orElseGet(() -> new Edit(plan.contents().wanted(owner), Pools.NONE));
+      Edit edit = edit(plan, owner, name);
       Wanted after =
           name.zone().isPresent()
               ? proposals.of(name, edit).update().after().live().wanted()
@@ -46,6 +43,22 @@ public record PlannedChange(
                   || name.pools().widens(edit.pools())),
           after);
     };
+  }
+
+  /// Tests whether the result of [#reader] is not empty. Another definition is a change whatever
+  /// its answer would be, so no answer is selected for such a name.
+  public static Predicate<DomainName> exists(State state, Plan.Sealed plan) {
+    Function<DomainName, PlannedChange> changes = reader(state, plan);
+    return owner -> {
+      NameState name = state.zones().at(owner);
+      return !edit(plan, owner, name).wanted().definition().equals(name.definition())
+          || !changes.apply(owner).isEmpty();
+    };
+  }
+
+  private static Edit edit(Plan.Sealed plan, DomainName owner, NameState name) {
+    return Edit.of(plan, owner, plan.contents().endpoints().get(owner), name)
+        .orElseGet(() -> new Edit(plan.contents().wanted(owner), Pools.NONE));
   }
 
   /// Finds the checks for which an endpoint of a plan would wait, because they have no result yet.
