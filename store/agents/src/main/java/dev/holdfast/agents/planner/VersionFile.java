@@ -43,7 +43,7 @@ final class VersionFile {
       log.info("The state file {} is new, so the plan files count as the newest.", file);
     } catch (IOException | IllegalArgumentException failure) {
       isUsable = false;
-      report("read", failure, "Delete the file or name another one, and restart the planner.");
+      report("read", failure, "Restart the planner with a new path for --state-file.");
     }
   }
 

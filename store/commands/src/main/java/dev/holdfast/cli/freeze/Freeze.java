@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     })
 public final class Freeze extends ClusterCommand {
 
-  /// The note of every command that freezes names.
+  /// The note of this command, and of a roll-back that freezes names.
   public static final String STOPS_FAIL_OVER =
       "Frozen names do not fail over, so a backend that fails stays in their answers.";
 
