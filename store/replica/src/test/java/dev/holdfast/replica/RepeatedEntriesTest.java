@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -25,9 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A follower acknowledges and commits only entries that are the leader's and are on its disk. The
-/// test plays the leaders, over real connections.
+/// A follower acknowledges and commits only entries that are the leader's and are on its disk, and
+/// it uses the newest members in its log. The test plays the leaders, over real connections.
 class RepeatedEntriesTest {
 
   private static final ReplicaConfig.Timing NO_ELECTION =
@@ -60,24 +63,26 @@ class RepeatedEntriesTest {
 
   /// A new connection of the leader.
   private StreamObserver<AppendEntriesRequestProto> connect() {
-    return RaftServerProtocolServiceGrpc.newStub(channel)
-        .appendEntries(
-            new StreamObserver<>() {
-              @Override
-              public void onNext(AppendEntriesReplyProto reply) {
-                replies.add(reply);
-              }
+    return RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(collecting(replies));
+  }
 
-              @Override
-              public void onError(Throwable failure) {
-                // The test ends.
-              }
+  private static <R> StreamObserver<R> collecting(List<R> replies) {
+    return new StreamObserver<>() {
+      @Override
+      public void onNext(R reply) {
+        replies.add(reply);
+      }
 
-              @Override
-              public void onCompleted() {
-                // The test ends.
-              }
-            });
+      @Override
+      public void onError(Throwable failure) {
+        // The test ends.
+      }
+
+      @Override
+      public void onCompleted() {
+        // The test ends.
+      }
+    };
   }
 
   private List<AppendEntriesReplyProto> acknowledged() {
@@ -248,5 +253,55 @@ class RepeatedEntriesTest {
 
     await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 1);
     assertThat(log().getLastCommittedIndex()).isZero();
+  }
+
+  /// The entry from which the node takes its members. Each entry of these leaders has members.
+  private long entryOfTheMembers() {
+    return node.division().getRaftConf().getLogEntryIndex();
+  }
+
+  @Test
+  void usesTheMembersInAMessageThatReplacesEntries() throws Exception {
+    new SimulatedLeader("n2", 1, node.division()).append(0, 0, 1, -1);
+    SimulatedLeader next = new SimulatedLeader("n3", 2, node.division());
+    StreamObserver<AppendEntriesRequestProto> connection = connect();
+
+    connection.onNext(next.entries(1, 1, 3, -1));
+    ask(connection, next.entries(0, 0, -1, -1));
+
+    assertThat(entryOfTheMembers()).isEqualTo(3);
+  }
+
+  @Test
+  void keepsTheMembersBehindARepeatedEntry() throws Exception {
+    SimulatedLeader leader = new SimulatedLeader("n2", 1, node.division());
+    leader.append(0, 0, 3, -1);
+    StreamObserver<AppendEntriesRequestProto> connection = connect();
+
+    connection.onNext(leader.entries(1, 1, 1, -1));
+    ask(connection, leader.entries(0, 0, -1, -1));
+
+    assertThat(entryOfTheMembers()).isEqualTo(3);
+  }
+
+  @ParameterizedTest(name = "the members of term {0} and entry {1} leave those of entry {2}")
+  @CsvSource({"1, 5, 3", "2, 1, 3", "2, 5, 5", "3, 2, 2"})
+  void takesTheMembersFromARequestToInstallASnapshotUnlessItIsLate(
+      long term, long entry, long expected) throws Exception {
+    new SimulatedLeader("n2", 2, node.division()).append(0, 0, 3, -1);
+    SimulatedLeader sender = new SimulatedLeader("n2", term, node.division());
+    List<InstallSnapshotReplyProto> answers = new CopyOnWriteArrayList<>();
+
+    RaftServerProtocolServiceGrpc.newStub(channel)
+        .installSnapshot(collecting(answers))
+        .onNext(
+            sender
+                .snapshotRequest(entry)
+                .setLastRaftConfigurationLogEntryProto(
+                    sender.entries(term, entry, entry, -1).getEntries(0))
+                .build());
+
+    await().atMost(Cluster.TIMEOUT).until(() -> !answers.isEmpty());
+    assertThat(entryOfTheMembers()).isEqualTo(expected);
   }
 }

@@ -78,17 +78,17 @@ record SimulatedLeader(String id, long term, RaftServer.Division follower) {
 
   /// Asks the follower to install a snapshot, since the log begins with the entry `first`.
   InstallSnapshotResult logBeginsWith(long first) throws IOException {
-    return follower
-        .getRaftServer()
-        .installSnapshot(
-            InstallSnapshotRequestProto.newBuilder()
-                .setServerRequest(caller())
-                .setLeaderTerm(term)
-                .setNotification(
-                    NotificationProto.newBuilder()
-                        .setFirstAvailableTermIndex(TermIndex.valueOf(term, first).toProto()))
-                .build())
-        .getResult();
+    return follower.getRaftServer().installSnapshot(snapshotRequest(first).build()).getResult();
+  }
+
+  /// The request that [#logBeginsWith] sends.
+  InstallSnapshotRequestProto.Builder snapshotRequest(long first) {
+    return InstallSnapshotRequestProto.newBuilder()
+        .setServerRequest(caller())
+        .setLeaderTerm(term)
+        .setNotification(
+            NotificationProto.newBuilder()
+                .setFirstAvailableTermIndex(TermIndex.valueOf(term, first).toProto()));
   }
 
   private RaftRpcRequestProto caller() {

@@ -90,6 +90,7 @@ public final class EmbeddedRaft implements AutoCloseable {
     machine.useLogHooks(sync);
     ConfirmedRemoval removal =
         new ConfirmedRemoval(() -> division, internals, config.timing().electionMax());
+    LoggedMembers loggedMembers = new LoggedMembers(internals);
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
@@ -105,7 +106,8 @@ public final class EmbeddedRaft implements AutoCloseable {
             observer,
             new TransitionVotes(
                 () -> division, internals, lostNothing, config.timing().electionMin()),
-            removal));
+            removal,
+            loggedMembers));
     config
         .tls()
         .map(tls -> new GrpcTlsConfig(tls.key(), tls.trust(), true))
@@ -121,10 +123,11 @@ public final class EmbeddedRaft implements AutoCloseable {
             .setParameters(parameters)
             .setThreadGroup(threads)
             .build();
-    observer.watch(server.getDivision(group.getGroupId()));
+    RaftServer.Division started = server.getDivision(group.getGroupId());
+    observer.watch(started);
+    loggedMembers.watch(started);
     ProcessExits.start(server, RaftSettings.text(config.bound().getFirst()));
     PauseMonitor.stop(server);
-    RaftServer.Division started = server.getDivision(group.getGroupId());
     requireOwnAddress(started);
     division = Optional.of(started);
     removal.check();

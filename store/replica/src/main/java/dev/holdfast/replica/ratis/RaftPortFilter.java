@@ -44,6 +44,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   private final ConsensusObserver observer;
   private final TransitionVotes votes;
   private final ConfirmedRemoval removal;
+  private final LoggedMembers members;
 
   /// @param portThreads the threads that serve the port
   /// @param furtherAddresses to listen at, because Ratis binds only one
@@ -56,6 +57,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   /// @param observer records how Ratis has processed the entries
   /// @param votes gives the votes that Ratis withholds during a change of the members
   /// @param removal keeps this node running until its removal is committed
+  /// @param members keeps the members that Ratis uses equal to those in the log
   RaftPortFilter(
       RaftPortThreads portThreads,
       List<InetSocketAddress> furtherAddresses,
@@ -67,7 +69,8 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
       BooleanSupplier mayVote,
       ConsensusObserver observer,
       TransitionVotes votes,
-      ConfirmedRemoval removal) {
+      ConfirmedRemoval removal,
+      LoggedMembers members) {
     this.portThreads = portThreads;
     this.furtherAddresses = furtherAddresses;
     this.own = List.copyOf(own);
@@ -83,6 +86,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
     this.observer = observer;
     this.votes = votes;
     this.removal = removal;
+    this.members = members;
   }
 
   @Override
@@ -134,7 +138,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
   }
 
   private <Q> ServerCall.Listener<Q> fromLeader(ServerCall.Listener<Q> ratis) {
-    return new SimpleForwardingServerCallListener<>(ratis) {
+    return new SimpleForwardingServerCallListener<>(members.around(ratis)) {
       @Override
       public void onMessage(Q message) {
         super.onMessage(message);

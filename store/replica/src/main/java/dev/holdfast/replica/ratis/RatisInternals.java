@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -27,6 +28,7 @@ final class RatisInternals {
   private final Method votedFor = method("ServerState", "getVotedFor");
   private final Method grantVote = method("ServerState", "grantVote", RaftPeerId.class);
   private final Method persist = method("ServerState", "persistMetadata");
+  private final Method setConf = method("ServerState", "setRaftConf", RaftConfiguration.class);
   private final Method pause = method("RoleInfo", "setLeaderElectionPause", boolean.class);
   private final Method catchUp = method("FollowerInfoImpl", "catchUp");
 
@@ -50,6 +52,10 @@ final class RatisInternals {
   /// Ratis' public request for this fails at a node that started in the middle of its own change.
   void pauseElections(RaftServer.Division raft, boolean paused) {
     call(pause, call(role, raft), paused);
+  }
+
+  void addConfiguration(RaftServer.Division raft, RaftConfiguration configuration) {
+    call(setConf, call(state, raft), configuration);
   }
 
   void markCaughtUp(FollowerInfo follower) {
