@@ -129,6 +129,14 @@ class OperatorCommandsIT {
   }
 
   @Test
+  void settingGuardsNamesABudgetThatLosesItsWindow() {
+    LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "20%/1h");
+
+    assertThat(LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "30%").err())
+        .contains("were removed", "--max-endpoints-changed 20%/1h");
+  }
+
+  @Test
   void guardsAreSetShownListedAndEnforced() throws InvalidProtocolBufferException {
     String options =
         "--min-addresses 2 --max-removal 50% --velocity 60%/1h --max-endpoints-changed 100%"

@@ -73,14 +73,23 @@ final class SetGuards extends ClusterCommand {
             .setEndpoint(endpoint)
             .setSettings(settings)
             .build();
-    GuardSettings.Builder removed = earlier(client).toBuilder();
+    GuardSettings earlier = earlier(client);
     console.show(client.guards().set(request), () -> text(stored(client)));
-    settings.getAllFields().keySet().forEach(removed::clearField);
-    String lost = GuardTexts.options(removed.build());
+    String lost = GuardTexts.options(removed(earlier, settings));
     if (!clear && !lost.isEmpty()) {
       console.note("These guards were removed, because you did not repeat them: " + lost);
     }
     return ExitCode.DONE;
+  }
+
+  private static GuardSettings removed(GuardSettings earlier, GuardSettings given) {
+    GuardSettings.Builder removed = earlier.toBuilder();
+    given.getAllFields().keySet().forEach(removed::clearField);
+    // A limit for one change does not replace a limit for a window.
+    if (removed.hasMaxEndpointsChangedWindow()) {
+      removed.setMaxEndpointsChangedPercent(earlier.getMaxEndpointsChangedPercent());
+    }
+    return removed.build();
   }
 
   /// A wrong name or a missing role is left to the change itself, whose error is the clearer one.
