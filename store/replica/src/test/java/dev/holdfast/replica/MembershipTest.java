@@ -240,9 +240,22 @@ class MembershipTest {
   void aLeaderDoesNotStopACandidateWhosePromotionIsUnfinished() throws IOException {
     beginPromotion("n4");
 
-    assertThat(isAskedToStop("n4")).isFalse();
+    assertThat(isAskedToStop("n4", cluster.leader())).isFalse();
     cluster.change(new MembershipChange.Remove("n4"));
-    assertThat(isAskedToStop("n4")).isTrue();
+    assertThat(isAskedToStop("n4", cluster.leader())).isTrue();
+  }
+
+  /// The removed node cannot ask a leader that has joined after it left.
+  @Test
+  void aFollowerConfirmsACommittedRemoval() throws IOException {
+    String follower = cluster.followers().getFirst();
+    beginPromotion("n4");
+    assertThat(isAskedToStop("n4", follower)).isFalse();
+
+    cluster.change(new MembershipChange.Remove("n4"));
+    Cluster.awaitApplied(cluster.node(follower), cluster.node(cluster.leader()).confirm().join());
+
+    assertThat(isAskedToStop("n4", follower)).isTrue();
   }
 
   private void beginPromotion(String node) {
@@ -251,14 +264,14 @@ class MembershipTest {
     cluster.node(cluster.leader()).raftMembers().step(learning.promoting(node)).join();
   }
 
-  private boolean isAskedToStop(String candidate) throws IOException {
-    RaftServer.Division leader = cluster.node(cluster.leader()).division();
+  private boolean isAskedToStop(String candidate, String voter) throws IOException {
+    RaftServer.Division asked = cluster.node(voter).division();
     return cluster
         .node(candidate)
         .division()
         .getRaftServer()
         .getServerRpc()
-        .requestVote(new SimulatedLeader(candidate, 1, leader).voteForAnEmptyLog())
+        .requestVote(new SimulatedLeader(candidate, 1, asked).voteForAnEmptyLog())
         .getShouldShutdown();
   }
 

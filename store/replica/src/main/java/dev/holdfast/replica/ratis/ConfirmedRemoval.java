@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stops a voter only after a leader has confirmed that its removal is committed.
+/// Stops a voter only after another one has confirmed that its removal is committed.
 ///
 /// The defect is that `LeaderElection` closes a server whose election timeout passes while it is no
 /// voter by its own log. The removal may not be committed then, and the others may still need this
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// after a later leader has taken back the last step of its promotion.
 ///
 /// So a node does not stand while it is no voter by its own log. If that log has its removal, the
-/// node asks the voters until a leader confirms the removal or replaces the entry.
+/// node asks the voters until one confirms the removal, or a leader replaces the entry.
 final class ConfirmedRemoval {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConfirmedRemoval.class);
@@ -77,7 +77,7 @@ final class ConfirmedRemoval {
     }
   }
 
-  /// Sends a pre-vote for an empty log, which changes nothing at the voter. A leader replies with a
+  /// Sends a pre-vote for an empty log, which changes nothing at the voter. It replies with a
   /// request to stop if its committed members lack this node.
   private static boolean confirms(RaftServer.Division raft, RaftPeer voter) {
     try {
@@ -98,26 +98,32 @@ final class ConfirmedRemoval {
     }
   }
 
-  /// Removes the request to stop from the reply to a candidate that is still a member.
-  <Q, R> ServerCall<Q, R> sparingMembers(ServerCall<Q, R> call) {
+  /// Corrects the request to stop in the reply to a candidate.
+  <Q, R> ServerCall<Q, R> stoppingOnlyRemoved(ServerCall<Q, R> call) {
     return new SimpleForwardingServerCall<>(call) {
       @Override
       @SuppressWarnings("unchecked")
       public void sendMessage(R reply) {
-        super.sendMessage(
-            reply instanceof RequestVoteReplyProto vote
-                    && vote.getShouldShutdown()
-                    && isMember(vote.getServerReply().getRequestorId().toStringUtf8())
-                ? (R) vote.toBuilder().clearShouldShutdown().build()
-                : reply);
+        RequestVoteReplyProto vote = (RequestVoteReplyProto) reply;
+        boolean stops = division.get().filter(raft -> mustStop(raft, vote)).isPresent();
+        super.sendMessage((R) vote.toBuilder().setShouldShutdown(stops).build());
       }
     };
   }
 
-  private boolean isMember(String id) {
-    return division
-        .get()
-        .flatMap(raft -> RaftPeers.configuration(raft.getRaftConf()).member(id))
-        .isPresent();
+  /// Ratis makes this request only at the leader, which may have joined after the candidate left.
+  /// The candidate does not know such a leader, so followers confirm a removal too.
+  private static boolean mustStop(RaftServer.Division raft, RequestVoteReplyProto vote) {
+    String candidate = vote.getServerReply().getRequestorId().toStringUtf8();
+    // This comes first, because an entry can still be replaced until it is committed.
+    long committed = raft.getRaftLog().getLastCommittedIndex();
+    RaftConfiguration newest = raft.getRaftConf();
+    Configuration members = RaftPeers.configuration(newest);
+    if (vote.getShouldShutdown()) {
+      return members.member(candidate).isEmpty();
+    }
+    return members.removed().contains(candidate)
+        && newest.getPreviousPeers().isEmpty()
+        && newest.getLogEntryIndex() <= committed;
   }
 }

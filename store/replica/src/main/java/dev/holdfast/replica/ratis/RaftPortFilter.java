@@ -130,7 +130,7 @@ final class RaftPortFilter implements GrpcServices.Customizer, ServerInterceptor
           serializer.before(observer.follow(new CommitLimit<>(ratis, logSync::unreplaced))));
     }
     if (method.equals(VOTE)) {
-      ServerCall<Q, R> replies = new FirstVotes<>(removal.sparingMembers(call), lostNothing);
+      ServerCall<Q, R> replies = new FirstVotes<>(removal.stoppingOnlyRemoved(call), lostNothing);
       return serializer.before(votes.before(call, next.startCall(replies, headers)));
     }
     ServerCall.Listener<Q> ratis = next.startCall(call, headers);
