@@ -67,13 +67,17 @@ final class VersionFile {
   ///
   /// @param revision the store's; a version from a later revision belongs to another cluster
   Optional<FilesVersion> versionOf(FolderContents folder, FilesDigest digest, long revision) {
-    boolean isUnchanged =
-        !zones.isEmpty()
-            && version.since() <= revision
-            && zones.entrySet().containsAll(digest.byZone().entrySet())
-            && zones.keySet().stream()
-                .allMatch(zone -> digest.byZone().containsKey(zone) || isUnread(zone, folder));
-    return isUnchanged ? Optional.of(version) : Optional.empty();
+    // The digests of the zones differ if a name has only moved between the files of nested zones.
+    boolean isUnchanged = digest.whole() == version.digest() || hasSameZones(folder, digest);
+    return !zones.isEmpty() && version.since() <= revision && isUnchanged
+        ? Optional.of(version)
+        : Optional.empty();
+  }
+
+  private boolean hasSameZones(FolderContents folder, FilesDigest digest) {
+    return zones.entrySet().containsAll(digest.byZone().entrySet())
+        && zones.keySet().stream()
+            .allMatch(zone -> digest.byZone().containsKey(zone) || isUnread(zone, folder));
   }
 
   private static boolean isUnread(DomainName zone, FolderContents folder) {

@@ -57,6 +57,17 @@ class VersionFileTest {
   }
 
   @Test
+  void aNameThatMovesToTheFileOfAnOuterZoneIsNoChange() throws IOException {
+    FilesVersion saved = new FilesVersion(digest().whole(), 20);
+    new VersionFile(file).save(saved, digest());
+
+    Files.delete(plans.resolve("b.test.yaml"));
+    Files.writeString(plans.resolve("test.yaml"), "www.b: {type: A, value: 192.0.2.2}");
+
+    assertThat(afterRestart(20)).contains(saved);
+  }
+
+  @Test
   void aNewZoneIsAChange() throws IOException {
     write("c.test.", "192.0.2.3");
 
