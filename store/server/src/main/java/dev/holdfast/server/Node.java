@@ -52,6 +52,7 @@ import dev.holdfast.server.service.Services;
 import dev.holdfast.server.signing.KeyManager;
 import dev.holdfast.server.signing.NodeKeys;
 import dev.holdfast.server.tracing.Tracing;
+import dev.holdfast.server.transfer.CatchUp;
 import dev.holdfast.server.transfer.Secondaries;
 import dev.holdfast.server.transfer.TransferRules;
 import dev.holdfast.server.translation.Refusals;
@@ -326,7 +327,9 @@ public final class Node implements AutoCloseable {
                     new TsigVerifier(keys),
                     readiness::answersDns,
                     new TransferRules(
-                        config.dns().transfers().to(), () -> replica.applied().state()),
+                        config.dns().transfers().to(),
+                        () -> replica.applied().state(),
+                        new CatchUp(services::upToDate, replica::durable)),
                     history,
                     nodeKeys.signer()))
             .withTls(tls),

@@ -43,6 +43,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private boolean answering;
   private boolean hasSentRequest;
 
+  /// Whether a request waits for its precondition. Later requests wait with it.
+  private boolean waiting;
+
   /// The unsent messages of a zone transfer. Later requests wait until all of them are sent.
   private Iterator<byte[]> transfer = Collections.emptyIterator();
 
@@ -86,11 +89,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     answering = true;
-    while (!buildingTransfer
+    while (!waiting
+        && !buildingTransfer
         && !transfer.hasNext()
         && !queued.isEmpty()
         && context.channel().isWritable()) {
-      answer(context, queued.remove());
+      take(context, queued.remove());
       if (!context.channel().isWritable()) {
         context.flush();
       }
@@ -99,9 +103,32 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     context.channel().config().setAutoRead(queued.isEmpty());
   }
 
-  private void answer(ChannelHandlerContext context, ByteBuf request) {
+  private void take(ChannelHandlerContext context, ByteBuf request) {
     byte[] octets = ByteBufUtil.getBytes(request);
     request.release();
+    Optional<CompletableFuture<Void>> precondition = handler.precondition(octets);
+    if (precondition.isEmpty()) {
+      answer(context, octets);
+      return;
+    }
+    waiting = true;
+    precondition
+        .get()
+        .whenCompleteAsync((_, bug) -> resume(context, octets, bug), context.executor());
+  }
+
+  private void resume(ChannelHandlerContext context, byte[] request, Throwable bug) {
+    waiting = false;
+    if (bug != null) {
+      exceptionCaught(context, bug);
+    } else if (context.channel().isActive()) {
+      answer(context, request);
+      answerQueued(context);
+      context.flush();
+    }
+  }
+
+  private void answer(ChannelHandlerContext context, byte[] octets) {
     switch (handler.answer(octets, client)) {
       case Reply.Silence _, Reply.Limited _ -> {
         // Send the responses to earlier requests of the same read before closing.

@@ -11,6 +11,7 @@ import dev.holdfast.dns.transfer.TransferResponder;
 import dev.holdfast.dns.update.UpdateHandler;
 import dev.holdfast.zone.Zones;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,11 @@ final class RequestHandler {
 
   DnsServerListener listener() {
     return listener;
+  }
+
+  /// What a request over a connection has to wait for before it is answered, if anything.
+  Optional<CompletableFuture<Void>> precondition(byte[] request) {
+    return transfers.flatMap(responder -> responder.precondition(request));
   }
 
   Reply answer(byte[] request, Client client) {

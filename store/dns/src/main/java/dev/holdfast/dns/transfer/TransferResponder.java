@@ -29,6 +29,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Message;
@@ -81,6 +82,13 @@ public final class TransferResponder {
     }
     int type = RequestReader.questionType(message);
     return type == AXFR || type == IXFR;
+  }
+
+  /// What `request` has to wait for before it is answered, if anything.
+  public Optional<CompletableFuture<Void>> precondition(byte[] request) {
+    return isTransfer(request) && RequestReader.questionType(request) == AXFR
+        ? Optional.of(access.beforeFullTransfer())
+        : Optional.empty();
   }
 
   /// The reply to `request`, for which [#isTransfer] holds.

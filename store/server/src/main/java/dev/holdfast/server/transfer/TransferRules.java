@@ -14,6 +14,7 @@ import dev.holdfast.server.config.ForZone;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +27,12 @@ public final class TransferRules implements TransferAccess {
   private final LogLimit lines = new LogLimit(System::nanoTime);
   private final List<ForZone<Network>> networks;
   private final Supplier<State> state;
+  private final CatchUp catchUp;
 
-  public TransferRules(List<ForZone<Network>> networks, Supplier<State> state) {
+  public TransferRules(List<ForZone<Network>> networks, Supplier<State> state, CatchUp catchUp) {
     this.networks = networks;
     this.state = state;
+    this.catchUp = catchUp;
   }
 
   @Override
@@ -44,6 +47,11 @@ public final class TransferRules implements TransferAccess {
             caller
                 .map(name -> name + " has no role reader over the zone")
                 .orElse("no key or valid certificate, and address not in dns.transfer_to"));
+  }
+
+  @Override
+  public CompletableFuture<Void> beforeFullTransfer() {
+    return catchUp.begin();
   }
 
   @Override
