@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs of the whole system break no promise, and include enough faults to prove something.
 /// [MutantsIT] shows that such runs find bugs.
@@ -34,6 +35,13 @@ class SimulationIT {
   @Test
   void aPlanThatCancelsAClaimedOneStatesTheWholePool() throws InterruptedException {
     simulate(1188, 1);
+  }
+
+  /// In these runs, a plan uses the room that a roll-back has made under `velocity` or the budget.
+  @ParameterizedTest
+  @ValueSource(longs = {744, 1254})
+  void theJudgesAllowForRollBacks(long seed) throws InterruptedException {
+    simulate(seed, 1);
   }
 
   /// The first seed and the number of seeds of each batch.

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// With `velocity` set, no window of stamped time removes more addresses of a name than permitted,
-/// except by a roll-back or where an only address is replaced. Counting begins when guards were
-/// last set, so the count is never higher than the guard's own. No override is used here.
+/// except where an only address is replaced. A roll-back takes back as many removals as it
+/// restores, and adds none. Counting begins when guards were last set, so the count is never higher
+/// than the guard's own. No override is used here.
 final class VelocityHolds implements Promise {
 
   /// The time of each removed address, by name.
@@ -59,7 +60,13 @@ final class VelocityHolds implements Promise {
     }
     Set<Rdata> held = addresses(name.contents());
     Set<Rdata> kept = addresses(next.contents());
-    boolean isFree = command instanceof Command.RollBack || (held.size() == 1 && !kept.isEmpty());
+    if (command instanceof Command.RollBack) {
+      List<Instant> known = losses.getOrDefault(name.owner(), new ArrayList<>());
+      int restored = (int) kept.stream().filter(address -> !held.contains(address)).count();
+      known.subList(Math.max(0, known.size() - restored), known.size()).clear();
+      return;
+    }
+    boolean isFree = held.size() == 1 && !kept.isEmpty();
 
     int gone = (int) held.stream().filter(address -> !kept.contains(address)).count();
     if (gone > 0) {

@@ -10,8 +10,6 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.RecordSets;
-import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +21,7 @@ import java.util.Optional;
 
 /// With `max-endpoints-changed` set, no plan changes more than its share of a zone, and with a
 /// budget no window of stamped time does. The guard refuses no roll-back and no independent
-/// enactment as a whole.
+/// enactment as a whole. A change that is rolled back leaves the budget.
 ///
 /// The judge counts what the zones contain, and reads none of the store's own counts. Counting
 /// begins when a zone's guards were last set, so it is never stricter than the guard. No override
@@ -38,11 +36,14 @@ final class ZoneGuardHolds implements Promise {
     }
   }
 
-  private record Spent(Instant at, int names) {}
+  private record Spent(Instant at, DomainName owner) {}
 
   private static final class Counts {
     private final Map<Long, Effect> byPlan = new HashMap<>();
     private final List<Spent> spent = new ArrayList<>();
+
+    /// The last change of each name, unless that was a roll-back.
+    private final Map<DomainName, Spent> last = new HashMap<>();
   }
 
   private final Map<DomainName, Counts> zones = new HashMap<>();
@@ -68,10 +69,10 @@ final class ZoneGuardHolds implements Promise {
     }
     if (command instanceof Command.SetGuards set) {
       zones.remove(set.zone());
-    } else if (before.zones() != step.state().zones() && !(command instanceof Command.RollBack)) {
+    } else if (before.zones() != step.state().zones()) {
       for (Zone zone : before.zones().all()) {
         if (zone.limitsChanges() && zone.name().equals(guarded)) {
-          judgeChange(before, command, zone, step.state());
+          judgeChange(command, zone, step.state());
         }
       }
     }
@@ -88,9 +89,15 @@ final class ZoneGuardHolds implements Promise {
     }
   }
 
-  private void judgeChange(State before, Command command, Zone zone, State after) {
-    Effect effect = effect(before, zone, after);
+  private void judgeChange(Command command, Zone zone, State after) {
+    Zone next = after.zones().find(zone.name()).orElse(zone);
     Counts counts = zones.computeIfAbsent(zone.name(), _ -> new Counts());
+    if (command instanceof Command.RollBack) {
+      changed(next, zone).forEach(owner -> counts.spent.remove(counts.last.remove(owner)));
+      return;
+    }
+    List<DomainName> changed = changed(zone, next);
+    Effect effect = new Effect(changed.size(), next.answering() - zone.answering());
     Effect whole =
         command instanceof Command.EnactPlan enact
             ? counts.byPlan.merge(enact.generation(), effect, Effect::plus)
@@ -109,9 +116,13 @@ final class ZoneGuardHolds implements Promise {
     }
     Optional<Duration> window = zone.settings().guards().changeWindow();
     if (window.isPresent()) {
-      counts.spent.add(new Spent(after.clock(), effect.changed()));
+      for (DomainName owner : changed) {
+        Spent spent = new Spent(after.clock(), owner);
+        counts.spent.add(spent);
+        counts.last.put(owner, spent);
+      }
       counts.spent.removeIf(it -> !it.at().plus(window.get()).isAfter(after.clock()));
-      int lately = counts.spent.stream().mapToInt(Spent::names).sum();
+      int lately = counts.spent.size();
       if (lately > share) {
         throw new BreachException(
             PROMISE,
@@ -121,16 +132,11 @@ final class ZoneGuardHolds implements Promise {
     }
   }
 
-  private static Effect effect(State before, Zone zone, State after) {
-    Zone next = after.zones().find(zone.name()).orElse(zone);
-    int changed = 0;
-    for (DomainName owner : zone.endpoints().keySet()) {
-      NameState name = before.zones().at(owner);
-      RecordSets contents = next.contents(owner);
-      if (!name.contents().isEmpty() && !name.contents().equals(contents)) {
-        changed++;
-      }
-    }
-    return new Effect(changed, next.answering() - zone.answering());
+  /// The names that answer in `zone`, and have other contents in `next`.
+  private static List<DomainName> changed(Zone zone, Zone next) {
+    return zone.endpoints().keySet().stream()
+        .filter(owner -> !zone.contents(owner).isEmpty())
+        .filter(owner -> !zone.contents(owner).equals(next.contents(owner)))
+        .toList();
   }
 }
