@@ -48,6 +48,10 @@ final class RaftPortThreads {
     ServerChannel listener =
         new ReflectiveChannelFactory<>(NettyUtils.getServerChannelClass(acceptor)).newChannel();
     listener.pipeline().addLast(new RaftConnections());
+    // The time counts from here, because gRPC needs the threads to close the listener.
+    listener
+        .closeFuture()
+        .addListener(_ -> acceptor.schedule(this::end, GRACE.toMillis(), TimeUnit.MILLISECONDS));
     return listener;
   }
 
@@ -55,21 +59,9 @@ final class RaftPortThreads {
   ///
   /// @param port stops listening, and waits until all connections have ended
   void close(Closeable port) throws IOException {
-    Thread limit =
-        Thread.ofVirtual()
-            .name(node + "-port-end")
-            .start(() -> {
-              try {
-                Thread.sleep(GRACE);
-                end();
-              } catch (InterruptedException inTime) {
-                // Nothing was left over.
-              }
-            });
     try {
       port.close();
     } finally {
-      limit.interrupt();
       end();
     }
   }

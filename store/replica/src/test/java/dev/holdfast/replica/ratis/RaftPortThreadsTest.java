@@ -73,6 +73,22 @@ class RaftPortThreadsTest {
     }
   }
 
+  /// Ratis closes its log before the port, which can take long on a busy machine.
+  @Test
+  @Timeout(30)
+  void closesAfterASlowBeginning() throws Exception {
+    RaftPortThreads portThreads = new RaftPortThreads("n1");
+    Server server = silent(portThreads);
+
+    portThreads.close(() -> {
+      await().pollDelay(Duration.ofSeconds(3)).atMost(Duration.ofMinutes(1)).until(() -> true);
+      server.shutdownNow();
+      awaitEnd(server);
+    });
+
+    assertThat(server.isTerminated()).isTrue();
+  }
+
   private static void awaitEnd(Server server) {
     try {
       server.awaitTermination();
