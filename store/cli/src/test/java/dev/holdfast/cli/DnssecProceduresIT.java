@@ -661,13 +661,16 @@ class DnssecProceduresIT {
     ManualZone zone = inner.get();
     finished.stream().filter(other -> other != zone).forEach(ManualZone::close);
     writeSecret(newSecret(zone));
+    // The client would give up if the restart took a minute.
+    zone.client().close();
     // A running node still has the keys that it has decrypted.
     site.cluster().stopAll();
     site.cluster().nodes().forEach(NodeProcess::start);
-    untilServfail(zone);
     zone.untilDespiteFailures(
         "the reason",
         () -> zone.attempt("dig @NODE eu.example. SOA +dnssec").out().contains("lacks secret"));
+    zone.restartClient();
+    untilServfail(zone);
 
     zone.submitDs();
     grant(zone, "signed-zone");
