@@ -37,7 +37,9 @@ public final class StoreClock {
   private final Duration timeout;
   private final AtomicReference<Reached> reached = new AtomicReference<>();
 
-  /// The last stamp made while a majority answered; absent before the first stamp.
+  /// The time of day at the last stamp for which a majority answered; absent before the first
+  /// stamp. The stamp itself may be ahead, and each loss of the majority would add the tolerance to
+  /// it again.
   private Optional<Reached> confirmed = Optional.empty();
 
   public StoreClock(InstantSource wall, LongSupplier nanos, MemberClocks members) {
@@ -86,9 +88,8 @@ public final class StoreClock {
     long at = nanos.getAsLong();
     Instant last = goingOn();
     if (heard || last.isBefore(FIRST_STAMP)) {
-      Instant now = now();
-      confirmed = Optional.of(new Reached(now, at));
-      return now;
+      confirmed = Optional.of(new Reached(timeOfDay(), at));
+      return now();
     }
     Reached from = confirmed.orElseGet(() -> new Reached(last, at));
     confirmed = Optional.of(from);

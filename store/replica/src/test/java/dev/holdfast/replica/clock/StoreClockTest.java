@@ -164,6 +164,18 @@ class StoreClockTest {
   }
 
   @Test
+  void repeatedLossesOfContactDoNotAddUp() {
+    ownOffset = DAY;
+    for (int loss = 0; loss < 3; loss++) {
+      reportClock("b", Duration.ZERO);
+      stamp();
+      pass(Duration.ofMinutes(2));
+
+      assertThat(stamp()).isEqualTo(trueTime.plus(TOLERANCE.multipliedBy(2)));
+    }
+  }
+
+  @Test
   void aLeaderThatLosesContactFollowsElapsedTime() {
     reportClock("b", Duration.ZERO);
     reportClock("c", Duration.ZERO);
