@@ -559,10 +559,12 @@ class DnssecProceduresIT {
     }
     zone.changeNameServers(servers);
 
+    // After the deletion the nodes send referrals. unbound takes one for an empty answer if it has
+    // been configured to ask that server for the zone itself.
+    zone.useServers(List.of(knot.address()));
     page.begin("Delete a zone that has moved out", 0);
     grant(zone, "signed-zone,zone-not-empty");
     zone.run("holdfast zone delete eu.example. --override ID");
-    zone.useServers(List.of(knot.address()));
   }
 
   private static void grant(ManualZone zone, String rules) throws Exception {
