@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /// a plan that names it add.
 ///
 /// ```
-/// ./mvnw -q -Pbenchmark -pl chaos -am process-test-classes -Dbenchmark=HeapPerEndpoint
+/// ./mvnw -q -Pbenchmark -pl chaos -am process-test-classes -Dbenchmark=apply.HeapPerEndpoint
 /// ```
 public final class HeapPerEndpoint {
 
