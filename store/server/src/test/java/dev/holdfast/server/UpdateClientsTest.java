@@ -241,9 +241,12 @@ class UpdateClientsTest {
               "certificate": "%s/tls.pem", "privateKey": "%s/tls.key", "httpPort": 1, "tlsPort": 1}}
             """
                 .formatted(authority, FreePorts.next(), folder, folder));
-    try (ChildProcess _ =
-        start(
-            "pebble", "-config", config.toString(), "-dnsserver", "127.0.0.1:%d".formatted(port))) {
+    // By default Pebble rejects 5 % of all valid nonces, and certbot gives up after two in a row.
+    Program pebble =
+        Program.of("pebble", "-config", config.toString(), "-dnsserver", "127.0.0.1:" + port)
+            .withVariables(Map.of("PEBBLE_WFE_NONCEREJECT", "0"))
+            .logTo(folder.resolve("pebble.log"));
+    try (ChildProcess _ = pebble.start()) {
       awaitPort(authority);
       String directory = "https://127.0.0.1:%d/dir".formatted(authority);
       lego(directory);
