@@ -10,8 +10,8 @@ import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.NameState;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// How a plan differs from what is live at one name, whether or not it may go live there. It
 /// compares what a write would store, so records that the nodes make themselves are no difference.
@@ -23,37 +23,44 @@ public record PlannedChange(
     boolean changesRecords, boolean changesPools, boolean widensPools, Wanted after) {
   /// Compares the names of a plan, as the plan lists them, with one state.
   public static Function<DomainName, PlannedChange> reader(State state, Plan.Sealed plan) {
-    // A generation above all others passes every fence.
-    State drawn = state.drawingGeneration();
-    Proposals proposals =
-        new Proposals(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
+    Proposals proposals = proposals(state, plan);
     return owner -> {
       NameState name = state.zones().at(owner);
-      Edit edit = edit(plan, owner, name);
-      Wanted after =
-          name.zone().isPresent()
-              ? proposals.of(name, edit).update().after().live().wanted()
-              : edit.wanted();
-      boolean redefines = !after.definition().equals(name.definition());
-      return new PlannedChange(
-          !after.contents().equals(name.contents()),
-          redefines || !edit.pools().equals(name.pools()),
-          name.endpoint().isPresent()
-              && (redefines && !ChangeKind.isFirstDefinition(name, after)
-                  || name.pools().widens(edit.pools())),
-          after);
+      return of(proposals, name, edit(plan, owner, name));
     };
   }
 
-  /// Tests whether the result of [#reader] is not empty. Another definition is a change whatever
-  /// its answer would be, so no answer is selected for such a name.
-  public static Predicate<DomainName> exists(State state, Plan.Sealed plan) {
-    Function<DomainName, PlannedChange> changes = reader(state, plan);
-    return owner -> {
-      NameState name = state.zones().at(owner);
-      return !edit(plan, owner, name).wanted().definition().equals(name.definition())
-          || !changes.apply(owner).isEmpty();
+  /// Tests whether the result of [#reader] is not empty, for a name as the plan lists it and its
+  /// state. Another definition is a change whatever its answer would be, so no answer is selected
+  /// for such a name.
+  public static BiPredicate<DomainName, NameState> exists(State state, Plan.Sealed plan) {
+    Proposals proposals = proposals(state, plan);
+    return (owner, name) -> {
+      Edit edit = edit(plan, owner, name);
+      return !edit.wanted().definition().equals(name.definition())
+          || !of(proposals, name, edit).isEmpty();
     };
+  }
+
+  private static Proposals proposals(State state, Plan.Sealed plan) {
+    // A generation above all others passes every fence.
+    State drawn = state.drawingGeneration();
+    return new Proposals(drawn, Writer.of(plan), drawn.lastGeneration(), plan.opened());
+  }
+
+  private static PlannedChange of(Proposals proposals, NameState name, Edit edit) {
+    Wanted after =
+        name.zone().isPresent()
+            ? proposals.of(name, edit).update().after().live().wanted()
+            : edit.wanted();
+    boolean redefines = !after.definition().equals(name.definition());
+    return new PlannedChange(
+        !after.contents().equals(name.contents()),
+        redefines || !edit.pools().equals(name.pools()),
+        name.endpoint().isPresent()
+            && (redefines && !ChangeKind.isFirstDefinition(name, after)
+                || name.pools().widens(edit.pools())),
+        after);
   }
 
   private static Edit edit(Plan.Sealed plan, DomainName owner, NameState name) {

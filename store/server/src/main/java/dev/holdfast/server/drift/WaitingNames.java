@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /// Finds the names at which sealed plans can still go live. One instance serves all threads of a
 /// node.
@@ -48,14 +48,13 @@ public final class WaitingNames {
           hasSameZones && known.byGeneration().containsKey(plan.generation())
               ? known.byGeneration().get(plan.generation())
               : plan.contents().endpoints().keySet();
-      Predicate<DomainName> differs = PlannedChange.exists(state, plan);
+      BiPredicate<DomainName, NameState> differs = PlannedChange.exists(state, plan);
       List<DomainName> left = new ArrayList<>();
       for (DomainName owner : candidates) {
         NameState name = lookup.at(owner);
         if (Fence.admits(plan.generation(), name)) {
           left.add(owner);
-
-          all.add(new Waiting(name, owner, plan, differs.test(owner)));
+          all.add(new Waiting(name, owner, plan, differs.test(owner, name)));
         }
       }
       byGeneration.put(plan.generation(), left);
