@@ -249,6 +249,30 @@ tests:
               summary: 'Plan files have had an error for 10m 0s'
               runbook: runbook.md#HoldfastPlanFileError
 
+  - name: one node has stopped counting the drift, one counts slowly, and one has just started
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_drift_lag_seconds{instance="n1"}', values: '0+60x20'}
+      - {series: 'holdfast_drift_lag_seconds{instance="n2"}', values: '40x20'}
+      - {series: 'holdfast_drift_age_seconds{instance="n2", cause="refused-by-guard"}', values: '0+60x20'}
+      - {series: 'holdfast_drift_age_seconds{instance="n3", cause="refused-by-guard"}', values: '0+60x19 NaN'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: HoldfastDriftNotCounted, exp_alerts: []}
+      - eval_time: 12m
+        alertname: HoldfastDriftNotCounted
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations:
+              summary: 'n1 has not counted the drift for 12m 0s'
+              runbook: runbook.md#HoldfastDriftNotCounted
+      - eval_time: 20m
+        alertname: HoldfastDrift
+        exp_alerts:
+          - exp_labels: {severity: page, cause: refused-by-guard}
+            exp_annotations:
+              summary: 'Names have differed from what their planner wants for 20m 0s: refused-by-guard'
+              runbook: runbook.md#HoldfastDrift
+
   - name: names fail in one zone, have failed over in another, and look worse to a node that is cut off
     interval: 1m
     input_series:

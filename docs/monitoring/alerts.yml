@@ -137,6 +137,14 @@ groups:
           summary: 'A plan has not gone live for {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastPlanWaits
 
+      - alert: HoldfastDriftNotCounted
+        expr: holdfast_drift_lag_seconds > 300
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has not counted the drift for {{ $value | humanizeDuration }}'
+          runbook: runbook.md#HoldfastDriftNotCounted
+
       # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
       - alert: HoldfastDrift
         expr: >-

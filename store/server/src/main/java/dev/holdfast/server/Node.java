@@ -29,6 +29,7 @@ import dev.holdfast.server.config.HostPort;
 import dev.holdfast.server.config.MemberConfig;
 import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.console.Console;
+import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.http.HttpPort;
 import dev.holdfast.server.http.Pages;
@@ -40,6 +41,7 @@ import dev.holdfast.server.metrics.DnsMeter;
 import dev.holdfast.server.metrics.DriftMeter;
 import dev.holdfast.server.metrics.Metrics;
 import dev.holdfast.server.metrics.PlaceMeter;
+import dev.holdfast.server.metrics.PlannerMeter;
 import dev.holdfast.server.metrics.ReplicaMeter;
 import dev.holdfast.server.metrics.RollOutMeter;
 import dev.holdfast.server.metrics.SecondaryMeter;
@@ -185,7 +187,9 @@ public final class Node implements AutoCloseable {
     Refresher refresher = closing.add(new Refresher(config.node(), replica));
     closing.add(replica.listen(refresher::notice));
     WaitingNames waiting = new WaitingNames();
-    DriftMeter.bind(replica, waiting, refresher, metrics);
+    DriftMonitor drift = closing.add(DriftMonitor.of(config.node(), replica, waiting, refresher));
+    DriftMeter.bind(drift, metrics);
+    PlannerMeter.bind(replica, metrics);
     ConditionMeter.bind(replica, refresher, metrics);
     BackendMeter.bind(replica, metrics.registry());
     followPlaces(metrics);
@@ -217,6 +221,7 @@ public final class Node implements AutoCloseable {
             backends,
             lostPlanners,
             waiting,
+            drift,
             refresher,
             secondaries::secondaries,
             config.keys().resolver(),

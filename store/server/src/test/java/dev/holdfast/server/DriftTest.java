@@ -12,6 +12,7 @@ import static dev.holdfast.v1.DriftCause.DRIFT_CAUSE_REFUSED_BY_GUARD;
 import static dev.holdfast.v1.DriftCause.DRIFT_CAUSE_WAITING_FOR_ENACTOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.Protocol;
@@ -49,6 +50,7 @@ import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.StatusRequest;
+import dev.holdfast.v1.StatusResponse;
 import dev.holdfast.v1.ZoneServiceGrpc;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,11 +104,7 @@ class DriftTest {
         .extracting(DriftEntry::getGeneration, DriftEntry::getPlanner)
         .containsOnly(tuple(plan, "planner-1"));
     assertThat(drift.getEntries(1).getDetail()).contains("frozen by", "maintenance");
-    assertThat(
-            ClusterServiceGrpc.newBlockingStub(one.node().channel())
-                .status(StatusRequest.newBuilder().setWithDrift(true).build())
-                .getDrift())
-        .isEqualTo(drift.getSummary());
+    assertThat(currentStatus().getDrift()).isEqualTo(drift.getSummary());
     assertThat(List.of("waiting-for-enactor", "frozen", "refused-by-guard", "no-such-zone"))
         .allSatisfy(
             cause -> assertThat(gauge("holdfast_drift_names{cause=\"" + cause + "\"}")).isOne());
@@ -447,15 +445,17 @@ class DriftTest {
     return entries;
   }
 
+  private StatusResponse currentStatus() {
+    var cluster = ClusterServiceGrpc.newBlockingStub(one.node().channel());
+    var request = StatusRequest.newBuilder().setWithDrift(true).build();
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> cluster.status(request), status -> !status.hasDriftLag());
+  }
+
   private double gauge(String start) {
     String line =
-        one.node()
-            .get("/metrics")
-            .body()
-            .lines()
-            .filter(it -> it.startsWith(start))
-            .toList()
-            .getFirst();
+        one.node().currentMetrics().lines().filter(it -> it.startsWith(start)).toList().getFirst();
     return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
   }
 }

@@ -41,7 +41,7 @@ class MetricsTest {
   @RegisterExtension private final OneNode one = new OneNode(TestCertificates.create()::protect);
 
   private String scrape() {
-    return one.node().get("/metrics").body();
+    return one.node().currentMetrics();
   }
 
   private long sequence() {

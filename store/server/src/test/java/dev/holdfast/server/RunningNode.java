@@ -1,5 +1,7 @@
 package dev.holdfast.server;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.holdfast.client.Credentials;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Limits;
@@ -31,6 +33,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -205,6 +208,16 @@ final class RunningNode implements AutoCloseable {
 
   HttpResponse<String> get(String path) {
     return request("GET", path);
+  }
+
+  /// The metrics with the drift of this moment. On a busy machine, a scrape can have an older
+  /// count.
+  String currentMetrics() {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> get("/metrics").body(), it -> it.contains("\nholdfast_drift_lag_seconds 0.0\n"));
   }
 
   HttpResponse<String> request(String method, String path) {

@@ -56,7 +56,10 @@ final class StatusText {
             + versions(answers)
             + overview
                 .map(ConcernText::of)
-                .orElseGet(() -> ConditionText.inShort(furthest.getDrift()) + drift(furthest));
+                .orElseGet(() ->
+                    ConditionText.inShort(furthest.getDrift())
+                        + drift(furthest)
+                        + driftLag(furthest));
     return hash ? text + "\n" + hashes(answers) : text;
   }
 
@@ -193,6 +196,16 @@ final class StatusText {
         ? ""
         : "\n\nDRIFT: names may not be as their planners want; see 'holdfast drift'.\n  "
             + String.join("\n  ", lines);
+  }
+
+  private static String driftLag(StatusResponse status) {
+    if (!status.hasDriftLag()) {
+      return "";
+    }
+    return status.hasDrift()
+        ? "\n\n%s is still counting the drift. This is its count of %s ago."
+            .formatted(status.getNodeId(), Times.print(status.getDriftLag()))
+        : "\n\n%s has not counted the drift yet.".formatted(status.getNodeId());
   }
 
   private static Optional<String> counted(long count, String noun) {

@@ -2,7 +2,9 @@ package dev.holdfast.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Duration;
 import dev.holdfast.client.NodeReport;
+import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.StatusResponse;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,6 +44,16 @@ class StatusTextTest {
     assertThat(text(node("n1").setEndpointCount(5).setDeletedNameCount(3)))
         .contains("2 endpoints, 3 deleted names, 0 sealed plans");
     assertThat(text(node("n1").setEndpointCount(5))).contains("5 endpoints, 0 sealed plans");
+  }
+
+  @Test
+  void showsThatTheCountOfDriftIsOldOrMissing() {
+    var late = node("n1").setDriftLag(Duration.newBuilder().setSeconds(75));
+
+    assertThat(text(late)).endsWith("n1 has not counted the drift yet.");
+    assertThat(text(late.setDrift(DriftSummary.getDefaultInstance())))
+        .endsWith("n1 is still counting the drift. This is its count of 1m15s ago.");
+    assertThat(text(late.clearDriftLag())).doesNotContain("drift");
   }
 
   @Test

@@ -18,7 +18,8 @@ import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import dev.holdfast.server.Version;
 import dev.holdfast.server.call.CallerInterceptor;
-import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.call.SerialExecutor;
+import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.translation.FreezeMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.ClusterServiceGrpc;
@@ -32,7 +33,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /// The cluster, as this node sees it.
 final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -111,14 +111,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       zoneReplies(state, status);
     }
     if (request.getWithDrift()) {
-      status.setDrift(
-          new DriftSurvey(
-                  node.waiting(),
-                  node.refresher().currentConditions(),
-                  state,
-                  replica.clock().now(),
-                  Optional.empty())
-              .summary());
+      drift(status);
     }
     if (request.getWithStateHash()) {
       status
@@ -126,6 +119,16 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
           .setStateHashIndex(Math.max(0, applied.index()));
     }
     return status.build();
+  }
+
+  private void drift(StatusResponse.Builder status) {
+    // Other calls must not wait for the survey.
+    SerialExecutor.pass();
+    DriftMonitor.Reading reading = node.drift().read();
+    reading.result().ifPresent(result -> status.setDrift(result.summary()));
+    if (!reading.lag().isZero()) {
+      status.setDriftLag(Times.message(reading.lag()));
+    }
   }
 
   private void zoneReplies(State state, StatusResponse.Builder status) {

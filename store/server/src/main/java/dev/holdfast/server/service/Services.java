@@ -11,6 +11,7 @@ import dev.holdfast.server.call.Lanes;
 import dev.holdfast.server.call.Peers;
 import dev.holdfast.server.call.RequiredAccess;
 import dev.holdfast.server.config.HostPort;
+import dev.holdfast.server.drift.DriftMonitor;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
@@ -70,6 +71,7 @@ public final class Services {
       BackendHistory backends,
       LostPlanners lostPlanners,
       WaitingNames waiting,
+      DriftMonitor drift,
       Refresher refresher,
       Supplier<List<Secondary>> secondaries,
       Optional<HostPort> resolver,

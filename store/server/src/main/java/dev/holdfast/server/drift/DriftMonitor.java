@@ -1,0 +1,114 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.contract.DaemonThreads;
+import dev.holdfast.replica.Replica;
+import dev.holdfast.server.refresh.Refresher;
+import dev.holdfast.v1.DriftSummary;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Surveys the drift of the whole store for the status and the metrics, on a thread of its own.
+///
+/// A survey takes many seconds while plans wait at hundreds of thousands of names. A node whose
+/// status or metrics took that long would count as dead. So a reader waits only briefly for a new
+/// survey, and otherwise gets the result of the last one together with its age.
+public final class DriftMonitor implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DriftMonitor.class);
+
+  /// A client waits 3 s for the status of a node.
+  private static final Duration READER_TIMEOUT = Duration.ofSeconds(1);
+
+  /// The findings of a [DriftSurvey], without the state that it refers to.
+  public record Result(
+      DriftSummary summary, Instant time, Instant waitingSince, Instant unfrozenWaitingSince) {}
+
+  /// @param result empty until the first survey has finished
+  /// @param lag zero if the survey began after the reader asked. Otherwise the time since it began,
+  ///   or since the start of the node if there is no result
+  public record Reading(Optional<Result> result, Duration lag) {}
+
+  private record Finished(Optional<Result> result, long beganNanos) {}
+
+  private final Supplier<DriftSurvey> surveys;
+  private final ExecutorService thread;
+  private volatile Finished last = new Finished(Optional.empty(), System.nanoTime());
+
+  /// The end of the survey that has been requested but has not begun. All readers that arrive
+  /// meanwhile share that survey, so requests cannot pile up.
+  private Optional<CountDownLatch> queued = Optional.empty();
+
+  /// @param surveys surveys the newest state
+  public DriftMonitor(String node, Supplier<DriftSurvey> surveys) {
+    this.surveys = surveys;
+    this.thread = Executors.newSingleThreadExecutor(new DaemonThreads("drift at " + node));
+  }
+
+  public static DriftMonitor of(
+      String node, Replica replica, WaitingNames waiting, Refresher refresher) {
+    return new DriftMonitor(
+        node,
+        () ->
+            new DriftSurvey(
+                waiting,
+                refresher.currentConditions(),
+                replica.applied().state(),
+                replica.clock().now(),
+                Optional.empty()));
+  }
+
+  /// Requests a survey, and waits for it for at most a second.
+  public Reading read() {
+    long askedNanos = System.nanoTime();
+    try {
+      var _ = request().await(READER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    Finished found = last;
+    boolean isCurrent = found.result().isPresent() && found.beganNanos() - askedNanos >= 0;
+    return new Reading(
+        found.result(),
+        isCurrent ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - found.beganNanos()));
+  }
+
+  private synchronized CountDownLatch request() {
+    if (queued.isEmpty()) {
+      CountDownLatch done = new CountDownLatch(1);
+      thread.execute(() -> survey(done));
+      queued = Optional.of(done);
+    }
+    return queued.get();
+  }
+
+  private void survey(CountDownLatch done) {
+    synchronized (this) {
+      queued = Optional.empty();
+    }
+    long beganNanos = System.nanoTime();
+    try {
+      DriftSurvey survey = surveys.get();
+      Result result =
+          new Result(
+              survey.summary(), survey.now(), survey.waitingSince(), survey.unfrozenWaitingSince());
+      last = new Finished(Optional.of(result), beganNanos);
+    } catch (RuntimeException failure) {
+      LOG.error("Drift cannot be counted; the status and the metrics keep the last count", failure);
+    } finally {
+      done.countDown();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}
