@@ -69,7 +69,7 @@ final class Samples {
           entry(
               "ReportEnactment",
               List.of("target: '$target' generation: $plan endpoints: 'mail.$zone'")),
-          entry("ReportOrphans", List.of("planner: 'one' orphans {zone: '$zone'}")),
+          entry("ReportOrphans", List.of("planner: '$planner' orphans {zone: '$zone'}")),
           entry("ReportPlanner", List.of("planner: 'one'", "planner: 'one' part: true")),
           entry("ResumeRollOut", List.of("zone: '$zone' id: $aborted")),
           entry("RevokeOverride", List.of("id: $override")),

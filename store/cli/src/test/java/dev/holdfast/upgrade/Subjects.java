@@ -102,6 +102,7 @@ final class Subjects {
       case "aborted" -> after("AbortRollOut", "zone: '$zone' id: $rollout", "$rollout");
       case "approval" -> Long.toString(override(List.of("staged-rollout")));
       case "drain" -> drain();
+      case "planner" -> after("ReportPlanner", "planner: 'one' zones {name: '$zone'}", "one");
       case "override" -> Long.toString(override(List.of("never-empty", "zone-not-empty")));
       case "target" ->
           after(
