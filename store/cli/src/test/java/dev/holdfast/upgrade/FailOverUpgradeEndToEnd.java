@@ -58,11 +58,11 @@ class FailOverUpgradeEndToEnd {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 20%/1h", "2, 20%"})
-  void failsOverAtEveryStep(int age, String share) throws Exception {
+  @CsvSource({"LAST, 20%/1h", "V0_2, 20%/1h", "V0_1, 20%"})
+  void failsOverAtEveryStep(Release release, String share) throws Exception {
     cluster = new MixedCluster(folder);
     client = cluster.connect();
-    Path old = MixedCluster.release(age);
+    Path old = release.launcher();
     cluster.first.start(old);
     cluster.second.start(old);
     run(old, "zone create %s --name-server ns1.example.net.".formatted(ZONE));

@@ -118,14 +118,6 @@ final class MixedCluster implements AutoCloseable {
     second = new Member("n2");
   }
 
-  /// The launcher of a release. The last release has the age 1.
-  static Path release(int age) throws Exception {
-    Program.Result built =
-        Program.of("../../.ci/last-release", Integer.toString(age)).runWithSeparateErrors();
-    assertThat(built.exitCode()).withFailMessage("%s", built.errors()).isZero();
-    return Path.of(built.output().strip(), "bin/holdfast");
-  }
-
   /// The address of the first member's DNS server.
   String dnsAddress() {
     return "127.0.0.1:" + (first.firstPort + 2);

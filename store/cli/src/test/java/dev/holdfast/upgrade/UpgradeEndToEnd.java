@@ -40,11 +40,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// A rolling upgrade from the real last release to this build.
+/// A rolling upgrade from a real release to this build.
 @Tag("long")
 class UpgradeEndToEnd {
 
@@ -60,9 +61,11 @@ class UpgradeEndToEnd {
   private Path old;
   private MixedCluster cluster;
 
-  @Test
-  void lastReleaseAndThisBuildWorkTogetherAndKeepAllData() throws Exception {
-    old = MixedCluster.release(1);
+  /// Release 0.2 has an earlier format than this build, so that upgrade also changes the format.
+  @ParameterizedTest
+  @EnumSource(names = {"V0_2", "LAST"})
+  void releaseAndThisBuildWorkTogetherAndKeepAllData(Release release) throws Exception {
+    old = release.launcher();
     int port = FreePorts.next();
     try (MixedCluster started = new MixedCluster(folder);
         HoldfastClient client = started.connect();
@@ -230,7 +233,7 @@ class UpgradeEndToEnd {
         subjects.fill("generation: $plan all_endpoints: true mode: ENACT_MODE_ATOMIC"));
   }
 
-  /// The guards whose overrides the cluster accepts while it has a member of the last release.
+  /// The guards whose overrides the cluster accepts while it has a member of the old release.
   private static List<String> releasedGuards(Api api, Subjects subjects) {
     List<String> known = new ArrayList<>();
     for (String rule : Guards.LIFTABLE) {
