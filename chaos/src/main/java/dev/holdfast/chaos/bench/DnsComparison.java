@@ -37,7 +37,9 @@ public final class DnsComparison {
   private static final int QUERIES = 1 << 17;
   private static final int IN_FLIGHT = 128;
   private static final Duration AFTER_START = Duration.ofSeconds(5);
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /// gdnsd takes tens of seconds to load the rules of 10 000 names with variants.
+  private static final Duration PEER_START = Duration.ofMinutes(5);
 
   /// The node has a second DNS thread. That thread is idle until there is a second client, because
   /// the kernel gives all datagrams of one client socket to the same thread.
@@ -193,7 +195,7 @@ public final class DnsComparison {
             LargeZone.APEX.toString(),
             text,
             options.variants() ? new VariantLoad(options.endpoints()).gdnsdPlugins() : "");
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = System.nanoTime() + PEER_START.toNanos();
     while (QueryLoad.run(server.address(), queries, 1, Duration.ofMillis(10)).answered() == 0) {
       if (System.nanoTime() > deadline || !server.process().isAlive()) {
         server.close();
