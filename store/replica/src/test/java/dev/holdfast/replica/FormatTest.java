@@ -3,6 +3,7 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.process.Program;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
@@ -94,11 +95,22 @@ class FormatTest {
     this.kept = new KeptFolder(files.resolve("n1"));
   }
 
-  static IntStream formats() throws IOException {
+  static IntStream formats() throws IOException, InterruptedException {
     if (Boolean.getBoolean("golden.rewrite")) {
+      requireUnreleased(Formats.NEWEST);
       FormatWriter.write(Formats.NEWEST, files(Formats.NEWEST));
     }
     return IntStream.rangeClosed(Formats.OLDEST, Formats.NEWEST);
+  }
+
+  /// A format is released if the commit of the last release has its files.
+  private static void requireUnreleased(int format) throws IOException, InterruptedException {
+    String release = Files.readAllLines(Path.of("../../.ci/releases")).getLast();
+    assertThat(Program.of("git", "ls-tree", release, files(format).toString()).output())
+        .withFailMessage(
+            "Format %d is released, so its files cannot be rewritten. Begin format %d instead.",
+            format, format + 1)
+        .isEmpty();
   }
 
   private static Path files(int format) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Goal: the last release can save a backup of a newer state, and that backup lacks nothing.
+/// Goal: an earlier release can save a backup of a newer state, and that backup lacks nothing.
 class PreviousFormatTest {
 
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
