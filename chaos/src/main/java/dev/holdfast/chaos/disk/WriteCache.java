@@ -3,7 +3,6 @@ package dev.holdfast.chaos.disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -14,7 +13,11 @@ import java.util.random.RandomGenerator;
 /// It also slows every sync down, so that there is data to lose.
 public final class WriteCache implements AutoCloseable {
 
-  private static final Duration SYNC = Duration.ofMillis(150);
+  private static final String SLOW_SYNC = "inject=fdatasync:delay_enter=150ms";
+
+  /// The JDK repeats an interrupted sync for ever. A long delay would not do, because strace keeps
+  /// a killed process from ending until the delay is over.
+  private static final String ENDLESS_SYNC = SLOW_SYNC + ":error=EINTR";
 
   private final LogFile log;
   private final AppliedIndexFile mark;
@@ -43,6 +46,17 @@ public final class WriteCache implements AutoCloseable {
 
   /// Starts recording. Earlier writes count as synced.
   public static WriteCache of(long pid, Path folder) throws IOException, InterruptedException {
+    return attach(pid, folder, SLOW_SYNC);
+  }
+
+  /// Like [#of], but no sync finishes. A power cut then removes all that was written after this
+  /// call, however late it comes.
+  public static WriteCache stalled(long pid, Path folder) throws IOException, InterruptedException {
+    return attach(pid, folder, ENDLESS_SYNC);
+  }
+
+  private static WriteCache attach(long pid, Path folder, String injection)
+      throws IOException, InterruptedException {
     Path dataFolder = folder.toRealPath();
     LogFile log = LogFile.of(dataFolder);
     AppliedIndexFile mark = AppliedIndexFile.of(dataFolder);
@@ -59,14 +73,9 @@ public final class WriteCache implements AutoCloseable {
                 "-e",
                 "trace=write,pwrite64,fdatasync",
                 "-e",
-                "inject=fdatasync:delay_enter=%d".formatted(SYNC.toNanos() / 1000)));
+                injection));
     return new WriteCache(
         log, mark, mark.read(), Files.readAllBytes(log.syncedMark()), dataFolder, output, strace);
-  }
-
-  /// Unsynced octets of the log.
-  public long octets() throws IOException {
-    return LogFile.unsynchronised(FileCall.of(log.path(), strace.lines()));
   }
 
   /// Removes all unsynced data after the process has ended.

@@ -36,13 +36,14 @@ record Caller(HoldfastClient client) {
         .build();
   }
 
-  void put(String name, String... addresses) {
-    putAs("", name, addresses);
+  /// @return whether the write was acknowledged
+  boolean put(String name, String... addresses) {
+    return putAs("", name, addresses);
   }
 
   /// @param request its id; empty for a new one
-  void putAs(String request, String name, String... addresses) {
-    attempt(() ->
+  boolean putAs(String request, String name, String... addresses) {
+    return attempt(() ->
         client
             .recordSets()
             .put(
@@ -104,11 +105,13 @@ record Caller(HoldfastClient client) {
                 .build());
   }
 
-  private static void attempt(Runnable call) {
+  private static boolean attempt(Runnable call) {
     try {
       call.run();
+      return true;
     } catch (HoldfastException recorded) {
       // The recorder has the result.
+      return false;
     }
   }
 }

@@ -15,7 +15,6 @@ import dev.holdfast.v1.WatchRecordSetsResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,8 +27,9 @@ final class NodeScenarios {
 
   private static final int SNAPSHOT_CHANGES = 100;
 
-  /// More than pending writers can have written to the log.
-  private static final int MUCH_OCTETS = 700;
+  /// More than the entries that a node adds to its log after a start, which take the places of lost
+  /// ones.
+  private static final int UNSYNCED_WRITES = 20;
 
   private static final int WINDOW_SECONDS = 2;
   private static final java.time.Duration TIMEOUT = java.time.Duration.ofSeconds(20);
@@ -157,39 +157,25 @@ final class NodeScenarios {
     caller.read(name);
   }
 
-  /// Cuts the power under load; unsynced data is lost.
+  /// Writes while the disk finishes no sync, and then cuts the power. These writes are lost, so the
+  /// node must not have acknowledged any.
   static void powerCut(RecordedCluster stage, String zone) throws Exception {
     Caller caller = stage.caller("power-cut");
     caller.createZone(zone);
-    List<Thread> writers = new ArrayList<>();
-    try (WriteCache cache = WriteCache.of(stage.only().pid(), stage.only().dataFolder())) {
-      for (int i = 0; i < 4; i++) {
-        String name = "w%d.%s".formatted(i, zone);
-        Caller writer =
-            stage.callerOf(stage.only(), "power-cut-" + i, java.time.Duration.ofSeconds(10));
-        writers.add(Thread.startVirtualThread(() -> write(writer, name)));
-      }
-      Thread.sleep(1000);
-      long deadline = System.nanoTime() + stage.untilDiskIsBehind().toNanos();
-      while (cache.octets() < MUCH_OCTETS && System.nanoTime() < deadline) {
-        Thread.sleep(5);
+    caller.put("synced." + zone, "192.0.2.1");
+    Caller writer = stage.callerWithLongAttempts("unsynced", stage.untilUnsyncedIsAcknowledged());
+    try (WriteCache cache = WriteCache.stalled(stage.only().pid(), stage.only().dataFolder())) {
+      for (int i = 1; i <= UNSYNCED_WRITES; i++) {
+        if (!writer.put("unsynced." + zone, "192.0.2." + i)) {
+          break;
+        }
       }
       stage.only().kill();
       cache.lose();
     }
-    writers.forEach(Thread::interrupt);
-    for (Thread writer : writers) {
-      writer.join();
-    }
     stage.only().start();
     stage.cluster().awaitReady();
-    caller.read("w0." + zone, "w1." + zone, "w2." + zone, "w3." + zone);
-  }
-
-  private static void write(Caller caller, String name) {
-    for (int i = 0; !Thread.currentThread().isInterrupted(); i++) {
-      caller.put(name, "10.0.%d.%d".formatted(i / 250, i % 250 + 1));
-    }
+    caller.read("synced." + zone, "unsynced." + zone);
   }
 
   /// Cuts the power after the node has voted for itself and reported the term that it leads.

@@ -62,9 +62,9 @@ final class RecordedCluster implements AutoCloseable {
     return sound ? 2 : 6;
   }
 
-  /// How long to wait for acknowledged data that is not synced. A correct node never has any.
-  Duration untilDiskIsBehind() {
-    return Duration.ofSeconds(sound ? 1 : 8);
+  /// How long to wait for the answer to a write that cannot be synced. A correct node gives none.
+  Duration untilUnsyncedIsAcknowledged() {
+    return Duration.ofSeconds(sound ? 3 : 60);
   }
 
   /// How long to wait for a node that must stop serving. One with a bug does not.
@@ -97,7 +97,11 @@ final class RecordedCluster implements AutoCloseable {
   /// A client that does not repeat a call because a node is slow. The answer to a repeated change
   /// may name no place in the log, and then it is not compared with the protocol's.
   Caller callerWithLongAttempts(String session) {
-    return caller(session, cluster.grpcAddresses(), TIMEOUT, TIMEOUT);
+    return callerWithLongAttempts(session, TIMEOUT);
+  }
+
+  Caller callerWithLongAttempts(String session, Duration deadline) {
+    return caller(session, cluster.grpcAddresses(), deadline, deadline);
   }
 
   Caller caller(String session, List<String> addresses, Duration deadline) {

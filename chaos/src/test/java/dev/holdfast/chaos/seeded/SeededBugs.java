@@ -143,7 +143,7 @@ final class SeededBugs {
                     "within(limit.window(), java.time.Instant.now())"))),
         new SeededBug(
             "an fsync is skipped",
-            "a power cut under load",
+            "a power cut while a sync hangs",
             "acknowledged changes are in the log",
             1,
             NodeScenarios::powerCut,
