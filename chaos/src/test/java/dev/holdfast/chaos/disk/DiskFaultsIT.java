@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskFaultsIT {
 
   private static final int STOPPED_ITSELF = 70;
+  private static final int MOST_POWER_CUTS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir static Path seen;
@@ -140,9 +141,20 @@ class DiskFaultsIT {
     follower.start();
   }
 
-  /// All three disks lose some of their unsynced sectors at the same moment.
+  /// All three disks lose some of their unsynced sectors at the same moment. A cut that comes just
+  /// after all nodes have synced takes nothing, and is repeated.
   @Test
   void aPowerCutOfAllNodesLosesNoAcknowledgedWrite() throws Exception {
+    long lost = cutPowerAndStart();
+    for (int cuts = 1; lost == 0 && cuts < MOST_POWER_CUTS; cuts++) {
+      assertAllNodesRecoverWithoutLoss();
+      lost = cutPowerAndStart();
+    }
+    assertThat(lost).as("octets that the power cut took").isPositive();
+  }
+
+  /// @return the octets that the logs of all nodes have lost
+  private static long cutPowerAndStart() throws IOException, InterruptedException {
     List<WriteCache> caches = new ArrayList<>();
     long lost = 0;
     try {
@@ -157,8 +169,8 @@ class DiskFaultsIT {
     } finally {
       caches.forEach(WriteCache::close);
     }
-    assertThat(lost).as("octets that the power cut took").isPositive();
     cluster.nodes().forEach(NodeProcess::start);
+    return lost;
   }
 
   @Test

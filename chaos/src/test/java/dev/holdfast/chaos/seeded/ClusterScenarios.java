@@ -57,20 +57,28 @@ final class ClusterScenarios {
     }
   }
 
-  /// Cuts the power of a node right after an answer, and starts it without the others.
+  /// Cuts the power of a node right after an answer, and starts it without the others. If a sync
+  /// ends between the answer and the cut, there is nothing to take back, so this has rounds.
   static void aloneAfterPowerCut(RecordedCluster stage, String zone) throws Exception {
     Caller caller = stage.caller("alone");
     caller.createZone(zone);
-    Question question = new Question("a." + zone, Question.Family.A);
+    for (int round = 1; round <= stage.rounds() && !stage.hasFinding(FORWARD); round++) {
+      answerAcrossPowerCut(
+          stage, caller, new Question("a" + round + "." + zone, Question.Family.A));
+    }
+  }
+
+  private static void answerAcrossPowerCut(RecordedCluster stage, Caller caller, Question question)
+      throws Exception {
     NodeProcess leader = stage.leader();
     NodeProcess victim =
         stage.cluster().nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
     try (DigSocket dig = new DigSocket(victim.dnsAddress(), ANSWER_TIMEOUT);
         WriteCache cache = WriteCache.of(victim.pid(), victim.dataFolder())) {
       Set<InetAddress> before = Set.of();
-      for (int round = 1; round <= ANSWERS; round++) {
-        caller.put(question.name(), "192.0.2." + round);
-        before = answered(dig, question, Set.of(InetAddress.ofLiteral("192.0.2." + round)));
+      for (int i = 1; i <= ANSWERS; i++) {
+        caller.put(question.name(), "192.0.2." + i);
+        before = answered(dig, question, Set.of(InetAddress.ofLiteral("192.0.2." + i)));
       }
       victim.kill();
       stage.cluster().nodes().forEach(NodeProcess::kill);

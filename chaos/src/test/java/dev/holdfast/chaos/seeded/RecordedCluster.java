@@ -177,6 +177,11 @@ final class RecordedCluster implements AutoCloseable {
     seen.add(finding);
   }
 
+  /// Whether the scenario itself has found this rule broken.
+  boolean hasFinding(String rule) {
+    return seen.stream().anyMatch(finding -> finding.rule().equals(rule));
+  }
+
   /// The findings of all judges, after the clients and nodes have stopped.
   List<Finding> findings() throws IOException {
     clients.forEach(HoldfastClient::close);
