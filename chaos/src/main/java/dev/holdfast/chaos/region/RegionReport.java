@@ -64,13 +64,7 @@ public record RegionReport(
         "%,d endpoints, %,d backends".formatted(options.endpoints(), options.backends());
     text.append(Table.heading(region, "count", "median", "99th percentile"));
     for (Measured measured : Measured.values()) {
-      Histogram times = micros.get(measured);
-      text.append(
-          Table.row(
-              measured.text(options),
-              "%,d".formatted(times.getTotalCount()),
-              time(times.getValueAtPercentile(50)),
-              time(times.getValueAtPercentile(99))));
+      text.append(row(measured.text(options), micros.get(measured)));
     }
     drain.ifPresent(times -> {
       text.append(
@@ -116,10 +110,16 @@ public record RegionReport(
   }
 
   private static String row(String what, List<Duration> times) {
-    Histogram micros = histogram(times);
+    return row(what, histogram(times));
+  }
+
+  private static String row(String what, Histogram micros) {
+    if (micros.getTotalCount() == 0) {
+      return Table.row(what, "0", "", "");
+    }
     return Table.row(
         what,
-        Integer.toString(times.size()),
+        "%,d".formatted(micros.getTotalCount()),
         time(micros.getValueAtPercentile(50)),
         time(micros.getValueAtPercentile(99)));
   }
