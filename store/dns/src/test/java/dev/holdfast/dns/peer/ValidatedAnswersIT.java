@@ -107,9 +107,14 @@ class ValidatedAnswersIT {
 
   /// `unbound` 1.17 rejects the CNAME that a DNAME yields, whoever serves it, when the question is
   /// for that type. It keeps the rejected record until the second ends, so the next answers for the
-  /// name would depend on the clock.
+  /// name would depend on the clock. So does the answer to the last question: `unbound` takes it
+  /// from its cache within the second of the question before, and rejects it afterwards.
+  /// [PeerDifferenceIT] asks the servers themselves for both types.
   private static final List<String> NOT_ASKED =
-      List.of("a.moved." + ZONE + ". CNAME", "b.moved." + ZONE + ". CNAME");
+      List.of(
+          "a.moved." + ZONE + ". CNAME",
+          "b.moved." + ZONE + ". CNAME",
+          "b.moved." + ZONE + ". DNAME");
 
   @TempDir Path folder;
 
