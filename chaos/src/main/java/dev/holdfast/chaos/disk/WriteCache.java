@@ -15,8 +15,8 @@ public final class WriteCache implements AutoCloseable {
 
   private static final String SLOW_SYNC = "inject=fdatasync:delay_enter=150ms";
 
-  /// The JDK repeats an interrupted sync for ever. A long delay would not do, because strace keeps
-  /// a killed process from ending until the delay is over.
+  /// Every sync fails with EINTR, and the JDK retries it for ever. One long delay would not work,
+  /// because strace keeps a killed process from ending until the delay is over.
   private static final String ENDLESS_SYNC = SLOW_SYNC + ":error=EINTR";
 
   private final LogFile log;

@@ -58,7 +58,7 @@ final class ClusterScenarios {
   }
 
   /// Cuts the power of a node right after an answer, and starts it without the others. If a sync
-  /// ends between the answer and the cut, there is nothing to take back, so this has rounds.
+  /// ends between the answer and the cut, the node loses nothing, so the cut is repeated.
   static void aloneAfterPowerCut(RecordedCluster stage, String zone) throws Exception {
     Caller caller = stage.caller("alone");
     caller.createZone(zone);

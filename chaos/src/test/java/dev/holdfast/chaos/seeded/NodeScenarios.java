@@ -27,8 +27,8 @@ final class NodeScenarios {
 
   private static final int SNAPSHOT_CHANGES = 100;
 
-  /// More than the entries that a node adds to its log after a start, which take the places of lost
-  /// ones.
+  /// A restarted node appends a few entries of its own, at the indexes of the lost writes. The
+  /// scenario loses more writes than that, so that some acknowledged indexes stay missing.
   private static final int UNSYNCED_WRITES = 20;
 
   private static final int WINDOW_SECONDS = 2;

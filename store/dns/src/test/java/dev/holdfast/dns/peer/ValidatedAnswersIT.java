@@ -107,9 +107,12 @@ class ValidatedAnswersIT {
 
   /// `unbound` 1.17 rejects the CNAME that a DNAME yields, whoever serves it, when the question is
   /// for that type. It keeps the rejected record until the second ends, so the next answers for the
-  /// name would depend on the clock. So does the answer to the last question: `unbound` takes it
-  /// from its cache within the second of the question before, and rejects it afterwards.
-  /// [PeerDifferenceIT] asks the servers themselves for both types.
+  /// name would depend on the clock.
+  ///
+  /// The answer for the type DNAME at `b.moved` also depends on the clock. It is NXDOMAIN if the
+  /// previous question came in the same second, and SERVFAIL otherwise.
+  ///
+  /// [PeerDifferenceIT] compares the servers' answers for both types without a resolver.
   private static final List<String> NOT_ASKED =
       List.of(
           "a.moved." + ZONE + ". CNAME",
