@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// A busy machine can stop a JVM for seconds, and `.ci/paused` does so for 5 s. Each timeout is
 /// longer than such a pause, so a cluster keeps its leader until the test takes it away. A fixture
-/// that needs a leader starts the election itself, and does not wait for the timeout.
+/// that needs a leader uses [Elections], and does not wait for the timeout.
 public final class TestTimeouts {
 
   /// The shortest time that a follower waits for a silent leader.
