@@ -70,6 +70,12 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -132,6 +132,30 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The fixture for nodes, which the tests of other modules use. -->
+            <id>fixture</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven requires this jar even in a build that compiles no tests. -->
+              <skip>false</skip>
+              <includes>
+                <include>**/Dig*.class</include>
+                <include>**/RunningNode*.class</include>
+                <include>**/TestCertificates*.class</include>
+                <include>**/TestCluster*.class</include>
+                <include>**/TestNodeFile*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>

@@ -19,6 +19,7 @@ import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.SetRollOutPolicyRequest;
@@ -84,7 +85,7 @@ class NightIT {
     ClusterOptions small =
         ClusterOptions.small("night")
             .withNodes("n1", "n2", "n3")
-            .withElectionTimeout(Duration.ofSeconds(3), Duration.ofSeconds(6));
+            .withElectionTimeout(TestTimeouts.ELECTION_MIN, TestTimeouts.ELECTION_MAX);
     try (Cluster started = Cluster.start(small);
         Chromium chromium = new Chromium();
         ServerSocket _ = backend(WEST)) {

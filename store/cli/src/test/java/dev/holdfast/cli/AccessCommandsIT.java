@@ -12,36 +12,36 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Roles, tokens, transactions and lost answers, by the command, against three nodes.
+/// Roles, tokens, transactions and lost answers, by the command, against a real node.
 class AccessCommandsIT {
 
   @TempDir Path folder;
 
   @Test
   void refusesCallersWithoutARoleWhileAccessControlIsEnabled() {
-    Cli tooEarly = LiveNodes.run("access", "enable");
+    Cli tooEarly = SharedNode.run("access", "enable");
     assertThat(tooEarly.exitCode()).isEqualTo(1);
     assertThat(tooEarly.err()).contains("enabler-not-admin", "role admin");
-    LiveNodes.done("access", "grant", "ada", "admin", "--store", "--reason", "first admin");
+    SharedNode.done("access", "grant", "ada", "admin", "--store", "--reason", "first admin");
     try {
-      LiveNodes.done("access", "enable");
+      SharedNode.done("access", "enable");
       Cli planner = plan("planner-eu");
       assertThat(planner.exitCode()).isEqualTo(1);
       assertThat(planner.err()).contains("not-permitted", "planner-eu");
-      LiveNodes.done("access", "grant", "planner-eu", "operator", "--suffix", "eu.test.");
-      assertThat(LiveNodes.done("access", "list").out())
+      SharedNode.done("access", "grant", "planner-eu", "operator", "--suffix", "eu.test.");
+      assertThat(SharedNode.done("access", "list").out())
           .contains(
               "Access control is enabled", "planner-eu", "operator", "suffix eu.test.", "ada");
       assertThat(plan("planner-eu").exitCode()).isZero();
-      Cli last = LiveNodes.run("access", "revoke", "ada", "admin", "--store");
+      Cli last = SharedNode.run("access", "revoke", "ada", "admin", "--store");
       assertThat(last.exitCode()).isEqualTo(1);
       assertThat(last.err()).contains("last-admin");
     } finally {
-      LiveNodes.done("access", "disable", "--reason", "the test is over");
+      SharedNode.done("access", "disable", "--reason", "the test is over");
     }
-    LiveNodes.done("access", "revoke", "planner-eu", "operator", "--suffix", "eu.test.");
-    assertThat(LiveNodes.run("access", "grant", "bob", "boss", "--store").exitCode()).isEqualTo(2);
-    assertThat(LiveNodes.run("access", "grant", "bob", "reader").exitCode()).isEqualTo(2);
+    SharedNode.done("access", "revoke", "planner-eu", "operator", "--suffix", "eu.test.");
+    assertThat(SharedNode.run("access", "grant", "bob", "boss", "--store").exitCode()).isEqualTo(2);
+    assertThat(SharedNode.run("access", "grant", "bob", "reader").exitCode()).isEqualTo(2);
   }
 
   private static Cli plan(String caller) {
@@ -54,43 +54,46 @@ class AccessCommandsIT {
         "--caller",
         caller,
         "--server",
-        String.join(",", LiveNodes.cluster().grpcAddresses()));
+        String.join(",", SharedNode.cluster().grpcAddresses()));
   }
 
   @Test
   void aTokenIsShownOnceAndAloneOnStandardOutput() {
     Cli created =
-        LiveNodes.done(
+        SharedNode.done(
             "access", "token", "create", "ci-1", "--for", "planner-eu", "--expires-in", "90d");
     assertThat(created.err()).contains("shown only this once");
     assertThat(BearerToken.parse(created.out())).isPresent();
-    Cli listed = LiveNodes.done("access", "token", "list");
+    Cli listed = SharedNode.done("access", "token", "list");
     assertThat(listed.out()).contains("ci-1", "planner-eu", "ada");
     assertThat(listed.out()).doesNotContain(created.out().strip());
-    assertThat(LiveNodes.run("access", "token", "create", "ci-1", "--for", "x").err())
+    assertThat(SharedNode.run("access", "token", "create", "ci-1", "--for", "x").err())
         .contains("token-exists");
-    assertThat(LiveNodes.done("access", "token", "revoke", "ci-1").out()).contains("is revoked");
+    assertThat(SharedNode.done("access", "token", "revoke", "ci-1").out()).contains("is revoked");
   }
 
   @Test
   @Tag("thorough")
   void digReadsThePrintedTsigKeyAndNodesAcceptIt() throws Exception {
-    LiveNodes.done("zone", "create", "tsig.test.", "--name-server", "ns1.test.");
-    Cli created = LiveNodes.done("access", "token", "create", "ns2", "--for", "x", "--tsig");
+    SharedNode.done("zone", "create", "tsig.test.", "--name-server", "ns1.test.");
+    Cli created = SharedNode.done("access", "token", "create", "ns2", "--for", "x", "--tsig");
     assertThat(created.out()).startsWith("key \"ns2\" {").contains("hmac-sha256");
-    assertThat(LiveNodes.done("access", "token", "list").out()).contains("ns2  hmac-sha256  x");
+    assertThat(SharedNode.done("access", "token", "list").out()).contains("ns2  hmac-sha256  x");
     Path key = folder.resolve("ns2.key");
     Files.writeString(key, created.out());
 
     assertThat(dig(key)).contains("status: NOERROR").doesNotContain("TSIG error", "Couldn't");
-    LiveNodes.done("access", "token", "revoke", "ns2");
+    SharedNode.done("access", "token", "revoke", "ns2");
     assertThat(dig(key)).contains("status: NOTAUTH", "BADKEY");
-    assertThat(LiveNodes.run("access", "token", "create", "a", "--for", "x", "--tsig", "md5").err())
+    assertThat(
+            SharedNode.run("access", "token", "create", "a", "--for", "x", "--tsig", "md5").err())
         .contains("hmac-sha384");
   }
 
   private static String dig(Path key) throws Exception {
-    InetSocketAddress node = LiveNodes.cluster().nodes().getFirst().dnsAddress();
+    InetSocketAddress node =
+        new InetSocketAddress(
+            SharedNode.config().self().dns().host(), SharedNode.config().self().dns().port());
     return Program.of(
             "dig",
             "-k",
@@ -106,7 +109,7 @@ class AccessCommandsIT {
 
   @Test
   void reportsTheBranchOfATransactionAndTheOutcomeOfARequest() throws IOException {
-    LiveNodes.done("zone", "create", "transact.test.", "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", "transact.test.", "--name-server", "ns1.test.");
     Path file = folder.resolve("move.json");
     Files.writeString(
         file,
@@ -116,24 +119,24 @@ class AccessCommandsIT {
                            "values": ["192.0.2.7"]}]}}
         """);
     String transaction = file.toString();
-    assertThat(LiveNodes.done("records", "transact", transaction, "--request-id", "move-1").out())
+    assertThat(SharedNode.done("records", "transact", transaction, "--request-id", "move-1").out())
         .contains("All comparisons are true", "changed 1 endpoints");
-    assertThat(LiveNodes.done("records", "transact", transaction).out())
+    assertThat(SharedNode.done("records", "transact", transaction).out())
         .contains("Not all comparisons are true", "changed nothing");
-    assertThat(LiveNodes.done("outcome", "move-1").out())
+    assertThat(SharedNode.done("outcome", "move-1").out())
         .startsWith("Done at")
         .contains("all comparisons held; 1 endpoints written");
-    Cli never = LiveNodes.run("outcome", "never-sent");
+    Cli never = SharedNode.run("outcome", "never-sent");
     assertThat(never.exitCode()).isEqualTo(3);
     assertThat(never.out()).contains("Unknown", "same --request-id");
-    LiveNodes.run("unfreeze", "api.transact.test.", "--request-id", "no-freeze");
-    Cli refused = LiveNodes.run("outcome", "no-freeze");
+    SharedNode.run("unfreeze", "api.transact.test.", "--request-id", "no-freeze");
+    Cli refused = SharedNode.run("outcome", "no-freeze");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.out()).contains("Refused at", "not-frozen");
     Files.writeString(file, "{\"then\": {\"putt\": []}}");
-    assertThat(LiveNodes.run("records", "transact", transaction).err())
+    assertThat(SharedNode.run("records", "transact", transaction).err())
         .contains("is not a valid transaction", "putt");
-    assertThat(LiveNodes.run("records", "transact", "no-such.json").err())
+    assertThat(SharedNode.run("records", "transact", "no-such.json").err())
         .contains("There is no file or folder no-such.json");
   }
 }

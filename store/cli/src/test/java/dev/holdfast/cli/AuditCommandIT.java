@@ -11,13 +11,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The audit log by the command, against three nodes.
+/// The audit log by the command, against a real node.
 @Tag("thorough")
 class AuditCommandIT {
 
   @BeforeAll
   static void createZone() {
-    LiveNodes.done("zone", "create", "audit.test.", "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", "audit.test.", "--name-server", "ns1.test.");
   }
 
   private static AuditEntry entry(String line) {
@@ -31,18 +31,18 @@ class AuditCommandIT {
   }
 
   private static List<AuditEntry> entries(String... arguments) {
-    return LiveNodes.done(LiveNodes.with(arguments, "--output", "json")).lines().stream()
+    return SharedNode.done(Cli.with(arguments, "--output", "json")).lines().stream()
         .map(AuditCommandIT::entry)
         .toList();
   }
 
   @Test
   void printsOneJsonObjectWithAllKeysForEachCommand() {
-    LiveNodes.done(
+    SharedNode.done(
         "records", "put", "a.audit.test.", "60", "A", "192.0.2.1", "--reason", "moving in");
-    LiveNodes.run("records", "delete", "a.audit.test.");
+    SharedNode.run("records", "delete", "a.audit.test.");
 
-    Cli json = LiveNodes.done("audit", "--output", "json");
+    Cli json = SharedNode.done("audit", "--output", "json");
     List<AuditEntry> last = json.lines().stream().map(AuditCommandIT::entry).toList();
     List<AuditEntry> ours =
         last.stream()
@@ -67,10 +67,10 @@ class AuditCommandIT {
 
   @Test
   void printsCallerCommandAndRefusalAsText() {
-    LiveNodes.done("records", "put", "b.audit.test.", "60", "A", "192.0.2.1");
-    LiveNodes.run("records", "delete", "b.audit.test.");
+    SharedNode.done("records", "put", "b.audit.test.", "60", "A", "192.0.2.1");
+    SharedNode.run("records", "delete", "b.audit.test.");
 
-    Cli audit = LiveNodes.done("audit", "--since", "10m");
+    Cli audit = SharedNode.done("audit", "--since", "10m");
 
     assertThat(audit.lines())
         .anyMatch(line -> line.matches("\\d+  \\S+Z  ada  PutRecordSets b.audit.test. A: 1 .*"))
@@ -79,9 +79,9 @@ class AuditCommandIT {
 
   @Test
   void printsOnlyEntriesAfterTheGivenSequence() {
-    LiveNodes.done("records", "put", "c.audit.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "c.audit.test.", "60", "A", "192.0.2.1");
     long known = entries("audit").getLast().getSequence();
-    LiveNodes.done("records", "put", "c.audit.test.", "60", "A", "192.0.2.2");
+    SharedNode.done("records", "put", "c.audit.test.", "60", "A", "192.0.2.2");
 
     List<AuditEntry> after = entries("audit", "--since", Long.toString(known));
 
@@ -97,7 +97,7 @@ class AuditCommandIT {
     CompletableFuture<List<AuditEntry>> followed =
         CompletableFuture.supplyAsync(
             () -> entries("audit", "--since", Long.toString(known), "--follow", "--for", "4s"));
-    LiveNodes.done("records", "put", "d.audit.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "d.audit.test.", "60", "A", "192.0.2.1");
 
     assertThat(followed.get())
         .anySatisfy(entry -> assertThat(entry.getSubjects(0)).isEqualTo("d.audit.test. A"));
@@ -105,7 +105,7 @@ class AuditCommandIT {
 
   @Test
   void refusesASequenceBeyondTheLastEntry() {
-    Cli run = LiveNodes.run("audit", "--since", "999999999");
+    Cli run = SharedNode.run("audit", "--since", "999999999");
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("after_sequence: 999999999 is not in 0..");
@@ -113,7 +113,7 @@ class AuditCommandIT {
 
   @Test
   void refusesAnInvalidStart() {
-    Cli run = LiveNodes.run("audit", "--since", "yesterday");
+    Cli run = SharedNode.run("audit", "--since", "yesterday");
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("'yesterday'", "1h30m", "2026-01-31T12:00:00Z");

@@ -3,9 +3,9 @@ package dev.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.server.Node;
-import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.server.RunningNode;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,22 +37,22 @@ class BackupCommandIT {
 
   @BeforeAll
   static void saveUnderLoad() throws Exception {
-    LiveNodes.done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "www.saved.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "www.saved.test.", "60", "A", "192.0.2.1");
     Path file = folder.resolve("plan/saved.test.yaml");
     Files.createDirectories(file.getParent());
     Files.writeString(file, "www: {type: A, ttl: 60, value: 192.0.2.66}\n");
-    Cli submitted = LiveNodes.done("plan", "submit", file.getParent().toString());
+    Cli submitted = SharedNode.done("plan", "submit", file.getParent().toString());
     plan = Long.parseLong(submitted.out().replaceAll("(?s)\\D*(\\d+).*", "$1"));
     AtomicBoolean enough = new AtomicBoolean();
     CompletableFuture<Void> load =
         CompletableFuture.runAsync(() -> {
           for (int i = 0; !enough.get(); i++) {
-            LiveNodes.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9");
+            SharedNode.done("records", "put", "w" + i + ".saved.test.", "60", "A", "192.0.2.9");
           }
         });
     backup = folder.resolve("under-load.backup");
-    Cli save = LiveNodes.done("backup", "save", backup.toString());
+    Cli save = SharedNode.done("backup", "save", backup.toString());
     enough.set(true);
     load.join();
     assertThat(save.out()).contains("Saved", "Cluster cli at revision", "saved.test.");
@@ -82,7 +82,7 @@ class BackupCommandIT {
   void saveDoesNotOverwriteAFile() throws IOException {
     byte[] before = Files.readAllBytes(backup);
 
-    Cli again = LiveNodes.run("backup", "save", backup.toString());
+    Cli again = SharedNode.run("backup", "save", backup.toString());
 
     assertThat(again.exitCode()).isEqualTo(1);
     assertThat(again.err()).contains("is not overwritten");
@@ -94,24 +94,20 @@ class BackupCommandIT {
 
   @Test
   void aRestoredClusterAnswersLikeTheSavedOne() throws Exception {
-    List<Path> configs = configs("restored");
+    List<TestNodeFile> files = nodeFiles("restored");
+    List<Path> configs = write(files);
     List<String> arguments = new ArrayList<>(List.of("backup", "restore", backup.toString()));
     configs.forEach(config -> arguments.addAll(List.of("--config", config.toString())));
     Cli restored = Cli.run(arguments.toArray(String[]::new));
     assertThat(restored.exitCode()).as(restored.err()).isZero();
     String hash = restored.out().replaceAll("(?s).*State hash (\\S+).*", "$1");
-    List<NodeConfig> nodes = configs.stream().map(NodeConfig::load).toList();
-    List<Node> running = nodes.parallelStream().map(Node::start).toList();
-    try {
-      String servers =
-          String.join(",", nodes.stream().map(node -> node.self().grpc().toString()).toList());
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> Cli.run("zone", "list", "--server", servers).exitCode() == 0);
+    try (TestCluster cluster = TestCluster.start(files)) {
+      String servers = String.join(",", cluster.grpcAddresses());
       assertThat(Cli.run("status", "--hash", "--server", servers).out())
           .contains("All states are equal", hash);
-      for (NodeConfig node : nodes) {
-        assertThat(firstAnswer(node.self().dns().port(), "www.saved.test.")).contains("192.0.2.1");
+      for (RunningNode node : cluster.all()) {
+        assertThat(firstAnswer(node.config().self().dns().port(), "www.saved.test."))
+            .contains("192.0.2.1");
       }
 
       Cli late = Cli.run("plan", "enact", Long.toString(plan), "--server", servers);
@@ -124,19 +120,17 @@ class BackupCommandIT {
       assertThat(put.out()).contains("1000000");
       assertThat(Cli.run("audit", "--since", "1h", "--server", servers).out())
           .contains("Restore", "from a backup of cluster cli at revision");
-    } finally {
-      running.parallelStream().forEach(Node::close);
     }
   }
 
   @Test
   void aRefusedRestoreCreatesNoData() throws Exception {
-    List<Path> sameName = configs("cli");
+    List<Path> sameName = write(nodeFiles("cli"));
     Cli refused =
         Cli.run("backup", "restore", backup.toString(), "--config", sameName.getFirst().toString());
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("choose another name");
-    Path config = configs("leaping").getFirst();
+    Path config = write(nodeFiles("leaping")).getFirst();
     Cli leap =
         Cli.run(
             "backup", "restore", backup.toString(), "--config", config.toString(), "--leap", "0");
@@ -159,28 +153,28 @@ class BackupCommandIT {
   void exportsAllZonesAsZoneFilesAndImportsThem() throws IOException {
     Path zones = folder.resolve("zones");
     Cli exported =
-        LiveNodes.done("backup", "export", zones.toString(), "--from", backup.toString());
+        SharedNode.done("backup", "export", zones.toString(), "--from", backup.toString());
     assertThat(exported.err()).contains("at revision", zones.toString());
     assertThat(zones.resolve("saved.test.zone")).content().contains("192.0.2.1");
-    assertThat(LiveNodes.run("backup", "export", zones.toString()).exitCode()).isEqualTo(1);
+    assertThat(SharedNode.run("backup", "export", zones.toString()).exitCode()).isEqualTo(1);
     Path now = folder.resolve("zones-now");
-    LiveNodes.done("backup", "export", now.toString());
+    SharedNode.done("backup", "export", now.toString());
     assertThat(now.resolve("saved.test.zone")).exists();
 
     Path moved = Files.createDirectories(folder.resolve("moved"));
     Files.writeString(
         moved.resolve("moved.test.zone"),
         Files.readString(zones.resolve("saved.test.zone")).replace("saved.test.", "moved.test."));
-    Cli imported = LiveNodes.done("backup", "import", moved.toString(), "--reason", "moving");
+    Cli imported = SharedNode.done("backup", "import", moved.toString(), "--reason", "moving");
     assertThat(imported.out()).contains("Zone moved.test. is live with serial");
-    assertThat(LiveNodes.done("records", "get", "www.moved.test.").out()).contains("192.0.2.1");
+    assertThat(SharedNode.done("records", "get", "www.moved.test.").out()).contains("192.0.2.1");
 
     Files.writeString(moved.resolve("other.test.zone"), "this is no zone file\n");
     Files.writeString(
         moved.resolve("moved.test.zone"),
         Files.readString(moved.resolve("moved.test.zone")).replace("192.0.2.1", "192.0.2.8"));
-    assertThat(LiveNodes.run("backup", "import", moved.toString()).exitCode()).isEqualTo(1);
-    assertThat(LiveNodes.done("records", "get", "www.moved.test.").out()).contains("192.0.2.1");
+    assertThat(SharedNode.run("backup", "import", moved.toString()).exitCode()).isEqualTo(1);
+    assertThat(SharedNode.done("records", "get", "www.moved.test.").out()).contains("192.0.2.1");
   }
 
   /// The first answer other than SERVFAIL, which a node returns until it has a leader so that
@@ -195,32 +189,25 @@ class BackupCommandIT {
         .toString();
   }
 
-  /// Configurations of three nodes, their data beside them.
-  private static List<Path> configs(String cluster) throws IOException {
-    Path in = Files.createDirectories(folder.resolve("cluster-" + cluster));
-    Files.writeString(in.resolve("secret"), Files.readString(secretFile()));
-    StringBuilder members = new StringBuilder();
-    for (String node : List.of("n1", "n2", "n3")) {
-      members.append(
-          "  - {id: %s, raft: '%s', grpc: '%s', dns: '%s', http: '%s'}\n"
-              .formatted(node, free(), free(), free(), free()));
-    }
-    List<Path> files = new ArrayList<>();
-    for (String node : List.of("n1", "n2", "n3")) {
-      files.add(
-          Files.writeString(
-              in.resolve(node + ".yaml"),
-              "cluster: %s\nnode: %s\ndata: data-%s\nsecret_file: secret\nreplication: {free_space_min: 64MiB}\nmembers:\n%s"
-                  .formatted(cluster, node, node, members)));
-    }
-    return files;
+  /// Three nodes that can only start from restored data.
+  private static List<TestNodeFile> nodeFiles(String cluster) {
+    return TestNodeFile.cluster(3).stream()
+        .map(file ->
+            file.with("cluster", cluster)
+                .with("initialise", false)
+                .with("secret_file", secretFile())
+                .with("data", folder.resolve(cluster, "data-" + file.id())))
+        .toList();
+  }
+
+  /// Writes each file beside its node's data.
+  private static List<Path> write(List<TestNodeFile> files) {
+    return files.stream()
+        .map(file -> file.write(folder.resolve(file.settings().get("cluster"))))
+        .toList();
   }
 
   private static Path secretFile() {
-    return LiveNodes.cluster().nodes().getFirst().secretFile();
-  }
-
-  private static String free() {
-    return "127.0.0.1:" + FreePorts.next();
+    return SharedNode.config().keys().secretFile().orElseThrow();
   }
 }

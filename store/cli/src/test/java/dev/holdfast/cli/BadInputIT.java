@@ -26,9 +26,9 @@ class BadInputIT {
 
   @BeforeAll
   static void createZone() {
-    LiveNodes.done("zone", "create", "bad.test.", "--name-server", "ns1.bad.test.");
-    LiveNodes.done("records", "put", "www.bad.test.", "60", "A", "192.0.2.1");
-    LiveNodes.done("records", "put", "alias.bad.test.", "60", "CNAME", "www.bad.test.");
+    SharedNode.done("zone", "create", "bad.test.", "--name-server", "ns1.bad.test.");
+    SharedNode.done("records", "put", "www.bad.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "alias.bad.test.", "60", "CNAME", "www.bad.test.");
   }
 
   /// Exit code, part of the message, and the arguments after `records put`.
@@ -67,13 +67,13 @@ class BadInputIT {
   @ParameterizedTest
   @MethodSource("puts")
   void aBadRecordSetIsNotPut(int exitCode, String message, String name, String words) {
-    String before = LiveNodes.done("records", "list", "--zone", "bad.test.").out();
+    String before = SharedNode.done("records", "list", "--zone", "bad.test.").out();
 
-    Cli run = LiveNodes.run(words(Stream.of("records", "put", name), words));
+    Cli run = SharedNode.run(words(Stream.of("records", "put", name), words));
 
     assertThat(run.err()).contains(message).doesNotContain("Exception", "\tat ");
     assertThat(run.exitCode()).isEqualTo(exitCode);
-    assertThat(LiveNodes.done("records", "list", "--zone", "bad.test.").out()).isEqualTo(before);
+    assertThat(SharedNode.done("records", "list", "--zone", "bad.test.").out()).isEqualTo(before);
   }
 
   /// Part of the message, and the arguments after `override grant`.
@@ -97,19 +97,20 @@ class BadInputIT {
   @ParameterizedTest
   @MethodSource("grants")
   void aBadOverrideIsNotGranted(String message, String words) {
-    String before = LiveNodes.done("override", "list").out();
+    String before = SharedNode.done("override", "list").out();
 
-    Cli run = LiveNodes.run(words(Stream.of("override", "grant", "--reason", "bad"), words));
+    Cli run = SharedNode.run(words(Stream.of("override", "grant", "--reason", "bad"), words));
 
     assertThat(run.err()).contains(message).doesNotContain("Exception", "\tat ");
     assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(LiveNodes.done("override", "list").out()).isEqualTo(before);
+    assertThat(SharedNode.done("override", "list").out()).isEqualTo(before);
   }
 
   @Test
   void anOverrideWithoutAReasonIsNotGranted() {
     Cli run =
-        LiveNodes.run(words(Stream.of("override", "grant"), "--rule never-empty --at a. --for 5m"));
+        SharedNode.run(
+            words(Stream.of("override", "grant"), "--rule never-empty --at a. --for 5m"));
 
     assertThat(run.err()).contains("Missing required option: '--reason=TEXT'");
     assertThat(run.exitCode()).isEqualTo(2);
@@ -117,15 +118,15 @@ class BadInputIT {
 
   @Test
   void findsNamesInAnyCase() {
-    LiveNodes.done("records", "put", "API.Bad.TEST", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "API.Bad.TEST", "60", "A", "192.0.2.1");
 
-    assertThat(LiveNodes.done("records", "get", "api.bad.test.").out())
+    assertThat(SharedNode.done("records", "get", "api.bad.test.").out())
         .contains("api.bad.test.", "192.0.2.1");
   }
 
   @Test
   void reportsEveryErrorOfAPlanAndMakesNoPlan() throws IOException {
-    String plans = LiveNodes.done("plan", "list").out();
+    String plans = SharedNode.done("plan", "list").out();
     Path file = folder.resolve("bad.test.yaml");
     Files.writeString(
         file,
@@ -138,7 +139,7 @@ class BadInputIT {
         other.test.: {type: A, value: 192.0.2.1}
         """);
 
-    Cli run = LiveNodes.run("plan", "submit", folder.toString());
+    Cli run = SharedNode.run("plan", "submit", folder.toString());
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err().lines())
@@ -149,7 +150,7 @@ class BadInputIT {
             line -> assertThat(line).contains(":5: both: ", "CNAME"),
             line -> assertThat(line).contains(":6: other.test.: ", "relative to its zone"),
             line -> assertThat(line).isEqualTo("No plan was submitted."));
-    assertThat(LiveNodes.done("plan", "list").out()).isEqualTo(plans);
+    assertThat(SharedNode.done("plan", "list").out()).isEqualTo(plans);
   }
 
   private static String[] words(Stream<String> first, String rest) {

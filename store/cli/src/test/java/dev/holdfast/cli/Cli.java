@@ -21,10 +21,26 @@ record Cli(int exitCode, String out, String err) {
 
   /// Runs a command against all nodes of `cluster`, as `ada`.
   static Cli at(Cluster cluster, String... arguments) {
-    String servers = String.join(",", cluster.grpcAddresses());
+    return at(cluster.grpcAddresses(), arguments);
+  }
+
+  static Cli at(List<String> addresses, String... arguments) {
+    String servers = String.join(",", addresses);
     return run(
         Stream.concat(Stream.of(arguments), Stream.of("--server", servers, "--caller", "ada"))
             .toArray(String[]::new));
+  }
+
+  static String[] with(String[] arguments, String... more) {
+    return Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new);
+  }
+
+  /// Fails the test unless the command has succeeded.
+  Cli succeeded() {
+    if (exitCode != 0) {
+      throw new AssertionError(this);
+    }
+    return this;
   }
 
   List<String> lines() {

@@ -8,9 +8,8 @@ import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.StepHook;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.planner.PlannerLoop;
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.PlannedEndpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ class DrainCommandIT {
   private static final String ZONE = "site.test.";
   private static final String SITE = "192.0.2.0/24";
 
-  private Cluster cluster;
+  private TestCluster cluster;
   private final List<Thread> agents = new ArrayList<>();
 
   private interface Agent {
@@ -50,7 +49,7 @@ class DrainCommandIT {
 
   @Test
   void drainsEveryNameThatItMayAndExplainsTheOthers(@TempDir Path plans) throws Exception {
-    cluster = Cluster.start(ClusterOptions.small("drain").withNodes("n1"));
+    cluster = TestCluster.start();
     Files.writeString(
         plans.resolve(ZONE + "yaml"),
         pooled("web", "192.0.2.1 198.51.100.1", "")
@@ -234,7 +233,7 @@ class DrainCommandIT {
 
   private Cli run(String... arguments) {
     return Cli.at(
-        cluster,
+        cluster.grpcAddresses(),
         Stream.concat(Stream.of(arguments), Stream.of("--timeout", "1m")).toArray(String[]::new));
   }
 

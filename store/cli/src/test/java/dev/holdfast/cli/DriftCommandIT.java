@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Drift and planners by the command, against three nodes.
+/// Drift and planners by the command, against a real node.
 @Tag("thorough")
 class DriftCommandIT {
   private static final String ZONE = "drift.test.";
@@ -21,28 +21,28 @@ class DriftCommandIT {
 
   @BeforeAll
   static void createZone() {
-    LiveNodes.done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
+    SharedNode.done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
   }
 
   /// Other tests share the nodes.
   @AfterEach
   void forgetPlanners() {
-    LiveNodes.run("drift", "--forget", PLANNER + " (bob)");
-    LiveNodes.run("drift", "--forget", PLANNER + " (eve)");
+    SharedNode.run("drift", "--forget", PLANNER + " (bob)");
+    SharedNode.run("drift", "--forget", PLANNER + " (eve)");
   }
 
   @Test
   void showsNamesCausesNextStepsAndPlanners() {
     report("bob", "drift.test.yaml:3: no type AAA", 1);
 
-    assertThat(LiveNodes.done("drift", ZONE).out())
+    assertThat(SharedNode.done("drift", ZONE).out())
         .containsPattern("zone drift.test. +\\S+Z +error in a file +- +drift-1 +drift.test.yaml:3")
         .containsPattern("n0.drift.test. +\\S+Z +changed by hand")
         .contains("no type AAA", "holdfast records give-back NAME")
         .containsPattern("drift-1 \\(bob\\) +reporting +\\S+Z +drift.test.");
-    assertThat(LiveNodes.done("drift", ZONE, "--output", "json").out())
+    assertThat(SharedNode.done("drift", ZONE, "--output", "json").out())
         .contains("\"cause\": \"DRIFT_CAUSE_FILE_ERROR\"", "\"wholeZone\": true");
-    assertThat(LiveNodes.done("status").out())
+    assertThat(SharedNode.done("status").out())
         .contains(
             "DNS works, but",
             "WARNING: Drift at 1 name: changed by hand, since",
@@ -51,24 +51,24 @@ class DriftCommandIT {
 
   @Test
   void checkSucceedsOnlyIfAPlannerReportsAndNothingDrifts() {
-    assertThat(LiveNodes.run("drift", ZONE, "--check").exitCode()).isOne();
+    assertThat(SharedNode.run("drift", ZONE, "--check").exitCode()).isOne();
 
     report("bob", "", 0);
-    assertThat(LiveNodes.done("drift", ZONE, "--check").out())
+    assertThat(SharedNode.done("drift", ZONE, "--check").out())
         .startsWith("All names are as their planners want.");
-    assertThat(LiveNodes.done("status").out()).doesNotContainIgnoringCase("drift");
+    assertThat(SharedNode.done("status").out()).doesNotContainIgnoringCase("drift");
 
     report("bob", "", 1);
-    assertThat(LiveNodes.run("drift", ZONE, "--check").exitCode()).isOne();
+    assertThat(SharedNode.run("drift", ZONE, "--check").exitCode()).isOne();
   }
 
   @Test
   void aListThatIsCutShortShowsHowToGetTheRest() {
     report("bob", "", 1200);
 
-    assertThat(LiveNodes.done("drift", ZONE).err())
+    assertThat(SharedNode.done("drift", ZONE).err())
         .contains("Only the first 100 of 1200 entries are shown. Add --limit 1200 to see all.");
-    Cli all = LiveNodes.done("drift", ZONE, "--limit", "1200");
+    Cli all = SharedNode.done("drift", ZONE, "--limit", "1200");
     assertThat(all.lines().stream().filter(line -> line.startsWith("n"))).hasSize(1200);
     assertThat(all.err()).isEmpty();
   }
@@ -77,15 +77,15 @@ class DriftCommandIT {
   void forgetsAPlannerByItsNameUnlessThatIsAmbiguous() {
     report("bob", "", 0);
     report("eve", "", 0);
-    Cli ambiguous = LiveNodes.run("drift", "--forget", PLANNER);
+    Cli ambiguous = SharedNode.run("drift", "--forget", PLANNER);
     assertThat(ambiguous.exitCode()).isEqualTo(2);
     assertThat(ambiguous.err()).contains("'drift-1 (bob)', 'drift-1 (eve)'");
 
-    LiveNodes.done("drift", "--forget", "drift-1 (eve)");
-    LiveNodes.done("drift", "--forget", PLANNER);
+    SharedNode.done("drift", "--forget", "drift-1 (eve)");
+    SharedNode.done("drift", "--forget", PLANNER);
 
-    assertThat(LiveNodes.done("drift", ZONE).out()).contains("No planner reports on zone " + ZONE);
-    assertThat(LiveNodes.run("drift", "--forget", PLANNER).exitCode()).isOne();
+    assertThat(SharedNode.done("drift", ZONE).out()).contains("No planner reports on zone " + ZONE);
+    assertThat(SharedNode.run("drift", "--forget", PLANNER).exitCode()).isOne();
   }
 
   private static void report(String caller, String problem, int changedByHand) {
@@ -99,7 +99,7 @@ class DriftCommandIT {
                 ReportedDrift.newBuilder()
                     .setName("n%d.%s".formatted(i, ZONE))
                     .setCause(DriftCause.DRIFT_CAUSE_CHANGED_BY_HAND)));
-    try (HoldfastClient client = LiveNodes.cluster().client(caller)) {
+    try (HoldfastClient client = SharedNode.cluster().client(caller)) {
       client.planners().report(report.build());
     }
   }

@@ -56,7 +56,7 @@ class FollowedSignaturesIT {
       String address = "127.0.0.1:" + primary.addresses().getFirst().getPort();
       CompletableFuture<Cli> follower =
           CompletableFuture.supplyAsync(
-              () -> LiveNodes.run("zone", "follow", ZONE, "--from", address),
+              () -> SharedNode.run("zone", "follow", ZONE, "--from", address),
               Executors.newVirtualThreadPerTaskExecutor());
       await().atMost(TIMEOUT).until(() -> values().contains("192.0.2.1"));
 
@@ -67,13 +67,13 @@ class FollowedSignaturesIT {
 
       publish(signed(3, "192.0.2.3"));
       await().atMost(TIMEOUT).until(() -> values().contains("192.0.2.3"));
-      LiveNodes.done("zone", "take-over", ZONE, "--from", address);
+      SharedNode.done("zone", "take-over", ZONE, "--from", address);
       assertThat(follower.get(60, TimeUnit.SECONDS).exitCode()).isZero();
     }
   }
 
   private static String values() {
-    return LiveNodes.run("records", "get", "www." + ZONE).out();
+    return SharedNode.run("records", "get", "www." + ZONE).out();
   }
 
   private DnsServer primary() {

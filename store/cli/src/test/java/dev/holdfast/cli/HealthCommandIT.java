@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The health of backends by the command, against three nodes.
+/// The health of backends by the command, against a real node.
 @Tag("thorough")
 class HealthCommandIT {
 
@@ -20,14 +20,14 @@ class HealthCommandIT {
 
   @Test
   void showsPoolsBackendsReportsAndWhatWouldChange(@TempDir Path folder) throws IOException {
-    assertThat(LiveNodes.done("health").out()).contains("No planner reports backends.");
-    try (HoldfastClient client = HoldfastClient.connect(LiveNodes.cluster().grpcAddresses())) {
+    assertThat(SharedNode.done("health").out()).contains("No planner reports backends.");
+    try (HoldfastClient client = HoldfastClient.connect(SharedNode.cluster().grpcAddresses())) {
       report(client, "host-1", "status 503");
       report(client, "host-2", "");
       report(client, "host-3", "timeout");
     }
 
-    assertThat(LiveNodes.done("health").out())
+    assertThat(SharedNode.done("health").out())
         .matches(
             """
             www.test. A main: 0 of 1 backend up
@@ -50,13 +50,13 @@ class HealthCommandIT {
                 rules: [{pool: main}]
               octodns: {healthcheck: {protocol: TCP, port: 443}}
             """);
-    assertThat(LiveNodes.done("health", "--plans", plans.toString()).out())
+    assertThat(SharedNode.done("health", "--plans", plans.toString()).out())
         .endsWith(
             """
                     goes up when 1 more planner reports it up
                       www.test. A becomes 192.0.2.1, 192.0.2.2
             """);
-    assertThat(LiveNodes.done("health", "--output", "json").out())
+    assertThat(SharedNode.done("health", "--output", "json").out())
         .contains("\"check\": \"TCP 192.0.2.1 port 443\"", "\"down\": true", "\"host-3\"");
   }
 

@@ -44,7 +44,7 @@ class Ipv6IT {
   /// The address of a node without its brackets: commands take both forms.
   private Cli done(String... arguments) {
     String server = cluster.nodes().get(1).grpcAddress().replaceAll("[\\[\\]]", "");
-    Cli run = Cli.run(LiveNodes.with(arguments, "--server", server));
+    Cli run = Cli.run(Cli.with(arguments, "--server", server));
     assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run).isZero();
     return run;
   }

@@ -30,7 +30,7 @@ class ManyZonesIT {
   }
 
   private static String live(String zone) {
-    return LiveNodes.done("zone", "export", zone).out();
+    return SharedNode.done("zone", "export", zone).out();
   }
 
   @Test
@@ -40,8 +40,8 @@ class ManyZonesIT {
     write("three.many.test.db", "www A 192.0.2.256\n");
     Files.writeString(folder.resolve("notes.txt"), "Ask Ada before you change anything.\n");
 
-    Cli first = LiveNodes.run("zone", "import", folder.toString());
-    Cli again = LiveNodes.run("zone", "import", folder.toString());
+    Cli first = SharedNode.run("zone", "import", folder.toString());
+    Cli again = SharedNode.run("zone", "import", folder.toString());
 
     assertThat(first.exitCode()).isEqualTo(1);
     assertThat(first.out()).contains("Zone one.many.test. is live", "Zone two.many.test. is live");
@@ -57,13 +57,13 @@ class ManyZonesIT {
     write("good.all.test.zone", "www A 192.0.2.2\n");
     Path bad = write("bad.all.test.zone", "www A 192.0.2.256\n");
 
-    Cli refused = LiveNodes.run("backup", "import", folder.toString());
+    Cli refused = SharedNode.run("backup", "import", folder.toString());
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains(bad + ":5: ", "Nothing was sent.");
-    assertThat(LiveNodes.done("zone", "list").out()).doesNotContain("all.test.");
+    assertThat(SharedNode.done("zone", "list").out()).doesNotContain("all.test.");
 
     Files.delete(bad);
-    assertThat(LiveNodes.done("backup", "import", folder.toString()).out())
+    assertThat(SharedNode.done("backup", "import", folder.toString()).out())
         .contains("Zone good.all.test. is live with serial 1");
   }
 
@@ -71,10 +71,10 @@ class ManyZonesIT {
   void importsZoneAndOneThatItDelegatesTogetherAndAgain() throws IOException {
     write("above.test.zone", "below NS ns1.below\nns1.below A 192.0.2.3\n");
     write("below.above.test.zone", "www A 192.0.2.2\n");
-    LiveNodes.done("zone", "import", folder.toString());
+    SharedNode.done("zone", "import", folder.toString());
 
     write("above.test.zone", "below NS ns1.below\nns1.below A 192.0.2.3\nnew A 192.0.2.4\n");
-    Cli again = LiveNodes.done("zone", "import", folder.toString());
+    Cli again = SharedNode.done("zone", "import", folder.toString());
 
     assertThat(again.err()).contains("0 new, 1 changed, 1 unchanged, 0 refused");
     assertThat(live("above.test.")).contains("new 300 IN A 192.0.2.4", "below 300 IN NS");
@@ -83,28 +83,28 @@ class ManyZonesIT {
   @Test
   void retiresWhatTheFileLacksOnlyWithReplace() throws IOException {
     String file = write("whole.test.zone", "www A 192.0.2.2\nold TXT gone\n").toString();
-    LiveNodes.done("zone", "import", file);
+    SharedNode.done("zone", "import", file);
     write("whole.test.zone", "www A 192.0.2.3\n");
     String before = live("whole.test.");
 
-    Cli shown = LiveNodes.done("zone", "import", file, "--replace", "--dry-run");
+    Cli shown = SharedNode.done("zone", "import", file, "--replace", "--dry-run");
     assertThat(shown.out())
         .contains("- 300 A 192.0.2.2", "+ 300 A 192.0.2.3", "- 300 TXT \"gone\"", "1 retired");
     assertThat(live("whole.test.")).isEqualTo(before);
 
-    Cli imported = LiveNodes.done("zone", "import", file);
+    Cli imported = SharedNode.done("zone", "import", file);
     assertThat(imported.out()).contains("1 endpoint changed");
     assertThat(imported.err()).contains("1 name is live", "--replace", "old.whole.test.");
 
-    LiveNodes.done("records", "put", "old.whole.test.", "60", "TXT", "wanted");
+    SharedNode.done("records", "put", "old.whole.test.", "60", "TXT", "wanted");
     String revision = shown.out().strip().replaceAll("(?s).*--unchanged-since ", "");
-    Cli late = LiveNodes.run("zone", "import", file, "--replace", "--unchanged-since", revision);
+    Cli late = SharedNode.run("zone", "import", file, "--replace", "--unchanged-since", revision);
     assertThat(late.exitCode()).isEqualTo(1);
     assertThat(late.err())
         .contains("old.whole.test. would be retired, but was changed at revision");
     assertThat(live("whole.test.")).contains("wanted");
 
-    assertThat(LiveNodes.done("zone", "import", file, "--replace").out())
+    assertThat(SharedNode.done("zone", "import", file, "--replace").out())
         .contains("1 endpoint retired");
     assertThat(live("whole.test.")).doesNotContain("old");
   }
@@ -112,10 +112,10 @@ class ManyZonesIT {
   @Test
   void namesTheOverrideThatRetiringTakes() throws IOException {
     String file = write("emptied.test.zone", "www A 192.0.2.2\n").toString();
-    LiveNodes.done("zone", "import", file);
+    SharedNode.done("zone", "import", file);
     write("emptied.test.zone", "");
 
-    Cli refused = LiveNodes.run("zone", "import", file, "--replace");
+    Cli refused = SharedNode.run("zone", "import", file, "--replace");
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("override grant --rule never-empty --at www.emptied.test.");
@@ -126,12 +126,12 @@ class ManyZonesIT {
   void printsRemarksAndRefusesThemWhenStrict() throws IOException {
     String file = write("remark.test.zone", "@ NS ns2\n").toString();
 
-    Cli strict = LiveNodes.run("zone", "import", file, "--strict");
+    Cli strict = SharedNode.run("zone", "import", file, "--strict");
     assertThat(strict.exitCode()).isEqualTo(1);
     assertThat(strict.err()).contains(file + ":", "ns2.remark.test.", "Nothing was changed.");
-    assertThat(LiveNodes.done("zone", "list").out()).doesNotContain("remark.test.");
+    assertThat(SharedNode.done("zone", "list").out()).doesNotContain("remark.test.");
 
-    Cli imported = LiveNodes.done("zone", "import", file, "--output", "json");
+    Cli imported = SharedNode.done("zone", "import", file, "--output", "json");
     JsonObject json = JsonParser.parseString(imported.out()).getAsJsonObject();
     assertThat(json.getAsJsonArray("remarks").get(0).getAsString()).contains("ns2.remark.test.");
     assertThat(json.getAsJsonObject("zone").get("name").getAsString()).isEqualTo("remark.test.");

@@ -169,7 +169,7 @@ class MembershipIT {
 
   private static Cli ask(Cluster cluster, String... arguments) {
     String servers = String.join(",", cluster.grpcAddresses());
-    return Cli.run(LiveNodes.with(arguments, "--server", servers, "--timeout", "60s"));
+    return Cli.run(Cli.with(arguments, "--server", servers, "--timeout", "60s"));
   }
 
   private static void delete(Path folder) throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Freezes, history, rollback and guards by the command, against three nodes.
+/// Freezes, history, rollback and guards by the command, against a real node.
 class OperatorCommandsIT {
 
   @TempDir Path folder;
@@ -27,48 +27,48 @@ class OperatorCommandsIT {
   void createEndpoint(TestInfo test) {
     zone = test.getTestMethod().orElseThrow().getName().toLowerCase() + ".test.";
     api = "api." + zone;
-    LiveNodes.done("zone", "create", zone, "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", zone, "--name-server", "ns1.test.");
     put("192.0.2.1", "192.0.2.2");
   }
 
   private void put(String... addresses) {
-    LiveNodes.done(
-        LiveNodes.with(
+    SharedNode.done(
+        Cli.with(
             new String[] {"records", "put", api, "60", "A"},
-            LiveNodes.with(addresses, "--reason", "set up")));
+            Cli.with(addresses, "--reason", "set up")));
   }
 
   private String live() {
-    return LiveNodes.done("records", "get", api).out();
+    return SharedNode.done("records", "get", api).out();
   }
 
   @Test
   void refusesChangesOfAFrozenEndpointWithCallerAndReason() {
-    assertThat(LiveNodes.done("freeze", api, "--reason", "half of it is down").out())
+    assertThat(SharedNode.done("freeze", api, "--reason", "half of it is down").out())
         .contains(api + " is frozen", "holdfast unfreeze " + api);
-    Cli put = LiveNodes.run("records", "put", api, "60", "A", "192.0.2.9");
+    Cli put = SharedNode.run("records", "put", api, "60", "A", "192.0.2.9");
     assertThat(put.exitCode()).isEqualTo(1);
     assertThat(put.err()).contains("frozen by ada", "half of it is down");
     assertThat(live()).doesNotContain("192.0.2.9");
-    assertThat(LiveNodes.done("freezes", api).out()).contains(api, "ada", "half of it is down");
-    assertThat(LiveNodes.done("unfreeze", api).out()).contains("not frozen any more");
-    LiveNodes.done("records", "put", api, "60", "A", "192.0.2.9");
-    assertThat(LiveNodes.run("unfreeze", api).err()).contains("not-frozen");
+    assertThat(SharedNode.done("freezes", api).out()).contains(api, "ada", "half of it is down");
+    assertThat(SharedNode.done("unfreeze", api).out()).contains("not frozen any more");
+    SharedNode.done("records", "put", api, "60", "A", "192.0.2.9");
+    assertThat(SharedNode.run("unfreeze", api).err()).contains("not-frozen");
   }
 
   @Test
   void aFrozenZoneFreezesAllItsEndpoints() throws InvalidProtocolBufferException {
-    LiveNodes.done("freeze", "--zone", zone, "--reason", "moving");
-    assertThat(LiveNodes.run("records", "put", "new." + zone, "60", "A", "192.0.2.9").err())
+    SharedNode.done("freeze", "--zone", zone, "--reason", "moving");
+    assertThat(SharedNode.run("records", "put", "new." + zone, "60", "A", "192.0.2.9").err())
         .contains("zone " + zone + " is frozen by ada");
-    assertThat(LiveNodes.done("zone", "list").out()).contains("by ada: moving");
-    assertThat(LiveNodes.done("status").out())
+    assertThat(SharedNode.done("zone", "list").out()).contains("by ada: moving");
+    assertThat(SharedNode.done("status").out())
         .contains("Zone %s is frozen".formatted(zone), "By ada: moving");
     ListFreezesResponse.Builder freezes = ListFreezesResponse.newBuilder();
     JsonFormat.parser()
-        .merge(LiveNodes.done("freezes", "new." + zone, "--output", "json").out(), freezes);
+        .merge(SharedNode.done("freezes", "new." + zone, "--output", "json").out(), freezes);
     assertThat(freezes.getFreezes(0).getZone()).isEqualTo(zone);
-    LiveNodes.done("unfreeze", "--zone", zone);
+    SharedNode.done("unfreeze", "--zone", zone);
   }
 
   @Test
@@ -77,62 +77,62 @@ class OperatorCommandsIT {
     put("192.0.2.4");
     GetHistoryResponse.Builder history = GetHistoryResponse.newBuilder();
     JsonFormat.parser()
-        .merge(LiveNodes.done("records", "history", api, "--output", "json").out(), history);
+        .merge(SharedNode.done("records", "history", api, "--output", "json").out(), history);
     assertThat(history.getContentsCount()).isEqualTo(3);
     String first = Long.toString(history.getContents(2).getGeneration());
 
     Cli back =
-        LiveNodes.done("plan", "rollback", api, "--to", first, "--reason", "new ones are down");
+        SharedNode.done("plan", "rollback", api, "--to", first, "--reason", "new ones are down");
 
     assertThat(back.out()).contains("Frozen. To unfreeze: holdfast unfreeze " + api);
     assertThat(back.err()).contains("do not fail over");
     assertThat(live()).contains("192.0.2.1", "192.0.2.2").doesNotContain("192.0.2.4");
-    assertThat(LiveNodes.done("records", "history", api).out())
+    assertThat(SharedNode.done("records", "history", api).out())
         .contains("(live)", "ada", "set up", "192.0.2.3", "rolled back: new ones are down");
-    LiveNodes.done("unfreeze", api);
-    assertThat(LiveNodes.done("plan", "rollback", api, "--leave-unfrozen").out())
+    SharedNode.done("unfreeze", api);
+    assertThat(SharedNode.done("plan", "rollback", api, "--leave-unfrozen").out())
         .contains("Not frozen");
     put("192.0.2.5");
   }
 
   @Test
   void aZoneKeepsTheConfiguredAmountOfHistory() {
-    assertThat(LiveNodes.done("zone", "keep-history", zone, "1").out())
+    assertThat(SharedNode.done("zone", "keep-history", zone, "1").out())
         .contains("keep 1 earlier version.");
     put("192.0.2.3");
     put("192.0.2.4");
-    assertThat(LiveNodes.done("records", "history", api).out())
+    assertThat(SharedNode.done("records", "history", api).out())
         .contains("192.0.2.3", "keeps 1 earlier version of each endpoint")
         .doesNotContain("192.0.2.1");
-    Cli run = LiveNodes.run("zone", "keep-history", zone, "101");
+    Cli run = SharedNode.run("zone", "keep-history", zone, "101");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("0..100");
   }
 
   @Test
   void aFreezeWarnsThatFailOverStops() {
-    assertThat(LiveNodes.done("freeze", api, "--reason", "looking").err())
+    assertThat(SharedNode.done("freeze", api, "--reason", "looking").err())
         .contains("do not fail over");
-    LiveNodes.done("unfreeze", api);
+    SharedNode.done("unfreeze", api);
   }
 
   @Test
   void settingGuardsNamesThoseThatItRemoves() {
     assertThat(
-            LiveNodes.done("guards", "set", zone, "--min-addresses", "2", "--max-removal", "50%")
+            SharedNode.done("guards", "set", zone, "--min-addresses", "2", "--max-removal", "50%")
                 .err())
         .isEmpty();
 
-    assertThat(LiveNodes.done("guards", "set", zone, "--min-addresses", "1").err())
+    assertThat(SharedNode.done("guards", "set", zone, "--min-addresses", "1").err())
         .contains("were removed", "--max-removal 50%")
         .doesNotContain("--min-addresses");
   }
 
   @Test
   void settingGuardsNamesABudgetThatLosesItsWindow() {
-    LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "20%/1h");
+    SharedNode.done("guards", "set", zone, "--max-endpoints-changed", "20%/1h");
 
-    assertThat(LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "30%").err())
+    assertThat(SharedNode.done("guards", "set", zone, "--max-endpoints-changed", "30%").err())
         .contains("were removed", "--max-endpoints-changed 20%/1h");
   }
 
@@ -141,27 +141,26 @@ class OperatorCommandsIT {
     String options =
         "--min-addresses 2 --max-removal 50% --velocity 60%/1h --max-endpoints-changed 100%"
             + " --ttl-range 30s..1h --allowed-networks 192.0.2.0/24";
-    Cli set =
-        LiveNodes.done(LiveNodes.with(new String[] {"guards", "set", zone}, options.split(" ")));
+    Cli set = SharedNode.done(Cli.with(new String[] {"guards", "set", zone}, options.split(" ")));
     assertThat(set.out()).contains("Set at zone " + zone + ": " + options);
-    LiveNodes.done("guards", "set", zone, "--endpoint", api, "--min-addresses", "1");
-    assertThat(LiveNodes.done("guards", "list", zone).out())
+    SharedNode.done("guards", "set", zone, "--endpoint", api, "--min-addresses", "1");
+    assertThat(SharedNode.done("guards", "list", zone).out())
         .contains("the zone", options, api, "--min-addresses 1");
-    assertThat(LiveNodes.done("guards", "show", api).lines())
+    assertThat(SharedNode.done("guards", "show", api).lines())
         .anyMatch(line -> line.matches("min-addresses +at least 1 address +the endpoint"))
         .anyMatch(line -> line.matches("families +off +-"))
         .anyMatch(line -> line.matches("never-empty .* always on"));
-    Cli refused = LiveNodes.run("records", "put", api, "60", "A", "203.0.113.1");
+    Cli refused = SharedNode.run("records", "put", api, "60", "A", "203.0.113.1");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err())
         .contains("max-removal", "2 of 2", "velocity", "allowed-networks", "203.0.113.1");
     GetGuardsResponse.Builder shown = GetGuardsResponse.newBuilder();
     JsonFormat.parser()
-        .merge(LiveNodes.done("guards", "show", zone, "--output", "json").out(), shown);
+        .merge(SharedNode.done("guards", "show", zone, "--output", "json").out(), shown);
     assertThat(shown.getZoneSettings().getMinAddresses()).isEqualTo(2);
-    LiveNodes.done("guards", "set", zone, "--clear");
-    LiveNodes.done("guards", "set", zone, "--endpoint", api, "--clear");
-    LiveNodes.done("records", "put", api, "60", "A", "203.0.113.1");
+    SharedNode.done("guards", "set", zone, "--clear");
+    SharedNode.done("guards", "set", zone, "--endpoint", api, "--clear");
+    SharedNode.done("records", "put", api, "60", "A", "203.0.113.1");
   }
 
   @Test
@@ -179,7 +178,7 @@ class OperatorCommandsIT {
   }
 
   private static void assertMisuse(String expected, String... arguments) {
-    Cli run = LiveNodes.run(arguments);
+    Cli run = SharedNode.run(arguments);
     assertThat(run.exitCode()).as(run.err()).isEqualTo(2);
     assertThat(run.err()).contains(expected);
   }
@@ -192,26 +191,26 @@ class OperatorCommandsIT {
     SealPlanResponse.Builder sealed = SealPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("plan", "submit", folder.toString(), "--output", "json").out(), sealed);
+            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(), sealed);
     String generation = Long.toString(sealed.getPlan().getGeneration());
-    String command = LiveNodes.done("plan", "diff", generation, "--atomic").lines().getLast();
+    String command = SharedNode.done("plan", "diff", generation, "--atomic").lines().getLast();
     assertThat(command).startsWith("To do exactly this: holdfast plan enact " + generation);
     String[] words = command.substring(command.indexOf("plan enact")).split(" ");
     put("192.0.2.1", "192.0.2.2", "192.0.2.3");
 
-    Cli overtaken = LiveNodes.run(words);
+    Cli overtaken = SharedNode.run(words);
     assertThat(overtaken.exitCode()).isEqualTo(1);
     assertThat(overtaken.err()).contains("not-as-reviewed");
 
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("plan", "submit", folder.toString(), "--output", "json").out(),
+            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(),
             sealed.clear());
     String again =
-        LiveNodes.done("plan", "diff", Long.toString(sealed.getPlan().getGeneration()))
+        SharedNode.done("plan", "diff", Long.toString(sealed.getPlan().getGeneration()))
             .lines()
             .getLast();
-    LiveNodes.done(again.substring(again.indexOf("plan enact")).split(" "));
+    SharedNode.done(again.substring(again.indexOf("plan enact")).split(" "));
     assertThat(live()).contains("192.0.2.7");
   }
 }

@@ -22,7 +22,7 @@ class PipedCommandsIT {
   private static ChildProcess start(String... arguments) throws IOException {
     List<String> options = List.of("--enable-native-access=ALL-UNNAMED", "-XX:TieredStopAtLevel=1");
     List<String> command = new ArrayList<>(JavaCommand.of(options, Main.class, List.of(arguments)));
-    command.addAll(List.of("--server", String.join(",", LiveNodes.cluster().grpcAddresses())));
+    command.addAll(List.of("--server", String.join(",", SharedNode.cluster().grpcAddresses())));
     command.addAll(List.of("--timeout", "60s"));
     return Program.of(command).showErrors().start();
   }
@@ -30,7 +30,7 @@ class PipedCommandsIT {
   @ParameterizedTest
   @ValueSource(strings = {"records watch --current", "audit --follow"})
   void aCommandWithoutEndEndsWithItsReader(String command) throws Exception {
-    LiveNodes.run("zone", "create", "piped.test.", "--name-server", "ns1.test.");
+    SharedNode.run("zone", "create", "piped.test.", "--name-server", "ns1.test.");
     ChildProcess process = start(command.split(" "));
     try (Reader output = process.output()) {
       assertThat(output.read()).isPositive();
@@ -41,11 +41,11 @@ class PipedCommandsIT {
 
   @Test
   void aChangeIsFinishedWithoutAReader() throws Exception {
-    LiveNodes.run("zone", "create", "piped.test.", "--name-server", "ns1.test.");
+    SharedNode.run("zone", "create", "piped.test.", "--name-server", "ns1.test.");
     ChildProcess process = start("records", "put", "www.piped.test.", "60", "A", "192.0.2.1");
     process.output().close();
     assertThat(process.endsWithin(Duration.ofSeconds(60))).isTrue();
     assertThat(process.exitCode()).isZero();
-    assertThat(LiveNodes.done("records", "get", "www.piped.test.").out()).contains("192.0.2.1");
+    assertThat(SharedNode.done("records", "get", "www.piped.test.").out()).contains("192.0.2.1");
   }
 }

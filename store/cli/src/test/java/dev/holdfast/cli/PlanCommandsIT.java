@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plans by the command, against three nodes.
+/// Plans by the command, against a real node.
 class PlanCommandsIT {
 
   @TempDir Path folder;
@@ -28,29 +28,29 @@ class PlanCommandsIT {
   @BeforeEach
   void createZone(TestInfo test) {
     zone = test.getTestMethod().orElseThrow().getName().toLowerCase() + ".test.";
-    LiveNodes.done("zone", "create", zone, "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", zone, "--name-server", "ns1.test.");
   }
 
   @Test
   void aPlanIsSubmittedComparedEnactedAndRolledBack() throws IOException {
     plan("api: {type: A, ttl: 60, value: 192.0.2.1}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     plan("api: {type: A, ttl: 60, value: 192.0.2.2}");
     String generation = submit();
-    Cli diff = LiveNodes.done("plan", "diff", generation);
+    Cli diff = SharedNode.done("plan", "diff", generation);
     assertThat(diff.lines())
         .containsSubsequence("  - 60 A 192.0.2.1", "  + 60 A 192.0.2.2")
         .anyMatch(line -> line.contains("would go live at 1 endpoint"))
         .last()
         .asString()
         .contains("holdfast plan enact " + generation, "--reviewed");
-    assertThat(LiveNodes.done("plan", "enact", generation, "--atomic").out())
+    assertThat(SharedNode.done("plan", "enact", generation, "--atomic").out())
         .contains("Plan %s is live at 1 endpoint".formatted(generation));
     assertThat(live()).contains("192.0.2.2");
-    assertThat(LiveNodes.done("plan", "rollback", "api." + zone).out())
+    assertThat(SharedNode.done("plan", "rollback", "api." + zone).out())
         .contains("Rolled back 1 endpoint");
     assertThat(live()).contains("192.0.2.1");
-    Cli late = LiveNodes.run("plan", "enact", generation);
+    Cli late = SharedNode.run("plan", "enact", generation);
     assertThat(late.exitCode()).isEqualTo(1);
     assertThat(late.err()).contains("stale-generation");
   }
@@ -60,24 +60,25 @@ class PlanCommandsIT {
     String file =
         "api: {type: A, ttl: 60, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {fallback: b, values: [{value: 127.0.0.1}]}, b: {values: [{value: 127.0.0.2}]}}}}";
     plan(file);
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     plan(file.replace("127.0.0.2", "127.0.0.3") + "\nnew: {type: A, value: 192.0.2.1}");
     String generation = submit();
 
     for (String compared : List.of(generation, folder.toString())) {
-      assertThat(LiveNodes.done("plan", "diff", compared, "api." + zone).lines())
+      assertThat(SharedNode.done("plan", "diff", compared, "api." + zone).lines())
           .filteredOn(line -> line.startsWith("  "))
           .containsExactly("  - 60 A pool b: 127.0.0.2", "  + 60 A pool b: 127.0.0.3");
     }
-    assertThat(LiveNodes.done("plan", "show", generation, "--contents").out())
+    assertThat(SharedNode.done("plan", "show", generation, "--contents").out())
         .contains("pool b: 127.0.0.3", "policy: fail-open below 50%");
 
-    LiveNodes.done("plan", "enact", generation);
-    assertThat(LiveNodes.done("plan", "rollback", "--plan", generation, "--leave-unfrozen").lines())
+    SharedNode.done("plan", "enact", generation);
+    assertThat(
+            SharedNode.done("plan", "rollback", "--plan", generation, "--leave-unfrozen").lines())
         .contains(
             "Restored: api." + zone, "Left as they are, because the plan added them: new." + zone);
     plan(file);
-    assertThat(LiveNodes.done("plan", "diff", folder.toString()).out())
+    assertThat(SharedNode.done("plan", "diff", folder.toString()).out())
         .contains("would change 0 endpoints");
   }
 
@@ -96,18 +97,18 @@ class PlanCommandsIT {
         """);
     String generation = submit();
 
-    assertThat(LiveNodes.done("plan", "diff", generation).err())
+    assertThat(SharedNode.done("plan", "diff", generation).err())
         .contains("outside targets get the catch-all", "api." + zone);
 
-    LiveNodes.done("plan", "enact", generation);
-    assertThat(LiveNodes.done("records", "get", "api." + zone, "--client", "10.1.2.3").out())
+    SharedNode.done("plan", "enact", generation);
+    assertThat(SharedNode.done("records", "get", "api." + zone, "--client", "10.1.2.3").out())
         .containsPattern("192.0.2.3 +1 \\(10.0.0.0/8\\) +/8")
         .doesNotContain("192.0.2.5");
-    assertThat(LiveNodes.done("records", "get", "api." + zone, "--client", "198.51.100.7").out())
+    assertThat(SharedNode.done("records", "get", "api." + zone, "--client", "198.51.100.7").out())
         .containsPattern("192.0.2.5 +catch-all +/1")
         .contains("The node has no table of places");
     for (String client : List.of("office", "10.1", "10.1.0/24")) {
-      Cli wrong = LiveNodes.run("records", "get", "api." + zone, "--client", client);
+      Cli wrong = SharedNode.run("records", "get", "api." + zone, "--client", client);
       assertThat(wrong.exitCode()).isEqualTo(2);
       assertThat(wrong.err()).contains("'%s' is no network or address".formatted(client));
     }
@@ -127,12 +128,12 @@ class PlanCommandsIT {
             """);
     String[] diff = {"plan", "diff", configuration.toString(), "--octodns-root", folder.toString()};
 
-    Cli before = LiveNodes.done(diff);
+    Cli before = SharedNode.done(diff);
     assertThat(before.lines()).contains("  + 600 CNAME web.example.");
     assertThat(before.err()).contains("The store has no zone " + made);
 
     Cli submit =
-        LiveNodes.done(
+        SharedNode.done(
             "plan",
             "submit",
             configuration.toString(),
@@ -142,23 +143,23 @@ class PlanCommandsIT {
             "ns1.test.",
             "--enact");
     assertThat(submit.err()).contains("Zone %s was created.".formatted(made));
-    assertThat(LiveNodes.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
-    assertThat(LiveNodes.done(diff).out())
+    assertThat(SharedNode.done("zone", "export", made).out()).contains("web.example.", "ns1.test.");
+    assertThat(SharedNode.done(diff).out())
         .contains("would change 0 endpoints, and are live already at 1");
   }
 
   @Test
   void aFileChangesNoNameOfAZoneWithinItsOwn() throws IOException {
-    LiveNodes.done("zone", "create", "sub." + zone, "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "api.sub." + zone, "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", "sub." + zone, "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "api.sub." + zone, "60", "A", "192.0.2.1");
     plan("api.sub: {type: A, value: 192.0.2.2}");
 
     Cli submit =
-        LiveNodes.done("plan", "submit", folder.toString(), "--enact", "--default-ttl", "7");
+        SharedNode.done("plan", "submit", folder.toString(), "--enact", "--default-ttl", "7");
 
     assertThat(submit.err()).contains("never answered");
-    assertThat(LiveNodes.done("records", "get", "api.sub." + zone).out()).contains("192.0.2.1");
-    assertThat(LiveNodes.done("records", "get", "api.sub.%s@%1$s".formatted(zone)).out())
+    assertThat(SharedNode.done("records", "get", "api.sub." + zone).out()).contains("192.0.2.1");
+    assertThat(SharedNode.done("records", "get", "api.sub.%s@%1$s".formatted(zone)).out())
         .containsPattern("7\\s.*A\\s+192.0.2.2");
   }
 
@@ -167,7 +168,7 @@ class PlanCommandsIT {
     plan("sub: {type: NS, value: ns.example.}");
     Files.writeString(folder.resolve("sub." + zone + "yaml"), "'': {type: TXT, value: text}");
 
-    Cli submit = LiveNodes.run("plan", "submit", folder.toString());
+    Cli submit = SharedNode.run("plan", "submit", folder.toString());
 
     assertThat(submit.exitCode()).isEqualTo(1);
     assertThat(submit.err()).contains("sub." + zone, "--create-zones");
@@ -179,7 +180,7 @@ class PlanCommandsIT {
         "web: {type: A, value: 192.0.2.1}\n'': {type: ALIAS, ttl: 60, value: web.%s}\nout: {type: ALIAS, ttl: 60, value: cdn.invalid.}"
             .formatted(zone));
 
-    Cli diff = LiveNodes.done("plan", "diff", folder.toString());
+    Cli diff = SharedNode.done("plan", "diff", folder.toString());
 
     assertThat(diff.lines()).contains("  + 60 A 192.0.2.1");
     assertThat(diff.err()).contains("cdn.invalid.");
@@ -188,18 +189,18 @@ class PlanCommandsIT {
   @Test
   void listsReportThatTheyWereCutShort() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     submit();
 
-    Cli plans = LiveNodes.done("plan", "list", "--limit", "1");
+    Cli plans = SharedNode.done("plan", "list", "--limit", "1");
     assertThat(plans.lines()).hasSize(2);
     assertThat(plans.err()).contains("stops after 1 plan", "--limit");
-    assertThat(LiveNodes.done("plan", "list", "--limit", "100000").err()).isEmpty();
+    assertThat(SharedNode.done("plan", "list", "--limit", "100000").err()).isEmpty();
 
     String[] records = {"records", "list", "--zone", zone, "--type", "A", "--limit"};
-    assertThat(LiveNodes.done(LiveNodes.with(records, "1")).err())
+    assertThat(SharedNode.done(Cli.with(records, "1")).err())
         .contains("stops after 1 endpoint", "--limit");
-    assertThat(LiveNodes.done(LiveNodes.with(records, "2")).err()).isEmpty();
+    assertThat(SharedNode.done(Cli.with(records, "2")).err()).isEmpty();
   }
 
   @Test
@@ -209,20 +210,20 @@ class PlanCommandsIT {
             .mapToObj("n%d: {type: A, value: 192.0.2.1}"::formatted)
             .collect(Collectors.joining("\n")));
     String late = submit();
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
 
-    assertThat(LiveNodes.run("plan", "enact", late).err())
+    assertThat(SharedNode.run("plan", "enact", late).err())
         .contains("Only 1000 of the 1001 refused endpoints", "holdfast plan diff " + late);
   }
 
   @Test
   void aWholePlanIsRolledBack() throws IOException {
     plan("a: {type: A, value: 192.0.2.1}\nb: {type: A, value: 192.0.2.1}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     plan("a: {type: A, value: 192.0.2.2}\nb: {type: A, value: 192.0.2.2}");
     String generation = submit();
-    LiveNodes.done("plan", "enact", generation);
-    assertThat(LiveNodes.done("plan", "rollback", "--plan", generation).out())
+    SharedNode.done("plan", "enact", generation);
+    assertThat(SharedNode.done("plan", "rollback", "--plan", generation).out())
         .contains("Rolled back 2 endpoints");
   }
 
@@ -231,31 +232,31 @@ class PlanCommandsIT {
     String file =
         "www: {type: A, value: 192.0.2.%d}\ndb: {type: A, value: 192.0.2.%d}\napi: {type: A, value: 192.0.2.%d}";
     plan(file.formatted(1, 50, 10));
-    LiveNodes.done("plan", "enact", submit());
+    SharedNode.done("plan", "enact", submit());
     plan(file.formatted(1, 51, 10));
-    LiveNodes.done("plan", "enact", submit());
+    SharedNode.done("plan", "enact", submit());
     plan(file.formatted(66, 51, 66));
     String wrong = submit();
-    LiveNodes.done("plan", "enact", wrong);
+    SharedNode.done("plan", "enact", wrong);
     plan(file.formatted(66, 51, 11));
-    LiveNodes.done("plan", "enact", submit());
+    SharedNode.done("plan", "enact", submit());
 
-    assertThat(LiveNodes.done("plan", "rollback", "--plan", wrong).lines())
+    assertThat(SharedNode.done("plan", "rollback", "--plan", wrong).lines())
         .endsWith(
             "Restored: www." + zone,
             "Not restored, because they were changed again after the plan: api." + zone);
-    assertThat(LiveNodes.done("records", "get", "db." + zone).out()).contains("192.0.2.51");
-    assertThat(LiveNodes.done("freezes").out())
+    assertThat(SharedNode.done("records", "get", "db." + zone).out()).contains("192.0.2.51");
+    assertThat(SharedNode.done("freezes").out())
         .contains("www." + zone)
         .doesNotContain("db." + zone);
-    assertThat(LiveNodes.run("plan", "rollback", "--plan", wrong).err())
+    assertThat(SharedNode.run("plan", "rollback", "--plan", wrong).err())
         .contains("no endpoint has records that this plan changed");
   }
 
   @Test
   void anOverrideForEnactorsRetiresANameWithoutBeingNamed() throws IOException {
     plan("old: {type: A, value: 192.0.2.1}");
-    LiveNodes.done("plan", "enact", submit());
+    SharedNode.done("plan", "enact", submit());
     plan("old: []");
     String retiring = submit();
     String[] grant = {
@@ -272,29 +273,29 @@ class PlanCommandsIT {
       "--for-enactors"
     };
 
-    assertThat(LiveNodes.done(grant).out())
+    assertThat(SharedNode.done(grant).out())
         .contains("Enactors use it by themselves, for at most 1 plan.");
-    assertThat(LiveNodes.done("plan", "diff", retiring).out())
+    assertThat(SharedNode.done("plan", "diff", retiring).out())
         .contains("would go live at 1 endpoint");
-    LiveNodes.done("plan", "enact", retiring);
+    SharedNode.done("plan", "enact", retiring);
 
-    assertThat(LiveNodes.done("override", "list").out())
+    assertThat(SharedNode.done("override", "list").out())
         .contains("enactors, used by plan " + retiring);
-    assertThat(LiveNodes.done("override", "list", "--output", "json").out())
+    assertThat(SharedNode.done("override", "list", "--output", "json").out())
         .contains("\"forEnactors\": true");
   }
 
   @Test
   void aRefusedEndpointStopsTheOthersOnlyIfAtomic() throws IOException {
     plan("kept: {type: A, value: 192.0.2.1}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     plan("kept: []\nnew: {type: A, value: 192.0.2.2}");
-    Cli atomic = LiveNodes.run("plan", "submit", folder.toString(), "--enact", "--atomic");
+    Cli atomic = SharedNode.run("plan", "submit", folder.toString(), "--enact", "--atomic");
     assertThat(atomic.exitCode()).isEqualTo(1);
     assertThat(atomic.err()).contains("never-empty", "kept." + zone);
-    assertThat(LiveNodes.run("records", "get", "new." + zone).exitCode()).isEqualTo(1);
+    assertThat(SharedNode.run("records", "get", "new." + zone).exitCode()).isEqualTo(1);
     Cli independent =
-        LiveNodes.run("plan", "submit", folder.toString(), "--enact", "--output", "json");
+        SharedNode.run("plan", "submit", folder.toString(), "--enact", "--output", "json");
     assertThat(independent.exitCode()).isEqualTo(1);
     EnactPlanResponse.Builder response = EnactPlanResponse.newBuilder();
     JsonFormat.parser().merge(independent.out(), response);
@@ -306,26 +307,26 @@ class PlanCommandsIT {
   void showPrintsTheContentsOfAPlan() throws IOException {
     plan("api: {type: A, ttl: 60, value: 192.0.2.1}");
     String generation = submit();
-    assertThat(LiveNodes.done("plan", "show", generation, "--contents").out())
+    assertThat(SharedNode.done("plan", "show", generation, "--contents").out())
         .contains("sealed", "ada", "source      other", "api." + zone, "192.0.2.1");
     GetPlanResponse.Builder response = GetPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("plan", "show", generation, "--contents", "--output", "json").out(),
+            SharedNode.done("plan", "show", generation, "--contents", "--output", "json").out(),
             response);
     assertThat(response.getEndpointsList()).hasSize(1);
-    assertThat(LiveNodes.done("plan", "list", "--state", "sealed").out()).contains(generation);
+    assertThat(SharedNode.done("plan", "list", "--state", "sealed").out()).contains(generation);
   }
 
   @Test
   void aChangeOfWeightIsShownAndCompared() throws IOException {
     plan("api: {type: A, ttl: 60, values: [{value: 192.0.2.1, weight: 10}]}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     plan("api: {type: A, ttl: 60, values: [{value: 192.0.2.1, weight: 20}]}");
     String generation = submit();
-    assertThat(LiveNodes.done("plan", "show", generation, "--contents").out())
+    assertThat(SharedNode.done("plan", "show", generation, "--contents").out())
         .contains("192.0.2.1=20");
-    assertThat(LiveNodes.done("plan", "diff", generation).lines())
+    assertThat(SharedNode.done("plan", "diff", generation).lines())
         .containsSubsequence("  - 60 A 192.0.2.1=10", "  + 60 A 192.0.2.1=20");
   }
 
@@ -334,30 +335,30 @@ class PlanCommandsIT {
     plan("api: {type: A, ttl: 60, value: 192.0.2.1}");
     DiffPlanResponse.Builder response = DiffPlanResponse.newBuilder();
     JsonFormat.parser()
-        .merge(LiveNodes.done("plan", "diff", submit(), "--output", "json").out(), response);
+        .merge(SharedNode.done("plan", "diff", submit(), "--output", "json").out(), response);
     assertThat(response.getWouldEnactCount()).isEqualTo(1);
   }
 
   @Test
   void aPlanForTheApexKeepsNameServersAndPrintsRemarks() throws IOException {
     Path file = plan("'': {type: A, ttl: 60, value: 192.0.2.1, octodns: {azuredns: {}}}");
-    Cli run = LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    Cli run = SharedNode.done("plan", "submit", folder.toString(), "--enact");
     assertThat(run.err()).contains(file + ":1: ''.octodns.azuredns: ", "has no effect here");
-    assertThat(LiveNodes.done("records", "get", zone).out()).contains("192.0.2.1", "ns1.test.");
+    assertThat(SharedNode.done("records", "get", zone).out()).contains("192.0.2.1", "ns1.test.");
   }
 
   @Test
   void aBadPlanFileMakesNoPlan() throws IOException {
     Path file = plan("api: {type: A, value: 192.0.2.1}\nbad: {type: A, weights: 3}");
-    Cli run = LiveNodes.run("plan", "submit", folder.toString(), "--reason", "must not appear");
+    Cli run = SharedNode.run("plan", "submit", folder.toString(), "--reason", "must not appear");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains(file + ":2: bad.weights: ", "No plan was submitted");
-    assertThat(LiveNodes.done("plan", "list").out()).doesNotContain("must not appear");
+    assertThat(SharedNode.done("plan", "list").out()).doesNotContain("must not appear");
   }
 
   @Test
   void anEmptyFolderMakesNoPlan() {
-    Cli run = LiveNodes.run("plan", "submit", folder.toString());
+    Cli run = SharedNode.run("plan", "submit", folder.toString());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("names no endpoint");
   }
@@ -365,7 +366,7 @@ class PlanCommandsIT {
   @Test
   void reportsTheGenerationOfAnUnknownPlan() {
     for (String command : new String[] {"show", "diff", "enact"}) {
-      Cli run = LiveNodes.run("plan", command, "999999");
+      Cli run = SharedNode.run("plan", command, "999999");
       assertThat(run.exitCode()).as(command).isEqualTo(1);
       assertThat(run.err()).contains("999999").doesNotContain("Exception");
     }
@@ -374,7 +375,7 @@ class PlanCommandsIT {
   @Test
   void refusesAtomicWithoutEnact() throws IOException {
     plan("api: {type: A, value: 192.0.2.1}");
-    Cli run = LiveNodes.run("plan", "submit", folder.toString(), "--atomic");
+    Cli run = SharedNode.run("plan", "submit", folder.toString(), "--atomic");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("--enact");
   }
@@ -384,12 +385,12 @@ class PlanCommandsIT {
     plan("www: {type: A, value: 192.0.2.1}");
     String wanted = submit();
     plan("api: {type: A, value: 192.0.2.1}");
-    LiveNodes.done("plan", "submit", folder.toString(), "--enact");
+    SharedNode.done("plan", "submit", folder.toString(), "--enact");
     submit();
     String newest = submit();
-    Cli run = LiveNodes.done("cleanup", "--keep", "1");
+    Cli run = SharedNode.done("cleanup", "--keep", "1");
     assertThat(run.out()).startsWith("Deleted ").contains(wanted + " (not enacted yet)");
-    assertThat(LiveNodes.done("plan", "list", "--state", "sealed").out()).contains(newest);
+    assertThat(SharedNode.done("plan", "list", "--state", "sealed").out()).contains(newest);
   }
 
   private Path plan(String yaml) throws IOException {
@@ -400,12 +401,12 @@ class PlanCommandsIT {
     SealPlanResponse.Builder response = SealPlanResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("plan", "submit", folder.toString(), "--output", "json").out(),
+            SharedNode.done("plan", "submit", folder.toString(), "--output", "json").out(),
             response);
     return Long.toString(response.getPlan().getGeneration());
   }
 
   private String live() {
-    return LiveNodes.done("records", "get", "api." + zone).out();
+    return SharedNode.done("records", "get", "api." + zone).out();
   }
 }

@@ -16,25 +16,25 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Record sets by the command, against three nodes.
+/// Record sets by the command, against a real node.
 @Tag("thorough")
 class RecordCommandsIT {
 
   @BeforeAll
   static void createZone() {
-    LiveNodes.done("zone", "create", "records.test.", "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", "records.test.", "--name-server", "ns1.test.");
   }
 
   @Test
   void aRecordSetIsLiveAfterPutAndShowsItsAuthor() throws InvalidProtocolBufferException {
-    LiveNodes.done("records", "put", "a.records.test.", "60", "A", "192.0.2.1", "192.0.2.2");
-    assertThat(LiveNodes.done("records", "get", "a.records.test.").lines())
+    SharedNode.done("records", "put", "a.records.test.", "60", "A", "192.0.2.1", "192.0.2.2");
+    assertThat(SharedNode.done("records", "get", "a.records.test.").lines())
         .hasSize(3)
         .anySatisfy(line -> assertThat(line).contains("192.0.2.2", "60", "ada"));
     GetRecordSetsResponse.Builder response = GetRecordSetsResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("records", "get", "a.records.test.", "--output", "json").out(),
+            SharedNode.done("records", "get", "a.records.test.", "--output", "json").out(),
             response);
     assertThat(response.getEndpoints(0).getRecordSets(0).getValuesList())
         .containsExactly("192.0.2.1", "192.0.2.2");
@@ -42,26 +42,26 @@ class RecordCommandsIT {
 
   @Test
   void textKeepsItsSpacesAndIsPrintedAsStored() {
-    Cli put = LiveNodes.done("records", "put", "spf.records.test.", "60", "txt", "v=spf1 mx -all");
+    Cli put = SharedNode.done("records", "put", "spf.records.test.", "60", "txt", "v=spf1 mx -all");
 
     assertThat(put.lines()).endsWith("  60 TXT \"v=spf1 mx -all\"");
     assertThat(put.err()).isEmpty();
-    assertThat(LiveNodes.done("records", "get", "spf.records.test.").out())
+    assertThat(SharedNode.done("records", "get", "spf.records.test.").out())
         .contains("\"v=spf1 mx -all\"");
   }
 
   @Test
   void anErrorNamesTheArgumentAndChangesNothing() {
     String name = "typed.records.test.";
-    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
 
-    assertThat(LiveNodes.run("records", "put", name, "60", "CNAME", "lb").err())
+    assertThat(SharedNode.run("records", "put", name, "60", "CNAME", "lb").err())
         .startsWith("VALUE: 'lb' is no whole name");
-    assertThat(LiveNodes.run("records", "put", name, "60", "AA", "1").err()).startsWith("TYPE: ");
-    assertThat(LiveNodes.run("records", "put", "a..b", "60", "A", "192.0.2.1").err())
+    assertThat(SharedNode.run("records", "put", name, "60", "AA", "1").err()).startsWith("TYPE: ");
+    assertThat(SharedNode.run("records", "put", "a..b", "60", "A", "192.0.2.1").err())
         .startsWith("NAME: ");
-    assertThat(LiveNodes.run("records", "list", "--under", "a..b").err()).startsWith("--under: ");
-    assertThat(LiveNodes.done("records", "get", name).out()).contains("192.0.2.1");
+    assertThat(SharedNode.run("records", "list", "--under", "a..b").err()).startsWith("--under: ");
+    assertThat(SharedNode.done("records", "get", name).out()).contains("192.0.2.1");
   }
 
   @Test
@@ -74,12 +74,12 @@ class RecordCommandsIT {
               {"name": "raw.records.test.", "type": "MX", "ttl_seconds": 60, "values": ["10 mail"]}]}}
             """);
 
-    assertThat(LiveNodes.done("records", "transact", file.toString()).err())
+    assertThat(SharedNode.done("records", "transact", file.toString()).err())
         .contains("TTL is 0 or missing", "without its spaces", "the whole name 'mail.'");
-    assertThat(LiveNodes.done("records", "get", "raw.records.test.").out())
+    assertThat(SharedNode.done("records", "get", "raw.records.test.").out())
         .contains("\"v=spf1\" \"mx\"", "10 mail.");
     assertThat(
-            LiveNodes.done(
+            SharedNode.done(
                     "records", "put", "dotless.records.test.", "60", "CNAME", "lb.example.net")
                 .err())
         .contains("lacks its final dot");
@@ -87,57 +87,57 @@ class RecordCommandsIT {
 
   @Test
   void readsAndPrintsWeightsBehindTheirAddresses() throws InvalidProtocolBufferException {
-    LiveNodes.done("records", "put", "w.records.test.", "60", "A", "192.0.2.2=90", "192.0.2.1=0");
-    assertThat(LiveNodes.done("records", "get", "w.records.test.").lines())
+    SharedNode.done("records", "put", "w.records.test.", "60", "A", "192.0.2.2=90", "192.0.2.1=0");
+    assertThat(SharedNode.done("records", "get", "w.records.test.").lines())
         .hasSize(3)
         .anySatisfy(line -> assertThat(line).contains(" 192.0.2.1=0 "))
         .anySatisfy(line -> assertThat(line).contains(" 192.0.2.2=90 "));
-    assertThat(LiveNodes.done("records", "list", "--under", "w.records.test.").out())
+    assertThat(SharedNode.done("records", "list", "--under", "w.records.test.").out())
         .contains(" 192.0.2.2=90 ");
     assertThat(
-            LiveNodes.done(
+            SharedNode.done(
                     "records", "watch", "--name", "w.records.test.", "--current", "--for", "1s")
                 .out())
         .contains("60 A 192.0.2.1=0, 192.0.2.2=90");
     GetRecordSetsResponse.Builder response = GetRecordSetsResponse.newBuilder();
     JsonFormat.parser()
         .merge(
-            LiveNodes.done("records", "get", "w.records.test.", "--output", "json").out(),
+            SharedNode.done("records", "get", "w.records.test.", "--output", "json").out(),
             response);
     assertThat(response.getEndpoints(0).getRecordSets(0).getWeightsList()).containsExactly(0, 90);
   }
 
   @Test
   void refusesInvalidAndMissingWeights() {
-    Cli large = LiveNodes.run("records", "put", "w.records.test.", "60", "A", "192.0.2.1=65536");
+    Cli large = SharedNode.run("records", "put", "w.records.test.", "60", "A", "192.0.2.1=65536");
     assertThat(large.exitCode()).isEqualTo(2);
     assertThat(large.err()).contains("0 to 65535", "'65536'");
     Cli lacking =
-        LiveNodes.run("records", "put", "w.records.test.", "60", "A", "192.0.2.1=1", "192.0.2.2");
+        SharedNode.run("records", "put", "w.records.test.", "60", "A", "192.0.2.1=1", "192.0.2.2");
     assertThat(lacking.exitCode()).isEqualTo(2);
     assertThat(lacking.err()).contains("192.0.2.2 has no weight");
   }
 
   @Test
   void anEqualsSignInTextIsNoWeight() {
-    LiveNodes.done("records", "put", "t.records.test.", "60", "TXT", "key=1");
-    assertThat(LiveNodes.done("records", "get", "t.records.test.").out()).contains("\"key=1\"");
+    SharedNode.done("records", "put", "t.records.test.", "60", "TXT", "key=1");
+    assertThat(SharedNode.done("records", "get", "t.records.test.").out()).contains("\"key=1\"");
   }
 
   @Test
   void anAliasAndAddressesReplaceEachOtherInOneStep() {
     String name = "alias.records.test.";
-    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.1");
-    LiveNodes.done("records", "put", name, "60", "AAAA", "2001:db8::1");
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", name, "60", "AAAA", "2001:db8::1");
 
-    Cli alias = LiveNodes.done("records", "put", name, "60", "CNAME", "lb.example.net.");
+    Cli alias = SharedNode.done("records", "put", name, "60", "CNAME", "lb.example.net.");
 
     assertThat(alias.out()).contains("CNAME is live at " + name);
-    assertThat(LiveNodes.done("records", "get", name).out())
+    assertThat(SharedNode.done("records", "get", name).out())
         .contains("lb.example.net.")
         .doesNotContain("192.0.2.1", "2001:db8::1");
-    LiveNodes.done("records", "put", name, "60", "AAAA", "2001:db8::2");
-    assertThat(LiveNodes.done("records", "get", name).out())
+    SharedNode.done("records", "put", name, "60", "AAAA", "2001:db8::2");
+    assertThat(SharedNode.done("records", "get", name).out())
         .contains("2001:db8::2")
         .doesNotContain("lb.example.net.");
   }
@@ -145,32 +145,32 @@ class RecordCommandsIT {
   @Test
   void anAliasPutUnderARequestIdIsPutOnce() {
     String name = "alias-once.records.test.";
-    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
     String[] put = {
       "records", "put", name, "60", "CNAME", "lb.example.net.", "--request-id", "cli-alias"
     };
-    Cli first = LiveNodes.done(put);
-    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.2");
+    Cli first = SharedNode.done(put);
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.2");
 
-    assertThat(LiveNodes.done(put).out()).isEqualTo(first.out());
-    assertThat(LiveNodes.done("records", "get", name).out()).contains("192.0.2.2");
+    assertThat(SharedNode.done(put).out()).isEqualTo(first.out());
+    assertThat(SharedNode.done("records", "get", name).out()).contains("192.0.2.2");
   }
 
   @Test
   void theRefusalOfAnAliasPrintsACommandThatWorks() {
     String name = "mixed.records.test.";
-    LiveNodes.done("records", "put", name, "60", "A", "192.0.2.1");
-    LiveNodes.done("records", "put", name, "60", "TXT", "\"kept\"");
+    SharedNode.done("records", "put", name, "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", name, "60", "TXT", "\"kept\"");
 
-    Cli refused = LiveNodes.run("records", "put", name, "60", "CNAME", "lb.example.net.");
+    Cli refused = SharedNode.run("records", "put", name, "60", "CNAME", "lb.example.net.");
 
     assertThat(refused.exitCode()).isEqualTo(1);
     String command = refused.err().lines().toList().getLast().strip();
     assertThat(command)
         .isEqualTo("holdfast records put %s 60 CNAME lb.example.net. --replace".formatted(name));
-    assertThat(LiveNodes.done("records", "get", name).out()).contains("192.0.2.1", "kept");
-    LiveNodes.done(command.substring("holdfast ".length()).split(" "));
-    assertThat(LiveNodes.done("records", "get", name).out())
+    assertThat(SharedNode.done("records", "get", name).out()).contains("192.0.2.1", "kept");
+    SharedNode.done(command.substring("holdfast ".length()).split(" "));
+    assertThat(SharedNode.done("records", "get", name).out())
         .contains("lb.example.net.")
         .doesNotContain("192.0.2.1", "kept");
   }
@@ -178,9 +178,9 @@ class RecordCommandsIT {
   @Test
   void refusesTextBesideAnAliasAndSuggestsACommand() {
     String name = "text.records.test.";
-    LiveNodes.done("records", "put", name, "60", "CNAME", "lb.example.net.");
+    SharedNode.done("records", "put", name, "60", "CNAME", "lb.example.net.");
 
-    Cli refused = LiveNodes.run("records", "put", name, "60", "TXT", "word");
+    Cli refused = SharedNode.run("records", "put", name, "60", "TXT", "word");
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err())
@@ -191,7 +191,7 @@ class RecordCommandsIT {
   @Test
   void refusesAnAliasAtTheApexAndSuggestsACommand() {
     Cli refused =
-        LiveNodes.run("records", "put", "records.test.", "60", "CNAME", "lb.example.net.");
+        SharedNode.run("records", "put", "records.test.", "60", "CNAME", "lb.example.net.");
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("has name servers", "records put records.test. 60 A");
@@ -199,19 +199,19 @@ class RecordCommandsIT {
 
   @Test
   void reportsANameThatNeverHadRecords() {
-    Cli run = LiveNodes.run("records", "get", "never.records.test.");
+    Cli run = SharedNode.run("records", "get", "never.records.test.");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("never.records.test.");
   }
 
   @Test
   void deletingTheLastRecordSetNeedsAnOverride() {
-    LiveNodes.done("records", "put", "last.records.test.", "60", "A", "192.0.2.1");
-    Cli refused = LiveNodes.run("records", "delete", "last.records.test.");
+    SharedNode.done("records", "put", "last.records.test.", "60", "A", "192.0.2.1");
+    Cli refused = SharedNode.run("records", "delete", "last.records.test.");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("Refused", "never-empty", "override");
     Cli granted =
-        LiveNodes.done(
+        SharedNode.done(
             "override",
             "grant",
             "--rule",
@@ -223,17 +223,17 @@ class RecordCommandsIT {
             "--reason",
             "retired");
     String id = granted.out().split(" ")[1];
-    assertThat(LiveNodes.done("override", "list").out()).contains("last.records.test.", "retired");
-    LiveNodes.done("records", "delete", "last.records.test.", "--override", id);
-    assertThat(LiveNodes.done("records", "get", "last.records.test.").out())
+    assertThat(SharedNode.done("override", "list").out()).contains("last.records.test.", "retired");
+    SharedNode.done("records", "delete", "last.records.test.", "--override", id);
+    assertThat(SharedNode.done("records", "get", "last.records.test.").out())
         .contains("(no records)");
-    assertThat(LiveNodes.done("override", "list").out()).doesNotContain("last.records.test.");
+    assertThat(SharedNode.done("override", "list").out()).doesNotContain("last.records.test.");
   }
 
   @Test
   void anOverrideIsRevoked() {
     Cli granted =
-        LiveNodes.done(
+        SharedNode.done(
             "override",
             "grant",
             "--rule",
@@ -245,21 +245,21 @@ class RecordCommandsIT {
             "--reason",
             "r");
     String id = granted.out().split(" ")[1];
-    LiveNodes.done("override", "revoke", id);
-    Cli again = LiveNodes.run("override", "revoke", id);
+    SharedNode.done("override", "revoke", id);
+    Cli again = SharedNode.run("override", "revoke", id);
     assertThat(again.exitCode()).isEqualTo(1);
     assertThat(again.err()).contains("override-unknown");
   }
 
   @Test
   void refusesAChangeIfTheGenerationDiffers() {
-    LiveNodes.done("records", "put", "cas.records.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "cas.records.test.", "60", "A", "192.0.2.1");
     Cli run =
-        LiveNodes.run(
+        SharedNode.run(
             "records", "put", "cas.records.test.", "60", "A", "192.0.2.2", "--if-generation", "1");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("precondition");
-    assertThat(LiveNodes.done("records", "get", "cas.records.test.").out()).contains("192.0.2.1");
+    assertThat(SharedNode.done("records", "get", "cas.records.test.").out()).contains("192.0.2.1");
   }
 
   @Test
@@ -267,9 +267,9 @@ class RecordCommandsIT {
     String[] put = {
       "records", "put", "once.records.test.", "60", "A", "192.0.2.1", "--request-id", "cli-once"
     };
-    Cli first = LiveNodes.done(put);
-    LiveNodes.done("records", "put", "once.records.test.", "60", "A", "192.0.2.2");
-    Cli again = LiveNodes.done(put);
+    Cli first = SharedNode.done(put);
+    SharedNode.done("records", "put", "once.records.test.", "60", "A", "192.0.2.2");
+    Cli again = SharedNode.done(put);
     assertThat(first.err()).isEmpty();
     assertThat(again.out()).isEqualTo(first.out());
     assertThat(again.err()).contains("cli-once had been made before, at revision ");
@@ -280,16 +280,16 @@ class RecordCommandsIT {
     String[] put =
         "records put r.records.test. 60 A 192.0.2.1 --if-generation 7 --request-id cli-no"
             .split(" ");
-    assertThat(LiveNodes.run(put).err()).startsWith("Refused");
-    assertThat(LiveNodes.run(put).err())
+    assertThat(SharedNode.run(put).err()).startsWith("Refused");
+    assertThat(SharedNode.run(put).err())
         .startsWith("Request cli-no had been made before, at revision ")
         .contains("Refused");
   }
 
   @Test
   void localReadsReportTheirRevisionAndAge() {
-    LiveNodes.done("zone", "create", "local-reads.test.", "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "www.local-reads.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", "local-reads.test.", "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "www.local-reads.test.", "60", "A", "192.0.2.1");
     for (String read :
         List.of(
             "records get www.local-reads.test.",
@@ -298,8 +298,8 @@ class RecordCommandsIT {
             "zone list --output json",
             "zone export local-reads.test.",
             "freezes")) {
-      assertThat(LiveNodes.done(read.split(" ")).err()).isEmpty();
-      assertThat(LiveNodes.done((read + " --local").split(" ")).err())
+      assertThat(SharedNode.done(read.split(" ")).err()).isEmpty();
+      assertThat(SharedNode.done((read + " --local").split(" ")).err())
           .as(read)
           .containsOnlyOnce("Read locally")
           .containsPattern("at revision [0-9]+, and had last heard from a leader [0-9]+m?s before");
@@ -308,46 +308,46 @@ class RecordCommandsIT {
 
   @Test
   void aReadFailsIfNoNodeReachesItsMinimumRevision() {
-    assertThat(LiveNodes.done("records", "list", "--min-revision", "1").out()).contains("test.");
-    Cli early = LiveNodes.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s");
+    assertThat(SharedNode.done("records", "list", "--min-revision", "1").out()).contains("test.");
+    Cli early = SharedNode.run("zone", "list", "--min-revision", "1000000000", "--timeout", "5s");
     assertThat(early.exitCode()).isEqualTo(3);
     assertThat(early.err()).contains("has only reached revision ", "the read asks for 1000000000");
   }
 
   @Test
   void refusesAnInvalidValue() {
-    Cli run = LiveNodes.run("records", "put", "bad.records.test.", "60", "A", "192.0.2.300");
+    Cli run = SharedNode.run("records", "put", "bad.records.test.", "60", "A", "192.0.2.300");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("192.0.2.300");
   }
 
   @Test
   void aNameOutsideAllZonesIsRefused() {
-    Cli run = LiveNodes.run("records", "put", "www.elsewhere.test.", "60", "A", "192.0.2.1");
+    Cli run = SharedNode.run("records", "put", "www.elsewhere.test.", "60", "A", "192.0.2.1");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("no-such-zone");
   }
 
   @Test
   void listsEndpointsByZonePrefixAndType() {
-    LiveNodes.done("records", "put", "list-1.records.test.", "60", "A", "192.0.2.1");
-    LiveNodes.done("records", "put", "list-2.records.test.", "60", "TXT", "\"two words\"");
+    SharedNode.done("records", "put", "list-1.records.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "list-2.records.test.", "60", "TXT", "\"two words\"");
     assertThat(
-            LiveNodes.done("records", "list", "--zone", "records.test.", "--prefix", "list-")
+            SharedNode.done("records", "list", "--zone", "records.test.", "--prefix", "list-")
                 .lines())
         .hasSize(3);
-    assertThat(LiveNodes.done("records", "list", "--prefix", "list-", "--type", "TXT").lines())
+    assertThat(SharedNode.done("records", "list", "--prefix", "list-", "--type", "TXT").lines())
         .hasSize(2);
-    assertThat(LiveNodes.done("records", "list", "--under", "nothing.test.").out())
+    assertThat(SharedNode.done("records", "list", "--under", "nothing.test.").out())
         .contains("No endpoint matches");
   }
 
   @Test
   void watchPrintsChangesAsTheyHappen() throws Exception {
-    LiveNodes.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.1");
     CompletableFuture<Cli> watch =
         CompletableFuture.supplyAsync(() ->
-            LiveNodes.run(
+            SharedNode.run(
                 "records",
                 "watch",
                 "--name",
@@ -357,7 +357,7 @@ class RecordCommandsIT {
                 "4s",
                 "--output",
                 "json"));
-    LiveNodes.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.2");
+    SharedNode.done("records", "put", "watched.records.test.", "60", "A", "192.0.2.2");
     List<WatchRecordSetsResponse> events =
         watch.get().lines().stream().map(RecordCommandsIT::event).toList();
     assertThat(events)

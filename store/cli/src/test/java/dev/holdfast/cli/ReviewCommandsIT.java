@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The review of plan files, deletions under a permission, and the set-up of gates, against three
-/// nodes.
+/// The review of plan files, deletions under a permission, and the set-up of gates, against a real
+/// node.
 @Tag("thorough")
 class ReviewCommandsIT {
 
@@ -30,7 +30,7 @@ class ReviewCommandsIT {
   }
 
   private Cli load(String zone, String text) throws IOException {
-    return LiveNodes.done("plan", "submit", file(zone, text), "--create-zones", SERVER, "--enact");
+    return SharedNode.done("plan", "submit", file(zone, text), "--create-zones", SERVER, "--enact");
   }
 
   private static String names(int count, String address) {
@@ -43,24 +43,24 @@ class ReviewCommandsIT {
   void aDiffOfFilesShowsStagesGuardsAndFreezesAndStoresNothing() throws IOException {
     String zone = "stages.review.test.";
     load(zone, names(9, "192.0.2.1"));
-    LiveNodes.done("rollout", "set", zone, "--stages", "20,100", "--wait", "1h", "--approval");
+    SharedNode.done("rollout", "set", zone, "--stages", "20,100", "--wait", "1h", "--approval");
     String changed = file(zone, names(8, "192.0.2.2"));
-    String plans = LiveNodes.done("plan", "list").out();
+    String plans = SharedNode.done("plan", "list").out();
 
-    assertThat(LiveNodes.done("plan", "diff", changed).out())
+    assertThat(SharedNode.done("plan", "diff", changed).out())
         .contains(
             "would change 8 endpoints (6 in later stages)",
             "n8." + zone + "  has left the files; it stays, because no permission");
-    LiveNodes.done("rollout", "set", zone, "--off");
-    LiveNodes.done("guards", "set", zone, "--max-endpoints-changed", "50%");
-    LiveNodes.done("freeze", "n0." + zone, "--reason", "maintenance");
-    Cli refused = LiveNodes.run("plan", "diff", changed);
-    LiveNodes.done("unfreeze", "n0." + zone);
+    SharedNode.done("rollout", "set", zone, "--off");
+    SharedNode.done("guards", "set", zone, "--max-endpoints-changed", "50%");
+    SharedNode.done("freeze", "n0." + zone, "--reason", "maintenance");
+    Cli refused = SharedNode.run("plan", "diff", changed);
+    SharedNode.done("unfreeze", "n0." + zone);
 
     assertThat(refused.exitCode()).isOne();
     assertThat(refused.out())
         .contains("maintenance", "max-endpoints-changed", "would be refused at 8");
-    assertThat(LiveNodes.done("plan", "list").out()).isEqualTo(plans);
+    assertThat(SharedNode.done("plan", "list").out()).isEqualTo(plans);
   }
 
   @Test
@@ -71,7 +71,7 @@ class ReviewCommandsIT {
     load(zone, pool.formatted("127.0.0.2"));
 
     List<String> comment =
-        LiveNodes.done(
+        SharedNode.done(
                 "plan",
                 "diff",
                 file(zone, pool.formatted("127.0.0.66") + "t: {type: TXT, value: '```` @all <b>'}"),
@@ -86,25 +86,25 @@ class ReviewCommandsIT {
             "- 3600 A pool spare: 127.0.0.2",
             "+ 3600 A pool spare: 127.0.0.66")
         .endsWith("`````");
-    assertThat(LiveNodes.run("plan", "list", "--output", "markdown").exitCode()).isEqualTo(2);
+    assertThat(SharedNode.run("plan", "list", "--output", "markdown").exitCode()).isEqualTo(2);
   }
 
   @Test
   void aPermissionLetsNamesBeDeletedWithinItsBudget() throws IOException {
     String zone = "retire.review.test.";
     load(zone, names(3, "192.0.2.1") + "www: {type: CNAME, value: n0.%s}".formatted(zone));
-    assertThat(LiveNodes.run("records", "delete", "n1." + zone).err()).contains("never-empty");
-    LiveNodes.done("retire", "allow", zone, "--budget", "1/1h");
+    assertThat(SharedNode.run("records", "delete", "n1." + zone).err()).contains("never-empty");
+    SharedNode.done("retire", "allow", zone, "--budget", "1/1h");
 
-    assertThat(LiveNodes.run("records", "delete", "n0." + zone).err())
+    assertThat(SharedNode.run("records", "delete", "n0." + zone).err())
         .contains("target of a live alias");
-    LiveNodes.done("records", "delete", "n1." + zone);
-    assertThat(LiveNodes.run("records", "delete", "n2." + zone).err())
+    SharedNode.done("records", "delete", "n1." + zone);
+    assertThat(SharedNode.run("records", "delete", "n2." + zone).err())
         .contains("beyond the budget");
-    assertThat(LiveNodes.done("retire", "list").out()).containsPattern(zone + " +1h0m +1/1h0m +0");
+    assertThat(SharedNode.done("retire", "list").out()).containsPattern(zone + " +1h0m +1/1h0m +0");
 
-    LiveNodes.done("retire", "revoke", zone);
-    assertThat(LiveNodes.done("retire", "list").out()).doesNotContain(zone);
+    SharedNode.done("retire", "revoke", zone);
+    assertThat(SharedNode.done("retire", "list").out()).doesNotContain(zone);
   }
 
   @Test
@@ -113,9 +113,9 @@ class ReviewCommandsIT {
     String dumped = "'': [{type: A, value: 192.0.2.1}, {type: NS, value: a.old.example.}]";
 
     assertThat(load(zone, dumped).err()).contains("a.old.example.");
-    LiveNodes.done("plan", "submit", file(zone, dumped), "--keep-name-servers", "--enact");
+    SharedNode.done("plan", "submit", file(zone, dumped), "--keep-name-servers", "--enact");
 
-    assertThat(LiveNodes.done("records", "get", zone).out())
+    assertThat(SharedNode.done("records", "get", zone).out())
         .contains(SERVER, "192.0.2.1")
         .doesNotContain("old.example");
   }
@@ -126,7 +126,7 @@ class ReviewCommandsIT {
     load(zone, names(1, "192.0.2.1"));
     Function<String, String> set =
         query ->
-            LiveNodes.done(
+            SharedNode.done(
                     "rollout",
                     "set",
                     zone,
@@ -143,7 +143,7 @@ class ReviewCommandsIT {
     assertThat(set.apply("a / b >= bool 0.9")).contains("NaN");
     assertThat(set.apply("up{job!=\"a>b\"}")).isEmpty();
 
-    try (HoldfastClient client = LiveNodes.cluster().client("enactor")) {
+    try (HoldfastClient client = SharedNode.cluster().client("enactor")) {
       var report = ReportGateRequest.newBuilder().setZone(zone);
       report
           .getAnswerBuilder()
@@ -151,14 +151,14 @@ class ReviewCommandsIT {
           .getAskedAtBuilder()
           .setSeconds(1);
       client.rollOuts().reportGate(report.build());
-      assertThat(LiveNodes.done("rollout", "show", zone).out())
+      assertThat(SharedNode.done("rollout", "show", zone).out())
           .contains("at least 0.9")
           .containsPattern("Trial: +unclear .* ignored the bounds");
       report.getAnswerBuilder().setUsedBounds(true);
       client.rollOuts().reportGate(report.build());
-      assertThat(LiveNodes.done("rollout", "show", zone).out()).containsPattern("Trial: +passed");
+      assertThat(SharedNode.done("rollout", "show", zone).out()).containsPattern("Trial: +passed");
     } finally {
-      LiveNodes.done("rollout", "set", zone, "--off");
+      SharedNode.done("rollout", "set", zone, "--off");
     }
   }
 }

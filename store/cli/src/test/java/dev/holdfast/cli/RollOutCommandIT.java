@@ -8,9 +8,8 @@ import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.StepHook;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.planner.PlannerLoop;
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,12 +36,12 @@ class RollOutCommandIT {
   private static final String ZONE = "staged.test.";
 
   private final ExecutorService agents = Executors.newVirtualThreadPerTaskExecutor();
-  private Cluster cluster;
+  private TestCluster cluster;
   @TempDir private Path plans;
 
   @BeforeEach
   void startWithThreeNames() throws Exception {
-    cluster = Cluster.start(ClusterOptions.small("rollout").withNodes("n1"));
+    cluster = TestCluster.start();
     done("zone", "create", ZONE, "--name-server", "ns1.example.net.");
     write("192.0.2.1");
     agents.execute(() -> {
@@ -87,7 +86,7 @@ class RollOutCommandIT {
         .contains("is in stage 1 of 2", "] 1 of 3 names", "at 2 names");
     assertThat(run("drift", "--output", "json").out())
         .contains("WAITING_FOR_STAGE", "stage 1 of 2", "no answer");
-    assertThat(cluster.nodes().getFirst().metrics())
+    assertThat(cluster.leader().currentMetrics())
         .contains("holdfast_rollout_stage{zone=\"staged.test.\"} 1.0");
     assertThat(run("rollout", "approve", ZONE).err()).contains("a gate decides");
 
@@ -158,7 +157,7 @@ class RollOutCommandIT {
 
   private Cli run(String... arguments) {
     return Cli.at(
-        cluster,
+        cluster.grpcAddresses(),
         Stream.concat(Stream.of(arguments), Stream.of("--timeout", "1m")).toArray(String[]::new));
   }
 

@@ -49,7 +49,7 @@ class Route53ZonesIT {
             "--sun-misc-unsafe-memory-access=allow");
     List<String> command = new ArrayList<>(JavaCommand.of(options, Main.class, List.of(arguments)));
     command.addAll(List.of("--route53", "--zone", ZONE, "--caller", "ada", "--timeout", "60s"));
-    command.addAll(List.of("--server", String.join(",", LiveNodes.cluster().grpcAddresses())));
+    command.addAll(List.of("--server", String.join(",", SharedNode.cluster().grpcAddresses())));
     String none = folder.resolve("none").toString();
     return Program.of(command)
         .withoutVariables(name -> name.startsWith("AWS_"))
@@ -75,13 +75,13 @@ class Route53ZonesIT {
 
   @Test
   void aZoneIsAdoptedKeptUpToDateAndReleased() throws Exception {
-    LiveNodes.done("zone", "create", ZONE, "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", ZONE, "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.1");
 
     assertThat(done("target", "adopt", TARGET)).contains("+ 60 A 192.0.2.1", "Nothing was changed");
     assertThat(done("target", "adopt", TARGET, "--yes")).contains("2 endpoints written");
     try (ChildProcess _ = holdfast("enactor", "--target", TARGET).start()) {
-      LiveNodes.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.2");
+      SharedNode.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.2");
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> done("target", "show", TARGET).contains("60 A 192.0.2.2"));

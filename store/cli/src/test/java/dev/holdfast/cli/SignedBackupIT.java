@@ -1,14 +1,11 @@
 package dev.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.Program;
-import dev.holdfast.protocol.state.Formats;
-import dev.holdfast.server.Node;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.server.config.KeyConfig;
-import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,7 +13,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -32,24 +28,18 @@ import org.junit.jupiter.api.io.TempDir;
 class SignedBackupIT {
 
   @TempDir static Path folder;
-  private static Node node;
+  private static TestCluster cluster;
   private static String server;
   private static Path secret;
   private static Path backup;
 
   @BeforeAll
-  static void saveASignedZone() throws IOException {
-    Path file = config("saved", "initialise: true");
-    secret = file.resolveSibling("secret");
-    NodeConfig config = NodeConfig.load(file);
-    server = config.self().grpc().toString();
-    node = Node.start(config);
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() ->
-            Cli.run("status", "--server", server)
-                .out()
-                .contains("format %d.".formatted(Formats.NEWEST)));
+  static void saveASignedZone() {
+    secret = folder.resolve("secret");
+    cluster =
+        TestCluster.start(
+            TestNodeFile.single().with("cluster", "saved").with("secret_file", secret));
+    server = cluster.grpcAddresses().getFirst();
     done("zone", "create", "saved.test.", "--name-server", "ns1.test.");
     done("zone", "sign", "saved.test.");
     assertThat(done("access", "token", "create", "ns2", "--for", "ns2", "--tsig").err())
@@ -60,8 +50,8 @@ class SignedBackupIT {
 
   @AfterAll
   static void stop() {
-    if (node != null) {
-      node.close();
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
@@ -94,7 +84,12 @@ class SignedBackupIT {
   @Test
   void verifyAndRestoreRefuseASecretThatCannotDecryptTheKeys() throws IOException {
     String signed = backup.toString();
-    Path config = config("restored", "");
+    Path config =
+        TestNodeFile.single()
+            .with("data", "data")
+            .with("initialise", false)
+            .withSecret()
+            .write(folder.resolve("restored"));
     Path other = Files.writeString(config.resolveSibling("secret"), "ab".repeat(32) + "\n");
     String needed =
         "secret " + new KeyConfig(Optional.of(secret), Optional.empty()).secret().ids().getFirst();
@@ -136,27 +131,5 @@ class SignedBackupIT {
                 .toArray(String[]::new));
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run;
-  }
-
-  /// The configuration of a single node, with its secret and its data beside it.
-  private static Path config(String cluster, String setting) throws IOException {
-    Path in = Files.createDirectories(folder.resolve(cluster));
-    Files.writeString(in.resolve("secret"), "cd".repeat(32) + "\n");
-    return Files.writeString(
-        in.resolve("n1.yaml"),
-        """
-        cluster: %s
-        node: n1
-        data: data
-        secret_file: secret
-        replication: {free_space_min: 64MiB}
-        members: [{id: n1, raft: '%s', grpc: '%s', dns: '%s', http: '%s'}]
-        %s
-        """
-            .formatted(cluster, free(), free(), free(), free(), setting));
-  }
-
-  private static String free() {
-    return "127.0.0.1:" + FreePorts.next();
   }
 }

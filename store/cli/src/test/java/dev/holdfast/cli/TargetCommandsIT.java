@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Outside targets by the command, against three nodes.
+/// Outside targets by the command, against a real node.
 @Tag("thorough")
 class TargetCommandsIT {
 
@@ -17,7 +17,7 @@ class TargetCommandsIT {
 
   /// Submits a plan for two endpoints and returns its generation.
   private String plan(String zone) throws IOException {
-    LiveNodes.run("zone", "create", zone, "--name-server", "ns1.test.");
+    SharedNode.run("zone", "create", zone, "--name-server", "ns1.test.");
     Path plans = Files.createDirectories(folder.resolve(zone));
     Files.writeString(
         plans.resolve(zone + "yaml"),
@@ -25,8 +25,8 @@ class TargetCommandsIT {
         a: {type: A, value: 192.0.2.1}
         b: {type: A, value: 192.0.2.1}
         """);
-    LiveNodes.done("plan", "submit", plans.toString());
-    String[] newest = LiveNodes.done("plan", "list").lines().get(1).strip().split(" +");
+    SharedNode.done("plan", "submit", plans.toString());
+    String[] newest = SharedNode.done("plan", "list").lines().get(1).strip().split(" +");
     return newest[0];
   }
 
@@ -34,18 +34,18 @@ class TargetCommandsIT {
   void aPlanIsClaimedReportedShownAndForgotten() throws IOException {
     String plan = plan("one.target.test.");
 
-    Cli claim = LiveNodes.done("target", "claim", "edge-1", "--plan", plan, "--for", "1h");
-    Cli report = LiveNodes.done("target", "report", "edge-1", "--plan", plan, "--all");
+    Cli claim = SharedNode.done("target", "claim", "edge-1", "--plan", plan, "--for", "1h");
+    Cli report = SharedNode.done("target", "report", "edge-1", "--plan", plan, "--all");
 
     assertThat(claim.out()).contains("Plan " + plan + " is claimed for edge-1 until");
     assertThat(report.out()).contains("2 endpoints reported, 0 reported before, 0 refused");
-    assertThat(LiveNodes.done("target", "list").out())
+    assertThat(SharedNode.done("target", "list").out())
         .containsPattern("edge-1 +%s +2 +%s \\(2\\)".formatted(plan, plan));
-    assertThat(LiveNodes.done("target", "show", "edge-1").out())
+    assertThat(SharedNode.done("target", "show", "edge-1").out())
         .contains("CLAIMED PLAN", "a.one.target.test.", "b.one.target.test.", "ada");
-    LiveNodes.done("target", "forget", "edge-1", "--reason", "switched off");
-    assertThat(LiveNodes.run("target", "show", "edge-1").err()).contains("no target 'edge-1'");
-    assertThat(LiveNodes.run("target", "forget", "edge-1").exitCode()).isEqualTo(1);
+    SharedNode.done("target", "forget", "edge-1", "--reason", "switched off");
+    assertThat(SharedNode.run("target", "show", "edge-1").err()).contains("no target 'edge-1'");
+    assertThat(SharedNode.run("target", "forget", "edge-1").exitCode()).isEqualTo(1);
   }
 
   @Test
@@ -53,7 +53,7 @@ class TargetCommandsIT {
     String plan = plan("two.target.test.");
 
     Cli report =
-        LiveNodes.run(
+        SharedNode.run(
             "target",
             "report",
             "edge-2",
@@ -70,7 +70,7 @@ class TargetCommandsIT {
 
   @Test
   void refusesAnInvalidTargetName() {
-    Cli run = LiveNodes.run("target", "claim", "Edge 1", "--plan", "1", "--for", "1h");
+    Cli run = SharedNode.run("target", "claim", "Edge 1", "--plan", "1", "--for", "1h");
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("TARGET: 'Edge 1' is no target's name");

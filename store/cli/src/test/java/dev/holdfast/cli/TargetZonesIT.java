@@ -46,13 +46,13 @@ class TargetZonesIT {
       "--zone",
       ZONE
     };
-    return LiveNodes.run(LiveNodes.with(arguments, more));
+    return SharedNode.run(Cli.with(arguments, more));
   }
 
   @Test
   void aZoneIsComparedAdoptedAndReleased() {
-    LiveNodes.done("zone", "create", ZONE, "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", ZONE, "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "api." + ZONE, "60", "A", "192.0.2.1");
 
     Cli shown = run("adopt");
     Cli adopted = run("adopt", "--yes");
@@ -65,7 +65,7 @@ class TargetZonesIT {
     assertThat(adopted.err()).contains("adopted.test. is adopted at edge-9", "2 endpoints written");
     assertThat(again.out()).contains("0 endpoints would change, 0 would only be marked");
     assertThat(held.out()).containsPattern("api.adopted.test. +[0-9]+ +60 A 192.0.2.1");
-    assertThat(LiveNodes.run("target", "show", "edge-9").err())
+    assertThat(SharedNode.run("target", "show", "edge-9").err())
         .contains("no target 'edge-9'", "direct changes never are", "--dns-server");
     assertThat(released.err()).contains("1 marker removed", "holdfast target forget edge-9");
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Zones and zone files by the command, against three nodes.
+/// Zones and zone files by the command, against a real node.
 @Tag("thorough")
 class ZoneCommandsIT {
 
@@ -26,7 +26,7 @@ class ZoneCommandsIT {
   @Test
   void createsAndChangesTheSoaRecord() {
     Cli created =
-        LiveNodes.done(
+        SharedNode.done(
             "zone",
             "create",
             "soa.test.",
@@ -36,10 +36,10 @@ class ZoneCommandsIT {
             "a.b@example.com",
             "--retry",
             "7");
-    LiveNodes.done("records", "put", "www.soa.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("records", "put", "www.soa.test.", "60", "A", "192.0.2.1");
 
-    Cli changed = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
-    Cli repeated = LiveNodes.done("zone", "set-soa", "soa.test.", "--minimum", "300");
+    Cli changed = SharedNode.done("zone", "set-soa", "soa.test.", "--minimum", "300");
+    Cli repeated = SharedNode.done("zone", "set-soa", "soa.test.", "--minimum", "300");
 
     long serial = Long.parseLong(created.lines().getFirst().replaceAll("\\D", ""));
     assertThat(created.err()).hasLineCount(1).contains("ns.soa.test. has no address");
@@ -48,7 +48,7 @@ class ZoneCommandsIT {
     assertThat(changed.out())
         .contains("was changed", "a\\.b.example.com. %d 3600 7 604800 300".formatted(serial + 2));
     assertThat(repeated.out()).contains("is unchanged", " %d 3600 ".formatted(serial + 2));
-    assertThat(LiveNodes.done("zone", "export", "soa.test.").out())
+    assertThat(SharedNode.done("zone", "export", "soa.test.").out())
         .contains("192.0.2.1", "ns.invalid.", "300");
   }
 
@@ -58,14 +58,14 @@ class ZoneCommandsIT {
     StringBuilder text = new StringBuilder();
     new ZoneGenerator(DomainName.of("round.test."), 3000, 2, 7).write(text);
     Files.writeString(in, text);
-    Cli imported = LiveNodes.done("zone", "import", in.toString());
+    Cli imported = SharedNode.done("zone", "import", in.toString());
     assertThat(imported.out()).contains("Zone round.test. is live", "3003 endpoints");
     Path out = folder.resolve("out.zone");
-    LiveNodes.done("zone", "export", "round.test.", "--file", out.toString());
+    SharedNode.done("zone", "export", "round.test.", "--file", out.toString());
     ZoneFile before = ZoneFileReader.read(in);
     ZoneFile after = ZoneFileReader.read(out);
     assertThat(after).isEqualTo(before);
-    assertThat(LiveNodes.done("zone", "export", "round.test.").out())
+    assertThat(SharedNode.done("zone", "export", "round.test.").out())
         .isEqualToIgnoringNewLines(Files.readString(out));
     assertThat(folder).isDirectoryNotContaining("glob:**.new");
   }
@@ -75,19 +75,19 @@ class ZoneCommandsIT {
     Path file = folder.resolve("kept.zone");
     String text = "$ORIGIN kept.test.\n@ 60 SOA ns h %d 1 1 1 1\n@ 60 NS ns\nns 60 A 192.0.2.%d\n";
     Files.writeString(file, text.formatted(1, 1));
-    LiveNodes.done("zone", "import", file.toString(), "--freeze");
+    SharedNode.done("zone", "import", file.toString(), "--freeze");
 
-    Cli put = LiveNodes.run("records", "put", "ns.kept.test.", "60", "A", "192.0.2.9");
+    Cli put = SharedNode.run("records", "put", "ns.kept.test.", "60", "A", "192.0.2.9");
     Files.writeString(file, text.formatted(2, 2));
-    Cli plain = LiveNodes.run("zone", "import", file.toString());
-    Cli again = LiveNodes.done("zone", "import", file.toString(), "--freeze");
+    Cli plain = SharedNode.run("zone", "import", file.toString());
+    Cli again = SharedNode.done("zone", "import", file.toString(), "--freeze");
 
     assertThat(put.exitCode()).isEqualTo(1);
     assertThat(put.err()).contains("only 'holdfast zone import --freeze' changes this zone");
     assertThat(plain.exitCode()).isEqualTo(1);
     assertThat(again.out()).contains("Zone kept.test. is live with serial 2");
-    assertThat(LiveNodes.done("records", "get", "ns.kept.test.").out()).contains("192.0.2.2");
-    assertThat(LiveNodes.run("records", "delete", "ns.kept.test.").exitCode()).isEqualTo(1);
+    assertThat(SharedNode.done("records", "get", "ns.kept.test.").out()).contains("192.0.2.2");
+    assertThat(SharedNode.run("records", "delete", "ns.kept.test.").exitCode()).isEqualTo(1);
   }
 
   @Test
@@ -95,24 +95,24 @@ class ZoneCommandsIT {
     Path file = folder.resolve("held.zone");
     Files.writeString(
         file, "$ORIGIN held.test.\n@ 60 SOA ns h 1 1 1 1 1\n@ 60 NS ns\nns 60 A 192.0.2.1\n");
-    LiveNodes.done("freeze", "--zone", "held.test.", "--reason", "an incident");
+    SharedNode.done("freeze", "--zone", "held.test.", "--reason", "an incident");
 
-    Cli refused = LiveNodes.run("zone", "import", file.toString(), "--freeze");
+    Cli refused = SharedNode.run("zone", "import", file.toString(), "--freeze");
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("an incident");
-    assertThat(LiveNodes.done("freezes").out()).contains("an incident");
+    assertThat(SharedNode.done("freezes").out()).contains("an incident");
   }
 
   @Test
   void exportReportsOmittedWeights() throws IOException {
-    LiveNodes.done("zone", "create", "heavy.test.", "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "a.heavy.test.", "60", "A", "192.0.2.1=5", "192.0.2.2=0");
-    LiveNodes.done("records", "put", "b.heavy.test.", "60", "A", "192.0.2.3=0", "192.0.2.4=0");
+    SharedNode.done("zone", "create", "heavy.test.", "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "a.heavy.test.", "60", "A", "192.0.2.1=5", "192.0.2.2=0");
+    SharedNode.done("records", "put", "b.heavy.test.", "60", "A", "192.0.2.3=0", "192.0.2.4=0");
 
-    Cli shown = LiveNodes.done("zone", "export", "heavy.test.");
+    Cli shown = SharedNode.done("zone", "export", "heavy.test.");
     Path file = folder.resolve("heavy.zone");
-    Cli written = LiveNodes.done("zone", "export", "heavy.test.", "--file", file.toString());
+    Cli written = SharedNode.done("zone", "export", "heavy.test.", "--file", file.toString());
 
     String note = "2 record sets without weights; 1 address of weight 0 omitted.";
     assertThat(shown.err()).contains(note);
@@ -122,18 +122,18 @@ class ZoneCommandsIT {
         .contains(
             "; weights are not kept in zone files: 192.0.2.1 5, 192.0.2.2 0 (left out)\n"
                 + "a 60 IN A 192.0.2.1\n;");
-    assertThat(LiveNodes.done("zone", "export", "heavy.test.", "--output", "json").out())
+    assertThat(SharedNode.done("zone", "export", "heavy.test.", "--output", "json").out())
         .contains("\"weights\":[5,0]");
-    LiveNodes.done("zone", "import", file.toString());
-    assertThat(LiveNodes.done("records", "get", "a.heavy.test.", "b.heavy.test.").out())
+    SharedNode.done("zone", "import", file.toString());
+    assertThat(SharedNode.done("records", "get", "a.heavy.test.", "b.heavy.test.").out())
         .contains("192.0.2.1 ", "192.0.2.3 ", "192.0.2.4 ")
         .doesNotContain("192.0.2.2", "=");
   }
 
   @Test
   void exportPrintsNoNoteForAZoneWithoutWeights() {
-    LiveNodes.done("zone", "create", "light.test.", "--name-server", "ns1.test.");
-    assertThat(LiveNodes.done("zone", "export", "light.test.").err()).isEmpty();
+    SharedNode.done("zone", "create", "light.test.", "--name-server", "ns1.test.");
+    assertThat(SharedNode.done("zone", "export", "light.test.").err()).isEmpty();
   }
 
   @Test
@@ -149,24 +149,24 @@ class ZoneCommandsIT {
         ns1 IN A 192.0.2.1
         www IN A 192.0.2.256
         """);
-    Cli run = LiveNodes.run("zone", "import", file.toString());
+    Cli run = SharedNode.run("zone", "import", file.toString());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains(file + ":6: ", "192.0.2.256").doesNotContain("Exception");
-    assertThat(LiveNodes.done("zone", "list").out()).doesNotContain("spoilt.test.");
-    assertThat(LiveNodes.done("plan", "list").out()).doesNotContain("bad.zone");
+    assertThat(SharedNode.done("zone", "list").out()).doesNotContain("spoilt.test.");
+    assertThat(SharedNode.done("plan", "list").out()).doesNotContain("bad.zone");
   }
 
   @Test
   void reportsAMissingFile() {
-    Cli run = LiveNodes.run("zone", "import", folder.resolve("nowhere.zone").toString());
+    Cli run = SharedNode.run("zone", "import", folder.resolve("nowhere.zone").toString());
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("There is no file", "nowhere.zone");
   }
 
   @Test
   void aZoneIsCreatedListedAndDeleted() throws IOException {
-    LiveNodes.done("zone", "create", "made.test.", "--name-server", "ns1.test.,ns2.test.");
-    Cli listed = LiveNodes.done("zone", "list", "--output", "json");
+    SharedNode.done("zone", "create", "made.test.", "--name-server", "ns1.test.,ns2.test.");
+    Cli listed = SharedNode.done("zone", "list", "--output", "json");
     ListZonesResponse.Builder response = ListZonesResponse.newBuilder();
     JsonFormat.parser().merge(listed.out(), response);
     assertThat(response.getZonesList())
@@ -176,21 +176,21 @@ class ZoneCommandsIT {
           assertThat(zone.getSoa().getPrimaryNameServer()).isEqualTo("ns1.test.");
           assertThat(zone.getSerial()).isEqualTo(1);
         });
-    LiveNodes.done("zone", "delete", "made.test.");
-    assertThat(LiveNodes.done("zone", "list").out()).doesNotContain("made.test.");
+    SharedNode.done("zone", "delete", "made.test.");
+    assertThat(SharedNode.done("zone", "list").out()).doesNotContain("made.test.");
   }
 
   @Test
   void refusesToCreateAZoneTwice() {
-    LiveNodes.done("zone", "create", "twice.test.", "--name-server", "ns1.test.");
-    Cli run = LiveNodes.run("zone", "create", "twice.test.", "--name-server", "ns1.test.");
+    SharedNode.done("zone", "create", "twice.test.", "--name-server", "ns1.test.");
+    Cli run = SharedNode.run("zone", "create", "twice.test.", "--name-server", "ns1.test.");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("Refused", "zone-exists", "twice.test.");
   }
 
   @Test
   void reportsAnUnknownZoneByName() {
-    Cli run = LiveNodes.run("zone", "export", "nowhere.test.");
+    Cli run = SharedNode.run("zone", "export", "nowhere.test.");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("nowhere.test.");
     assertThat(run.out()).isEmpty();
@@ -198,17 +198,17 @@ class ZoneCommandsIT {
 
   @Test
   void refusesAnInvalidZoneName() {
-    Cli run = LiveNodes.run("zone", "create", "a..test.", "--name-server", "ns1.test.");
+    Cli run = SharedNode.run("zone", "create", "a..test.", "--name-server", "ns1.test.");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("empty label");
   }
 
   @Test
   void jsonExportHasOneLinePerEndpoint() throws IOException {
-    LiveNodes.done("zone", "create", "lines.test.", "--name-server", "ns1.test.");
-    LiveNodes.done("records", "put", "www.lines.test.", "60", "A", "192.0.2.1");
+    SharedNode.done("zone", "create", "lines.test.", "--name-server", "ns1.test.");
+    SharedNode.done("records", "put", "www.lines.test.", "60", "A", "192.0.2.1");
     List<String> lines =
-        LiveNodes.done("zone", "export", "lines.test.", "--output", "json").lines();
+        SharedNode.done("zone", "export", "lines.test.", "--output", "json").lines();
     assertThat(lines).hasSize(2);
     ExportChunk.Builder chunk = ExportChunk.newBuilder();
     JsonFormat.parser().merge(lines.getLast(), chunk);

@@ -60,20 +60,20 @@ class ZoneTransferIT {
   }
 
   private String[] from(String... arguments) {
-    return LiveNodes.with(
+    return Cli.with(
         arguments, "--from", "127.0.0.1:" + bind.address().getPort(), "--tsig", key.toString());
   }
 
   @Test
   void importsZonesFromARunningPrimary() throws Exception {
-    Cli shown = LiveNodes.done(from("zone", "import", ZONE, "--dry-run"));
+    Cli shown = SharedNode.done(from("zone", "import", ZONE, "--dry-run"));
     assertThat(shown.out()).contains("Zone moving.test. would be new, with 4 endpoints.");
 
-    Cli imported = LiveNodes.done(from("zone", "import", ZONE, "third.test"));
+    Cli imported = SharedNode.done(from("zone", "import", ZONE, "third.test"));
 
     assertThat(imported.out()).contains("Zone moving.test. is live", "Zone third.test. is live");
-    assertThat(LiveNodes.done("records", "get", "api." + ZONE).out()).contains("192.0.2.1");
-    assertThat(LiveNodes.done(from("zone", "import", ZONE, "--dry-run")).out())
+    assertThat(SharedNode.done("records", "get", "api." + ZONE).out()).contains("192.0.2.1");
+    assertThat(SharedNode.done(from("zone", "import", ZONE, "--dry-run")).out())
         .contains("Zone moving.test. would not change.");
   }
 
@@ -82,38 +82,38 @@ class ZoneTransferIT {
     String notify = "127.0.0.1:" + FreePorts.next();
     CompletableFuture<Cli> follower =
         CompletableFuture.supplyAsync(
-            () -> LiveNodes.run(from("zone", "follow", "second.test.", "--notify", notify)),
+            () -> SharedNode.run(from("zone", "follow", "second.test.", "--notify", notify)),
             Executors.newVirtualThreadPerTaskExecutor());
     await().atMost(TIMEOUT).until(() -> listed().contains("follows 127.0.0.1:"));
-    Cli refused = LiveNodes.run("records", "put", "x.second.test.", "60", "A", "192.0.2.9");
+    Cli refused = SharedNode.run("records", "put", "x.second.test.", "60", "A", "192.0.2.9");
 
     update("delete", "down.second.test.");
     update("add", "new.second.test.");
     sendNotify(notify);
     await().atMost(TIMEOUT).until(() -> values("new.second.test.").contains("192.0.2.7"));
-    Cli takenOver = LiveNodes.done(from("zone", "take-over", "second.test."));
+    Cli takenOver = SharedNode.done(from("zone", "take-over", "second.test."));
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("'holdfast zone take-over second.test.' ends this");
     assertThat(values("down.second.test.")).doesNotContain("192.0.2.2");
     assertThat(takenOver.out()).contains("Zone second.test. is taken over with serial 3.");
     assertThat(follower.get(60, TimeUnit.SECONDS).exitCode()).isZero();
-    LiveNodes.done("records", "put", "x.second.test.", "60", "A", "192.0.2.9");
-    assertThat(LiveNodes.run(from("zone", "follow", "second.test.")).err())
+    SharedNode.done("records", "put", "x.second.test.", "60", "A", "192.0.2.9");
+    assertThat(SharedNode.run(from("zone", "follow", "second.test.")).err())
         .contains("To replace it by the zone of the primary, add --replace.");
   }
 
   @Test
   void neverEndsAnOperatorsFreezeWhateverItsReason() {
-    LiveNodes.done("zone", "create", "unfollowed.test.", "--name-server", "ns1.example.");
-    LiveNodes.done(
+    SharedNode.done("zone", "create", "unfollowed.test.", "--name-server", "ns1.example.");
+    SharedNode.done(
         "freeze", "--zone", "unfollowed.test.", "--reason", followerReason("unfollowed.test."));
 
-    Cli follower = LiveNodes.run(from("zone", "follow", "unfollowed.test."));
+    Cli follower = SharedNode.run(from("zone", "follow", "unfollowed.test."));
 
     assertThat(follower.exitCode()).isEqualTo(1);
     assertThat(follower.err()).contains("frozen");
-    LiveNodes.done("unfreeze", "--zone", "unfollowed.test.", "--reason", "the test is over");
+    SharedNode.done("unfreeze", "--zone", "unfollowed.test.", "--reason", "the test is over");
   }
 
   private static String followerReason(String zone) {
@@ -122,9 +122,9 @@ class ZoneTransferIT {
 
   @Test
   void leavesAZoneAloneThatWasTakenOverBeforeTheFirstTransfer() throws Exception {
-    LiveNodes.done(from("zone", "import", "third.test."));
+    SharedNode.done(from("zone", "import", "third.test."));
     // Followers of earlier releases state no purpose.
-    try (HoldfastClient client = LiveNodes.cluster().client("ada")) {
+    try (HoldfastClient client = SharedNode.cluster().client("ada")) {
       FreezeRequest.Builder freeze = FreezeRequest.newBuilder().setZone("third.test.");
       freeze.getHeaderBuilder().setReason(followerReason("third.test."));
       client.freezes().freeze(freeze.build());
@@ -133,24 +133,24 @@ class ZoneTransferIT {
     CompletableFuture<Cli> follower =
         CompletableFuture.supplyAsync(
             // Without the key BIND answers the query for the SOA and refuses the transfer.
-            () -> LiveNodes.run("zone", "follow", "third.test.", "--from", primary),
+            () -> SharedNode.run("zone", "follow", "third.test.", "--from", primary),
             Executors.newVirtualThreadPerTaskExecutor());
     await()
         .atMost(TIMEOUT)
         .until(
             () -> Files.readString(folder.resolve("log")).contains("'third.test/AXFR/IN' denied"));
 
-    LiveNodes.done("zone", "take-over", "third.test.", "--unchecked");
+    SharedNode.done("zone", "take-over", "third.test.", "--unchecked");
 
     assertThat(follower.get(60, TimeUnit.SECONDS).exitCode()).isZero();
   }
 
   private static String listed() {
-    return LiveNodes.done("zone", "list").out();
+    return SharedNode.done("zone", "list").out();
   }
 
   private static String values(String name) {
-    return LiveNodes.run("records", "get", name).out();
+    return SharedNode.run("records", "get", name).out();
   }
 
   private void update(String action, String name) throws IOException {
@@ -180,9 +180,9 @@ class ZoneTransferIT {
   void namesTheCauseIfThePrimaryRefuses() throws Exception {
     Files.writeString(key, NameServer.KEY.replace("\"holdfast\"", "\"other\""));
 
-    Cli refused = LiveNodes.run(from("zone", "import", ZONE));
-    Cli notFollowed = LiveNodes.run(from("zone", "follow", "refused.test."));
-    Cli withoutServer = LiveNodes.run("zone", "import", ZONE, "--tsig", key.toString());
+    Cli refused = SharedNode.run(from("zone", "import", ZONE));
+    Cli notFollowed = SharedNode.run(from("zone", "follow", "refused.test."));
+    Cli withoutServer = SharedNode.run("zone", "import", ZONE, "--tsig", key.toString());
 
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("the server does not have the key other. Add it there.");
@@ -194,8 +194,8 @@ class ZoneTransferIT {
 
   @Test
   void refusesOptionsThatDoNotApplyToTransfers() {
-    Cli origin = LiveNodes.run(from("zone", "import", ZONE, "--origin", "other.test."));
-    Cli id = LiveNodes.run(from("zone", "import", ZONE, "third.test.", "--request-id", "one"));
+    Cli origin = SharedNode.run(from("zone", "import", ZONE, "--origin", "other.test."));
+    Cli id = SharedNode.run(from("zone", "import", ZONE, "third.test.", "--request-id", "one"));
 
     assertThat(origin.exitCode()).isEqualTo(2);
     assertThat(origin.err()).contains("--origin applies to files.");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.net.NetworkLab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,15 +60,29 @@ class AddressesEndToEnd {
         3,
         "echo 1 >/proc/sys/net/ipv4/ip_forward; nft 'add table ip nat; add chain ip nat in { type nat hook prerouting priority -100; }; add chain ip nat out { type nat hook postrouting priority 100; };"
             + " add rule ip nat in ip saddr 10.77.0.2 drop; add rule ip nat in tcp dport 7101 dnat to 10.77.0.2:8101; add rule ip nat in tcp dport 7201 dnat to 10.77.0.2:8201; add rule ip nat out masquerade'");
-    String members = member(1, "10.77.0.1") + ", " + member(2, "10.77.0.3");
+    List<TestNodeFile.Member> members = List.of(member(1, "10.77.0.1"), member(2, "10.77.0.3"));
     start(
         1,
         members,
-        "{dns: ['10.77.0.1:53', '10.77.0.53:53', '[fd00::53]:53'], grpc: ['10.77.0.1:7201', '[fd00::1]:7201'], http: ['10.77.0.1:7301', '[fd00::1]:7301']}");
+        Map.of(
+            "dns",
+            "10.77.0.1:53, 10.77.0.53:53, [fd00::53]:53",
+            "grpc",
+            "10.77.0.1:7201, [fd00::1]:7201",
+            "http",
+            "10.77.0.1:7301, [fd00::1]:7301"));
     start(
         2,
         members,
-        "{dns: ['0.0.0.0:53', '[::]:53', '0.0.0.0:54'], raft: ['127.0.0.1:8101', '10.77.0.2:8101'], grpc: '0.0.0.0:8201', http: '0.0.0.0:8301'}");
+        Map.of(
+            "dns",
+            "0.0.0.0:53, [::]:53, 0.0.0.0:54",
+            "raft",
+            "127.0.0.1:8101, 10.77.0.2:8101",
+            "grpc",
+            "0.0.0.0:8201",
+            "http",
+            "0.0.0.0:8301"));
     holdfast("zone create eu.example. --name-server ns1.example.net. --server '[fd00::1]:7201'");
     eventually(() -> holdfast("cluster transfer n2 --server 10.77.0.3:7201"));
     eventually(() ->
@@ -103,27 +118,26 @@ class AddressesEndToEnd {
 
   @Test
   void aNodeWaitsForItsNameAndRestartsWithoutIt() throws Exception {
-    String members = member(1, "one.test") + ", " + member(2, "two.test");
-    start(1, members, "{}");
+    List<TestNodeFile.Member> members = List.of(member(1, "one.test"), member(2, "two.test"));
+    start(1, members, Map.of());
     eventually(() ->
         assertThat(folder.resolve("n1.log"))
             .content()
             .contains("waits until its name one.test resolves"));
     Files.writeString(folder.resolve("hosts"), "10.77.0.1 one.test\n10.77.0.2 two.test\n");
-    start(2, members, "{}");
+    start(2, members, Map.of());
     holdfast("zone create eu.example. --name-server ns1.example.net. --server 10.77.0.1:7201");
     answers("10.77.0.1 eu.example. NS", "ns1.example.net.");
 
     nodes.forEach(ChildProcess::kill);
     Files.writeString(folder.resolve("hosts"), "");
-    start(1, members, "{}");
+    start(1, members, Map.of());
 
     answers("10.77.0.1 eu.example. NS", "ns1.example.net.");
   }
 
-  private static String member(int number, String host) {
-    return "{id: n%d, raft: '%2$s:7101', grpc: '%2$s:7201', dns: '%2$s:53', http: '%2$s:7301', allow_non_loopback: true}"
-        .formatted(number, host);
+  private static TestNodeFile.Member member(int number, String host) {
+    return new TestNodeFile.Member("n" + number, host, 7101, 7201, 53, 7301);
   }
 
   private static String update(String server) {
@@ -131,12 +145,14 @@ class AddressesEndToEnd {
         .formatted(server);
   }
 
-  private void start(int number, String members, String listen) throws IOException {
+  private void start(int number, List<TestNodeFile.Member> members, Map<String, String> listen)
+      throws IOException {
     String id = "n" + number;
-    Files.writeString(
-        folder.resolve(id + ".yaml"),
-        "{cluster: lab, node: %1$s, data: %1$s, initialise: true, members: [%2$s], listen: %3$s, dns: {local_updates: true}, replication: {free_space_min: 64MiB}}"
-            .formatted(id, members, listen));
+    TestNodeFile file = TestNodeFile.of(id, members).with("dns.local_updates", true);
+    for (Map.Entry<String, String> port : listen.entrySet()) {
+      file = file.with("listen." + port.getKey(), port.getValue());
+    }
+    file.write(folder);
     nodes.add(
         at(number, "exec \"$HOLDFAST\" node --config %s.yaml".formatted(id))
             .logTo(folder.resolve(id + ".log"))

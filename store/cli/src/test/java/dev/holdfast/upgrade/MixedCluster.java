@@ -8,13 +8,12 @@ import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.server.certificate.CertificateAuthority;
-import dev.holdfast.testing.FreePorts;
 import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,12 +38,13 @@ final class MixedCluster implements AutoCloseable {
   /// One member.
   final class Member {
     private final String id;
-    private final int firstPort = FreePorts.firstOf(4);
+    private final TestNodeFile.Member ports;
     private final Api api;
     private ChildProcess process;
 
     private Member(String id) throws IOException {
       this.id = id;
+      this.ports = TestNodeFile.Member.onFreePorts(id, "127.0.0.1");
       authority.node(NAME, id, List.of("127.0.0.1"), Duration.ofDays(1)).write(folder, id);
       this.api = new Api(grpc(), tls, MixedCluster.this::requireRunning);
     }
@@ -54,12 +54,7 @@ final class MixedCluster implements AutoCloseable {
     }
 
     private String grpc() {
-      return "127.0.0.1:" + (firstPort + 1);
-    }
-
-    private String entry() {
-      return "{id: %s, raft: '127.0.0.1:%d', grpc: '%s', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}"
-          .formatted(id, firstPort, grpc(), firstPort + 2, firstPort + 3);
+      return "127.0.0.1:" + ports.grpc();
     }
 
     /// Starts the member, after it has stopped the process that ran it before.
@@ -69,20 +64,13 @@ final class MixedCluster implements AutoCloseable {
         stop(process);
       }
       // The resolver is the node itself, so that a signed zone causes no query to another machine.
-      Files.writeString(
-          folder.resolve(id + ".yaml"),
-          """
-          cluster: %1$s
-          node: %2$s
-          data: %2$s
-          secret_file: secret
-          initialise: %3$b
-          replication: {election_timeout_min: 2s, election_timeout_max: 4s, free_space_min: 64MiB}
-          tls: {certificate: %2$s.crt, key: %2$s.key, ca: ca.crt}
-          dns: {resolver: '127.0.0.1:%4$d'}
-          members: [%5$s, %6$s]
-          """
-              .formatted(NAME, id, isNew, firstPort + 2, first.entry(), second.entry()));
+      TestNodeFile.of(id, List.of(first.ports, second.ports))
+          .with("cluster", NAME)
+          .with("initialise", isNew)
+          .with("dns.resolver", "127.0.0.1:" + ports.dns())
+          .withSecret()
+          .withTls(tlsFiles(id))
+          .write(folder);
       process = MixedCluster.this.start(id, program(launcher, "node", "--config", id + ".yaml"));
     }
 
@@ -108,19 +96,19 @@ final class MixedCluster implements AutoCloseable {
     authority = CertificateAuthority.create(NAME, Duration.ofDays(1));
     authority.write(folder);
     authority.caller(CALLER, Duration.ofDays(1)).write(folder, CALLER);
-    tls =
-        TlsFiles.of(
-            folder.resolve("ca.crt"),
-            folder.resolve(CALLER + ".crt"),
-            folder.resolve(CALLER + ".key"));
-    Files.writeString(folder.resolve("secret"), "5e".repeat(32) + "\n");
+    tls = tlsFiles(CALLER);
     first = new Member("n1");
     second = new Member("n2");
   }
 
+  private TlsFiles tlsFiles(String name) {
+    return TlsFiles.of(
+        folder.resolve("ca.crt"), folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+  }
+
   /// The address of the first member's DNS server.
   String dnsAddress() {
-    return "127.0.0.1:" + (first.firstPort + 2);
+    return "127.0.0.1:" + first.ports.dns();
   }
 
   HoldfastClient connect() {

@@ -138,7 +138,8 @@ public final class Node implements AutoCloseable {
     OwnAddresses addresses = OwnAddresses.of(config);
     return start(
         new Node(config, addresses),
-        (_, tls, listener) -> Replication.open(config, addresses.raft(), tls, listener));
+        (_, tls, listener) ->
+            Replication.open(Replication.replicaConfig(config), addresses.raft(), tls, listener));
   }
 
   static Node start(NodeConfig config, Replicating replication) {

@@ -21,13 +21,13 @@ final class Replication {
 
   private Replication() {}
 
-  static Replica open(
-      NodeConfig config,
+  static RatisReplica open(
+      ReplicaConfig config,
       List<InetSocketAddress> addresses,
       NodeTls tls,
       Consumer<Replica.Step> listener) {
     addresses.forEach(Replication::checkFree);
-    ReplicaConfig replica = replicaConfig(config).listeningAt(addresses);
+    ReplicaConfig replica = config.listeningAt(addresses);
     return RatisReplica.start(
         tls.betweenNodes().map(replica::with).orElse(replica), Replication::memory, listener);
   }

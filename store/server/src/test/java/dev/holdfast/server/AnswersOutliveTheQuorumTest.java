@@ -12,7 +12,6 @@ import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReadOptions;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class AnswersOutliveTheQuorumTest {
 
-  private final ThreeNodes nodes = ThreeNodes.start();
+  private final TestCluster nodes = TestCluster.startThree();
 
   @AfterEach
   void close() {
@@ -42,7 +41,7 @@ class AnswersOutliveTheQuorumTest {
         .untilAsserted(
             () -> assertThat(left.dig().values("api.alone.", "A")).containsExactly("192.0.2.1"));
 
-    List.copyOf(nodes.all()).stream().filter(node -> node != left).forEach(nodes::stop);
+    nodes.all().stream().filter(node -> node != left).forEach(nodes::stop);
     await().atMost(Duration.ofMinutes(1)).until(() -> left.get("/readyz").statusCode() == 503);
 
     assertThat(left.dig().values("api.alone.", "A")).containsExactly("192.0.2.1");

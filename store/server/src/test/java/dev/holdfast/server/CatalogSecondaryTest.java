@@ -3,14 +3,12 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.record.DomainName;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.DeleteZoneRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,9 +22,7 @@ class CatalogSecondaryTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.withSecondary(
-              config, SECONDARY, Optional.of(DomainName.of("catalog.example."))));
+      new OneNode(file -> file.withSecondary(SECONDARY).with("dns.catalog", "catalog.example."));
 
   @TempDir private Path folder;
 

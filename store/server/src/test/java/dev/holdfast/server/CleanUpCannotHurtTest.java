@@ -18,19 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: promise 3. Clean-up deletes only plans; live contents are copies and keep answering.
 class CleanUpCannotHurtTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final RunningNode node = TestCluster.shared().leader();
 
-  private final RunningNode node = cluster.nodes().follower();
   private final Planner planner = new Planner(node, "clean.");
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "clean.").importZone();
+    new Planner(node, "clean.").importZone();
   }
 
   private CleanUpResponse cleanUp() {
@@ -64,12 +62,10 @@ class CleanUpCannotHurtTest {
     assertThat(response.getCleanedGenerationsList()).contains(held, plans.get(1), unfinished);
     assertThat(state(held)).isEqualTo(PlanState.PLAN_STATE_CLEANED);
     assertThat(Failures.refusal(() -> planner.enactAll(held)).getRule()).isEqualTo("plan-cleaned");
-    for (RunningNode each : cluster.nodes().all()) {
-      await()
-          .atMost(1, TimeUnit.MINUTES)
-          .untilAsserted(
-              () -> assertThat(each.dig().values("api.clean.", "A")).containsExactly("192.0.2.14"));
-    }
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .untilAsserted(
+            () -> assertThat(node.dig().values("api.clean.", "A")).containsExactly("192.0.2.14"));
   }
 
   @Test

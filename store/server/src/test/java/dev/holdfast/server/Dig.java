@@ -1,9 +1,9 @@
 package dev.holdfast.server;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +23,7 @@ final class Dig {
 
   Dig(int port) {
     resolver = new SimpleResolver(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    resolver.setTimeout(Duration.ofSeconds(5));
+    resolver.setTimeout(TestTimeouts.WAIT);
   }
 
   /// @param values the rdata of the answer section, in text form

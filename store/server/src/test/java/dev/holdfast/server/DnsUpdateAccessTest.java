@@ -3,7 +3,6 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.update.DnsUpdates;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.AccessRole;
@@ -35,13 +34,10 @@ class DnsUpdateAccessTest {
 
   private static final byte[] SECRET = new byte[32];
 
-  @RegisterExtension private final OneNode one = new OneNode(DnsUpdateAccessTest::localUpdates);
+  @RegisterExtension
+  private final OneNode one = new OneNode(file -> file.with("dns.local_updates", true));
 
   @AutoClose private final LogLines log = LogLines.of(DnsUpdates.class);
-
-  private static NodeConfig localUpdates(NodeConfig config) {
-    return TestConfigs.withDns(config, config.dns().limits(), config.dns().transfers(), true);
-  }
 
   @BeforeEach
   void importZone() {

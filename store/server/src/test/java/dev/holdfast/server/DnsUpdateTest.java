@@ -37,7 +37,6 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedErrorCodeOption;
@@ -59,17 +58,17 @@ class DnsUpdateTest {
   private static final byte[] SECRET = new byte[32];
   private static final Name ZONE = Name.fromConstantString("updated.");
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   @TempDir private Path folder;
 
-  private final RunningNode leader = cluster.nodes().leader();
-  private final RunningNode follower = cluster.nodes().follower();
+  private final RunningNode leader = cluster.leader();
+  private final RunningNode follower = cluster.follower();
 
   @BeforeAll
   static void makeZoneAndKey() {
     Arrays.fill(SECRET, (byte) 7);
-    RunningNode leader = cluster.nodes().leader();
+    RunningNode leader = cluster.leader();
     new Planner(leader, "updated.").importZone();
     AccessServiceGrpc.newBlockingStub(leader.channel())
         .addToken(

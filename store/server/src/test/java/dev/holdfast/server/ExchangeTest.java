@@ -9,7 +9,6 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.CarriedResult;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
@@ -49,9 +48,11 @@ class ExchangeTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.with(
-              config, new NodeConfig.Limits(CALLS, 10, 3 << 19, CALLS_PER_STREAM, 100, 100_000)));
+      new OneNode(file ->
+          file.with("limits.calls", CALLS)
+              .with("limits.streams", 10)
+              .with("limits.request_octets", "1536KiB")
+              .with("limits.calls_per_connection", CALLS_PER_STREAM));
 
   private final CompletableFuture<Committed> held = new CompletableFuture<>();
 

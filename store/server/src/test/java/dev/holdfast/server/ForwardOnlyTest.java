@@ -25,24 +25,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: promise 1. The live generation of an endpoint never decreases: every node refuses an older
 /// plan, by any call.
 class ForwardOnlyTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
-  private final Planner planner = new Planner(cluster.nodes().follower(), "forward.");
+  private final Planner planner = new Planner(cluster.follower(), "forward.");
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "forward.").importZone();
+    new Planner(cluster.leader(), "forward.").importZone();
   }
 
   private static LiveEndpoint live(String name) {
     return cluster
-        .nodes()
         .follower()
         .recordSets()
         .getRecordSets(GetRecordSetsRequest.newBuilder().addNames(name).build())
@@ -55,7 +53,7 @@ class ForwardOnlyTest {
     long newer = planner.seal(address("late.forward.", "192.0.2.2"));
     planner.enactAll(newer);
 
-    for (RunningNode node : cluster.nodes().all()) {
+    for (RunningNode node : cluster.all()) {
       Planner here = new Planner(node, "forward.");
       assertThat(Failures.refusal(() -> here.enactAll(late)).getRule())
           .isEqualTo("stale-generation");
@@ -84,7 +82,6 @@ class ForwardOnlyTest {
     assertThat(refusal.getSubject()).isEqualTo("b.forward.");
     assertThat(
             cluster
-                .nodes()
                 .leader()
                 .recordSets()
                 .getRecordSets(GetRecordSetsRequest.newBuilder().addNames("a.forward.").build())
@@ -94,11 +91,10 @@ class ForwardOnlyTest {
 
   @Test
   void aRecreatedZoneRefusesItsOldPlans() {
-    Planner other = new Planner(cluster.nodes().leader(), "again.");
+    Planner other = new Planner(cluster.leader(), "again.");
     long old = other.importZone(address("www.again.", "192.0.2.1"));
-    TestRequests.deleteZone(cluster.nodes().leader(), "again.");
+    TestRequests.deleteZone(cluster.leader(), "again.");
     cluster
-        .nodes()
         .leader()
         .zones()
         .createZone(
@@ -122,7 +118,7 @@ class ForwardOnlyTest {
     }
     List<Long> order = new ArrayList<>(plans);
     Collections.shuffle(order, new Random(20251019));
-    List<RunningNode> nodes = List.copyOf(cluster.nodes().all());
+    List<RunningNode> nodes = cluster.all();
     try (ExecutorService enactors = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> passes = new ArrayList<>();
       for (int i = 0; i < order.size(); i++) {
@@ -145,7 +141,6 @@ class ForwardOnlyTest {
   private static Iterator<WatchRecordSetsResponse> watchOf(String name) {
     var watch =
         cluster
-            .nodes()
             .follower()
             .recordSets()
             .watchRecordSets(

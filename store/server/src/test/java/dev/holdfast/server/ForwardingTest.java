@@ -34,20 +34,19 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: any node can be called. Changes reach the leader with all their metadata, responses come
 /// back unchanged, and reads include every write acknowledged before.
 class ForwardingTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
-  private final RunningNode leader = cluster.nodes().leader();
-  private final RunningNode follower = cluster.nodes().follower();
+  private final RunningNode leader = cluster.leader();
+  private final RunningNode follower = cluster.follower();
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "onward.").importZone();
+    new Planner(cluster.leader(), "onward.").importZone();
   }
 
   private static PutRecordSetsRequest put(String name, String address) {
@@ -174,7 +173,7 @@ class ForwardingTest {
 
   @Test
   void aReadAtAnyNodeIncludesAcknowledgedWrites() {
-    List<RunningNode> nodes = List.copyOf(cluster.nodes().all());
+    List<RunningNode> nodes = cluster.all();
     for (int i = 1; i <= 30; i++) {
       String address = "192.0.2." + i;
       nodes.get(i % 3).recordSets().putRecordSets(put("fresh.onward.", address));

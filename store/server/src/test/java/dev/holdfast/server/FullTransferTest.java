@@ -1,21 +1,13 @@
 package dev.holdfast.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import java.io.DataInputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -25,25 +17,10 @@ import org.xbill.DNS.Type;
 
 class FullTransferTest {
 
-  @TempDir private Path folder;
-  private NodeConfig config;
-  private RunningNode node;
+  @AutoClose
+  private final TestCluster cluster = TestCluster.start(TestNodeFile.single().withTransfers());
 
-  @BeforeEach
-  void start() {
-    NodeConfig plain = TestConfigs.cluster(1, folder).getFirst();
-    config = TestConfigs.withTransfers(plain, plain.dns().limits(), List.of(), Optional.empty());
-    node = RunningNode.start(config);
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .ignoreExceptions()
-        .until(() -> !node.dig().ask("example.", "SOA").rcode().equals("SERVFAIL"));
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
-  }
+  private final RunningNode node = cluster.leader();
 
   /// DNS answers follow the second of two quick changes only after some milliseconds.
   @Test
@@ -55,7 +32,7 @@ class FullTransferTest {
     byte[] framed =
         ByteBuffer.allocate(2 + query.length).putShort((short) query.length).put(query).array();
 
-    try (Socket socket = new Socket("127.0.0.1", config.self().dns().port())) {
+    try (Socket socket = new Socket("127.0.0.1", node.config().self().dns().port())) {
       DataInputStream in = new DataInputStream(socket.getInputStream());
       for (int i = 1; i <= 50; i++) {
         put("198.51.100.1");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.StatusResponse;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -19,7 +18,6 @@ import io.grpc.stub.BlockingClientCall;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,11 +33,7 @@ class HealthTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.with(
-              config,
-              new NodeConfig.Dns(
-                  Optional.of(MAX_AGE), Duration.ofSeconds(60), 1, Optional.empty())));
+      new OneNode(file -> file.with("dns.max_age", MAX_AGE).with("dns.start_wait", "60s"));
 
   private ServingStatus health(String service) {
     return HealthGrpc.newBlockingStub(one.node().channel())

@@ -8,7 +8,6 @@ import dev.holdfast.v1.DiffPlanRequest;
 import dev.holdfast.v1.ListSecondariesRequest;
 import dev.holdfast.v1.ResponseHeader;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,8 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class LargeSetPreviewTest {
 
   @RegisterExtension
-  private final OneNode one =
-      new OneNode(config -> TestConfigs.withSecondary(config, FreePorts.next(), Optional.empty()));
+  private final OneNode one = new OneNode(file -> file.withSecondary(FreePorts.next()));
 
   @Test
   void warnsBeforeThePlanIsLive() {

@@ -9,7 +9,6 @@ import com.google.rpc.ErrorInfo;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanServiceGrpc;
@@ -41,9 +40,10 @@ class LimitsTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.with(
-              config, new NodeConfig.Limits(CALLS, STREAMS, 3 << 19, 256, 100, 100_000)));
+      new OneNode(file ->
+          file.with("limits.calls", CALLS)
+              .with("limits.streams", STREAMS)
+              .with("limits.request_octets", "1536KiB"));
 
   /// A request of a little more than `octets`, all of it well-formed.
   private static PutRecordSetsRequest sized(int octets) {

@@ -10,7 +10,6 @@ import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,8 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class LostLeaderTest {
 
-  private final List<NodeConfig> configs = TestConfigs.cluster(2, Path.of("unused"));
+  private final List<NodeConfig> configs =
+      TestNodeFile.cluster(2).stream().map(TestNodeFile::load).toList();
   private final MemoryReplica followingReplica = new MemoryReplica("n1", "n2");
   private final MemoryReplica leadingReplica = new MemoryReplica("n2", "n1");
   private final CountDownLatch arrived = new CountDownLatch(1);

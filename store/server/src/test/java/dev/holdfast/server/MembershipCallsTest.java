@@ -15,21 +15,20 @@ import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.TransferLeadershipRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: any node returns the members, and a refused change names the rule or the field and changes
 /// nothing.
 @Tag("thorough")
 class MembershipCallsTest {
 
-  @RegisterExtension static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   private static MembershipServiceBlockingStub of(RunningNode node) {
     return MembershipServiceGrpc.newBlockingStub(node.channel());
   }
 
   private static Membership members() {
-    return of(cluster.nodes().follower())
+    return of(cluster.follower())
         .getMembership(GetMembershipRequest.getDefaultInstance())
         .getMembership();
   }
@@ -48,7 +47,7 @@ class MembershipCallsTest {
     Membership members = members();
 
     assertThat(members.getVersion()).isEqualTo(1);
-    assertThat(members.getLeaderId()).isEqualTo(cluster.nodes().leader().id());
+    assertThat(members.getLeaderId()).isEqualTo(cluster.leader().id());
     assertThat(members.getMembersList())
         .extracting(MemberProgress::getNodeId)
         .containsExactly("n1", "n2", "n3");
@@ -60,7 +59,6 @@ class MembershipCallsTest {
         });
     assertThat(
             cluster
-                .nodes()
                 .follower()
                 .cluster()
                 .status(StatusRequest.getDefaultInstance())
@@ -71,7 +69,7 @@ class MembershipCallsTest {
 
   @Test
   void refusesAnInvalidMemberAndNamesTheField() {
-    MembershipServiceBlockingStub stub = of(cluster.nodes().follower());
+    MembershipServiceBlockingStub stub = of(cluster.follower());
 
     assertThat(
             Failures.of(
@@ -90,7 +88,7 @@ class MembershipCallsTest {
 
   @Test
   void aRefusedChangeNamesRuleLimitAndFigure() {
-    MembershipServiceBlockingStub stub = of(cluster.nodes().follower());
+    MembershipServiceBlockingStub stub = of(cluster.follower());
 
     Failure.Refused promoted =
         Failures.of(

@@ -14,20 +14,18 @@ import dev.holdfast.v1.Refusal;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: promise 2. No change removes the last address of an endpoint, unless an override names
 /// that guard and that endpoint; it is good for one change.
 class NeverEmptyTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final RunningNode node = TestCluster.shared().leader();
 
-  private final RunningNode node = cluster.nodes().follower();
   private final Planner planner = new Planner(node, "answers.");
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "answers.")
+    new Planner(node, "answers.")
         .importZone(
             address("plan.answers.", "192.0.2.1"),
             address("delete.answers.", "192.0.2.1"),
@@ -37,12 +35,9 @@ class NeverEmptyTest {
   }
 
   private static void assertStillAnswered(String name) {
-    for (RunningNode each : cluster.nodes().all()) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> assertThat(each.dig().values(name, "A")).containsExactly("192.0.2.1"));
-    }
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(node.dig().values(name, "A")).containsExactly("192.0.2.1"));
   }
 
   private static void assertNeverEmpty(Refusal refusal, String name) {

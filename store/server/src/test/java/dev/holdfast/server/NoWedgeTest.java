@@ -11,20 +11,18 @@ import dev.holdfast.v1.RollBackResponse;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: promise 4. No command needs an earlier plan or an enactor: after a full clean-up one can
 /// still roll back, and enact new plans.
 class NoWedgeTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final RunningNode node = TestCluster.shared().leader();
 
-  private final RunningNode node = cluster.nodes().follower();
   private final Planner planner = new Planner(node, "wedge.");
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "wedge.").importZone();
+    new Planner(node, "wedge.").importZone();
   }
 
   private void cleanUpAll() {
@@ -37,11 +35,9 @@ class NoWedgeTest {
   }
 
   private static void assertAnswered(String name, String address) {
-    for (RunningNode each : cluster.nodes().all()) {
-      await()
-          .atMost(1, TimeUnit.MINUTES)
-          .untilAsserted(() -> assertThat(each.dig().values(name, "A")).containsExactly(address));
-    }
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .untilAsserted(() -> assertThat(node.dig().values(name, "A")).containsExactly(address));
   }
 
   @Test

@@ -9,12 +9,9 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -29,12 +26,12 @@ class NodeReadinessTest {
   private final NodeReadiness readiness = readiness();
 
   private NodeReadiness readiness() {
-    NodeConfig config = TestConfigs.cluster(1, Path.of("unused")).getFirst();
+
     return new NodeReadiness(
         replica::standing,
         CompletableFuture::new,
         replica::durable,
-        TestConfigs.with(config, new NodeConfig.Dns(Optional.empty(), WAIT, 1, Optional.empty())),
+        TestNodeFile.single().with("dns.start_wait", WAIT).load(),
         nanos::get);
   }
 

@@ -3,7 +3,6 @@ package dev.holdfast.server;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.server.config.NodeConfig;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -17,18 +16,18 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class OneNode
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
-  private final UnaryOperator<NodeConfig> choices;
+  private final UnaryOperator<TestNodeFile> choices;
   private NodeConfig config;
   private MemoryReplica replica;
   private RunningNode node;
   private boolean shared;
 
   OneNode() {
-    this(config -> config);
+    this(file -> file);
   }
 
   /// @param choices changes the default configuration
-  OneNode(UnaryOperator<NodeConfig> choices) {
+  OneNode(UnaryOperator<TestNodeFile> choices) {
     this.choices = choices;
   }
 
@@ -46,7 +45,7 @@ final class OneNode
   }
 
   private void start() {
-    config = choices.apply(TestConfigs.cluster(1, Path.of("unused")).getFirst());
+    config = choices.apply(TestNodeFile.single()).load();
     replica = new MemoryReplica(config.node());
     node = RunningNode.start(config, ignored -> replica);
     await()

@@ -10,22 +10,21 @@ import dev.holdfast.v1.StatusResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: the whole path through three nodes works, from an opened plan to the DNS answers of each.
 class PlanToAnswerTest {
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   @Test
   void everyNodeAnswersFromAnEnactedPlan() {
-    Planner planner = new Planner(cluster.nodes().follower(), "thread.");
+    Planner planner = new Planner(cluster.follower(), "thread.");
     planner.importZone(address("api.thread.", "192.0.2.1"));
     long newer = planner.seal(address("api.thread.", "192.0.2.2", "192.0.2.3"));
 
     assertThat(planner.enactAll(newer).getEnactedCount()).isEqualTo(1);
 
-    for (RunningNode node : cluster.nodes().all()) {
+    for (RunningNode node : cluster.all()) {
       await()
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
@@ -36,7 +35,7 @@ class PlanToAnswerTest {
   }
 
   private static List<String> stateHashes() {
-    return cluster.nodes().all().stream()
+    return cluster.all().stream()
         .map(node ->
             node.cluster().status(StatusRequest.newBuilder().setWithStateHash(true).build()))
         .map((StatusResponse status) -> Digest.of(status.getStateHash().toByteArray()).toString())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Goal: a watch of plans sends every step of every plan; a watch of one plan only that plan's.
 class PlanWatchTest {
 
-  @RegisterExtension private final OneNode one = new OneNode(config -> config);
+  @RegisterExtension private final OneNode one = new OneNode();
 
   @BeforeEach
   void importZone() {

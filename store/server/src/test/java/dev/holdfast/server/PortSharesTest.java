@@ -14,7 +14,7 @@ class PortSharesTest {
 
   @Test
   void givesEachPortWhatIsConfiguredWhereFilesSuffice() {
-    NodeConfig config = TestConfigs.cluster(1, folder).getFirst();
+    NodeConfig config = TestNodeFile.single().load(folder);
 
     PortShares shares = PortShares.of(config, 65_536);
 
@@ -24,7 +24,7 @@ class PortSharesTest {
 
   @Test
   void leavesFilesForTheNodeWhereThereAreFew() {
-    PortShares shares = PortShares.of(TestConfigs.cluster(1, folder).getFirst(), 1_500);
+    PortShares shares = PortShares.of(TestNodeFile.single().load(folder), 1_500);
 
     assertThat(shares.grpc() + shares.http() + shares.dns().total()).isBetween(400, 900);
     assertThat(shares.dns().perClient()).isLessThan(shares.dns().total());

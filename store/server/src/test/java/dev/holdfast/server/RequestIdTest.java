@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
 /// Goal: every node that handles a request logs its id, together with the index of its log entry.
@@ -29,7 +28,7 @@ class RequestIdTest {
 
   private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("dev.holdfast");
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   private final Lines lines = new Lines();
 
@@ -54,7 +53,7 @@ class RequestIdTest {
 
   @BeforeAll
   static void importZone() {
-    new Planner(cluster.nodes().leader(), "followed.").importZone();
+    new Planner(cluster.leader(), "followed.").importZone();
   }
 
   @BeforeEach
@@ -79,9 +78,9 @@ class RequestIdTest {
 
   @Test
   void followerAndLeaderLogTheSameRequestId() {
-    RunningNode leader = cluster.nodes().leader();
+    RunningNode leader = cluster.leader();
     PutRecordSetsResponse response =
-        cluster.nodes().follower().recordSets().putRecordSets(put("a.followed.", "follow-1"));
+        cluster.follower().recordSets().putRecordSets(put("a.followed.", "follow-1"));
 
     List<Map<String, String>> found = lines.of("follow-1");
     assertThat(found).hasSize(2);
@@ -100,7 +99,7 @@ class RequestIdTest {
   @Test
   void clientAndNodesLogTheSameRequestId() {
     List<String> addresses = new ArrayList<>();
-    cluster.nodes().all().forEach(node -> addresses.add(node.channel().authority()));
+    cluster.all().forEach(node -> addresses.add(node.channel().authority()));
     try (HoldfastClient client =
         HoldfastClient.connect(addresses, ClientOptions.DEFAULT.withCaller("ada"))) {
       client.recordSets().put(put("b.followed.", "").toBuilder().build());
@@ -122,7 +121,7 @@ class RequestIdTest {
 
   @Test
   void logsRefusalsAndRepeats() {
-    RunningNode leader = cluster.nodes().leader();
+    RunningNode leader = cluster.leader();
     leader.recordSets().putRecordSets(put("c.followed.", "repeated"));
     leader.recordSets().putRecordSets(put("c.followed.", "repeated"));
     Failures.refusal(() -> leader.recordSets().putRecordSets(put("c.elsewhere.", "refused")));
@@ -138,7 +137,7 @@ class RequestIdTest {
 
   @Test
   void neverLogsAnInvalidRequestId() {
-    RunningNode leader = cluster.nodes().leader();
+    RunningNode leader = cluster.leader();
     Failures.of(
         () -> leader.recordSets().putRecordSets(put("d.followed.", "x\n2026-01-01 forged")));
     leader.recordSets().putRecordSets(put("d.followed.", "valid"));

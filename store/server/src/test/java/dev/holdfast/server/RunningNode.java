@@ -5,8 +5,13 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.contract.CallMetadata;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.replica.NodeStanding;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.replica.ReplicaConfig;
+import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.Elections;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.tls.ReloadingTls;
 import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.v1.AuditServiceGrpc;
@@ -40,22 +45,35 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /// A node under test, with a client for each of its services.
-final class RunningNode implements AutoCloseable {
+public final class RunningNode implements AutoCloseable {
 
   private final NodeConfig config;
   private final Node node;
   private final ManagedChannel channel;
   private final HttpClient http;
+  private Replica replica;
 
-  private RunningNode(NodeConfig config, Node node) {
+  private RunningNode(NodeConfig config, Node.Replicating replication) {
     this.config = config;
-    this.node = node;
+    this.node =
+        Node.start(config, (own, tls, listener) -> replica = replication.open(own, tls, listener));
     this.channel = channel(config, "tester");
     this.http = http(config);
   }
 
+  /// Starts a node with Raft. Its time limit for a change has no key in the configuration, and a
+  /// pause of this JVM would exceed it, so it is raised here.
   static RunningNode start(NodeConfig config) {
-    return new RunningNode(config, Node.start(config));
+    NativeLibraries.prepare(config.dataFolder());
+    CarrierThreads.prepare();
+    ReplicaConfig usual = Replication.replicaConfig(config);
+    ReplicaConfig.Timing timing =
+        new ReplicaConfig.Timing(
+            usual.timing().electionMin(), usual.timing().electionMax(), TestTimeouts.WAIT);
+    return new RunningNode(
+        config,
+        (_, tls, listener) ->
+            Replication.open(usual.with(timing), OwnAddresses.of(config).raft(), tls, listener));
   }
 
   /// Opens a replica that applies nothing before the listener is added.
@@ -68,7 +86,7 @@ final class RunningNode implements AutoCloseable {
   }
 
   static RunningNode start(NodeConfig config, Function<NodeConfig, Replica> replication) {
-    return new RunningNode(config, Node.start(config, opening(replication)));
+    return new RunningNode(config, opening(replication));
   }
 
   private static ManagedChannel channel(NodeConfig config, String caller) {
@@ -116,7 +134,22 @@ final class RunningNode implements AutoCloseable {
         .orElseGet(HttpClient::newHttpClient);
   }
 
-  NodeConfig config() {
+  boolean leads() {
+    return replica.standing().role() == NodeStanding.Role.LEADER;
+  }
+
+  void standForElection() {
+    Elections.expireTimeout(((RatisReplica) replica).division());
+  }
+
+  /// A new cluster raises its format once the leader has reached all members. Until then it refuses
+  /// what only the newest format can store.
+  boolean isReady() {
+    return replica.formats().inUse() == replica.formats().newest()
+        && get("/readyz").statusCode() == 200;
+  }
+
+  public NodeConfig config() {
     return config;
   }
 
@@ -212,7 +245,7 @@ final class RunningNode implements AutoCloseable {
 
   /// The metrics with the drift of this moment. On a busy machine, a scrape can have an older
   /// count.
-  String currentMetrics() {
+  public String currentMetrics() {
     return await()
         .pollDelay(Duration.ZERO)
         .atMost(Duration.ofMinutes(1))

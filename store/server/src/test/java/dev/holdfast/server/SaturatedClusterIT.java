@@ -4,7 +4,6 @@ import static dev.holdfast.server.Planner.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.TestSize;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -23,13 +22,15 @@ class SaturatedClusterIT {
   private static final int ROUNDS = TestSize.choose(2, 10);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static ThreeNodes nodes;
+  private static TestCluster nodes;
 
   @BeforeAll
   static void start() {
     nodes =
-        ThreeNodes.startWithLastingLeader(config ->
-            TestConfigs.with(config, new NodeConfig.Limits(12, 8, 4 << 20, 256, 1_000, 100_000)));
+        TestCluster.startThree(file ->
+            file.with("limits.calls", 12)
+                .with("limits.streams", 8)
+                .with("limits.request_octets", "4MiB"));
     Planner planner = new Planner(nodes.leader(), ZONE);
     planner.importZone(address(ENDPOINT, "192.0.2.1"));
     planner.enactAll(planner.seal(address(ENDPOINT, "192.0.2.2")));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.holdfast.server.config.KeyedAddress;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.dns.SecondaryServer;
 import dev.holdfast.v1.AccessServiceGrpc;
@@ -20,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,11 +36,8 @@ class SignedNotifyTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.withSecondary(
-              config,
-              new KeyedAddress(TestConfigs.at(SECONDARY), Optional.of("ns2")),
-              Optional.empty()));
+      new OneNode(file ->
+          file.withTransfers().with("dns.notify", "127.0.0.1:%d key ns2".formatted(SECONDARY)));
 
   @TempDir private Path folder;
 

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,9 +43,7 @@ class SigningSecondaryTest {
           dnssec-signing: on
       """;
 
-  @RegisterExtension
-  private final OneNode one =
-      new OneNode(config -> TestConfigs.withSecondary(config, KNOT, Optional.empty()));
+  @RegisterExtension private final OneNode one = new OneNode(file -> file.withSecondary(KNOT));
 
   @TempDir private Path folder;
 

@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class StartingTest {
 
-  private final NodeConfig config = TestConfigs.cluster(1, Path.of("unused")).getFirst();
+  private final NodeConfig config = TestNodeFile.single().load();
 
   @Test
   void reportsAPortThatIsInUseAndReleasesTheOthers() throws IOException {
@@ -40,7 +39,7 @@ class StartingTest {
 
   @Test
   void checksTheRaftPortBeforeItCreatesData(@TempDir Path folder) throws IOException {
-    NodeConfig real = TestConfigs.cluster(1, folder).getFirst();
+    NodeConfig real = TestNodeFile.single().load(folder);
     try (ServerSocket taken =
         new ServerSocket(real.self().raft().port(), 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(() -> Node.start(real))
@@ -54,7 +53,7 @@ class StartingTest {
   void dnsWaitsForTheLeaderBeforeItsFirstAnswer() {
     MemoryReplica replica = behind();
     try (RunningNode node =
-        RunningNode.start(withStartWait(Duration.ofMinutes(10)), ignored -> replica)) {
+        RunningNode.start(withStartWait(Duration.ofMinutes(1)), ignored -> replica)) {
       assertThat(node.dig().ask("api.example.", "A").rcode()).isEqualTo("SERVFAIL");
 
       replica.confirmAgain();
@@ -134,7 +133,6 @@ class StartingTest {
   }
 
   private NodeConfig withStartWait(Duration wait) {
-    return TestConfigs.with(
-        config, new NodeConfig.Dns(Optional.empty(), wait, 1, Optional.empty()));
+    return TestNodeFile.single().with("dns.start_wait", wait).load();
   }
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.server;
 
 import dev.holdfast.server.certificate.CertificateAuthority;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.tls.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /// Certificates for tests, in a folder of their own.
 record TestCertificates(Path folder) {
@@ -91,8 +89,8 @@ record TestCertificates(Path folder) {
     return TlsFiles.trusting(folder.resolve("ca.crt"));
   }
 
-  NodeConfig protect(NodeConfig config) {
-    return TestConfigs.with(config, Optional.of(node(config.cluster(), config.node())));
+  TestNodeFile protect(TestNodeFile file) {
+    return file.withTls(node("test", file.id()));
   }
 
   /// Replaces the files by those of another authority, as a tool that renews certificates does.

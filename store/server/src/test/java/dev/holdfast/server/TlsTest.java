@@ -54,11 +54,11 @@ class TlsTest {
 
   private static final TestCertificates CERTIFICATES = TestCertificates.create();
   private static final TestCertificates OTHER_AUTHORITY = TestCertificates.create();
-  private static ThreeNodes nodes;
+  private static TestCluster nodes;
 
   @BeforeAll
   static void start() {
-    nodes = ThreeNodes.start(CERTIFICATES::protect);
+    nodes = TestCluster.startThree(CERTIFICATES::protect);
   }
 
   @AfterAll
@@ -245,11 +245,9 @@ class TlsTest {
 
   @Test
   void aNodeRefusesTheCertificateOfAnotherNode() {
-    var config = TestConfigs.cluster(1, CERTIFICATES.folder().resolve("data")).getFirst();
+    var config = TestNodeFile.single().withTls(CERTIFICATES.node("test", "n7")).load();
 
-    assertThatThrownBy(() ->
-            NodeTls.of(
-                TestConfigs.with(config, java.util.Optional.of(CERTIFICATES.node("test", "n7")))))
+    assertThatThrownBy(() -> NodeTls.of(config))
         .isInstanceOf(UnusableTlsException.class)
         .hasMessageContaining("is not for node n1 of cluster test")
         .hasMessageContaining("holdfast://test/node/n1");
@@ -260,7 +258,7 @@ class TlsTest {
     TestCertificates before = TestCertificates.create();
     TestCertificates after = TestCertificates.create();
     after.node("test", "n1");
-    var config = before.protect(TestConfigs.cluster(1, before.folder().resolve("data")).getFirst());
+    var config = before.protect(TestNodeFile.single()).load();
     ChannelCredentials old = credentials(before.caller("ada"));
     ChannelCredentials renewed = credentials(after.caller("ada"));
     try (RunningNode node = RunningNode.start(config, chosen -> new MemoryReplica(chosen.node()))) {
@@ -302,13 +300,15 @@ class TlsTest {
   @Test
   void aNodeWhoseCertificateHasExpiredStillAnswersDns() {
     TestCertificates own = TestCertificates.create();
-    var config = own.protect(TestConfigs.cluster(1, own.folder().resolve("data")).getFirst());
+    var config = own.protect(TestNodeFile.single()).load(own.folder());
     try (RunningNode node = RunningNode.start(config)) {
+      node.standForElection();
       await().atMost(Duration.ofMinutes(1)).until(() -> node.get("/readyz").statusCode() == 200);
       new Planner(node).importZone(address("api.example.", "192.0.2.1"));
     }
     own.expireNode("test", "n1");
     try (RunningNode node = RunningNode.start(config)) {
+      node.standForElection();
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> node.dig().values("api.example.", "A").contains("192.0.2.1"));

@@ -19,7 +19,6 @@ import dev.holdfast.v1.StageRecordSetsRequest;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,13 +30,13 @@ class TooLargeRequestTest {
   private static final int TRIES = 10;
   private static final String TEN_KILOBYTES = ("\"" + "x".repeat(248) + "\" ").repeat(40);
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   @ParameterizedTest
   @ValueSource(ints = {(1 << 20) + 1, (1 << 20) + (80 << 10), 3 << 20})
   void refusesALargeRequestAtEveryNode(int octets) {
     PutRecordSetsRequest large = sized(octets);
-    for (RunningNode node : cluster.nodes().all()) {
+    for (RunningNode node : cluster.all()) {
       for (int i = 0; i < TRIES; i++) {
         assertThat(Failures.of(() -> node.recordSets().putRecordSets(large)))
             .isEqualTo(refusal(large));
@@ -47,7 +46,7 @@ class TooLargeRequestTest {
 
   @Test
   void refusesALargeChunkAtEveryNode() {
-    for (RunningNode node : cluster.nodes().all()) {
+    for (RunningNode node : cluster.all()) {
       for (int i = 0; i < TRIES; i++) {
         Planner planner = new Planner(node, "large.");
         long generation = planner.open();
@@ -61,7 +60,7 @@ class TooLargeRequestTest {
   @Test
   void refusesALargeCallAndKeepsTheSharedStream() {
     PutRecordSetsRequest large = sized((1 << 20) + 1);
-    for (RunningNode node : cluster.nodes().all()) {
+    for (RunningNode node : cluster.all()) {
       ExchangeClient stream = new ExchangeClient(node.channel());
       for (int i = 0; i < TRIES; i++) {
         CarriedResult result =

@@ -32,7 +32,9 @@ class TracingTest {
       TracingConfig tracing = new TracingConfig(collector.endpoint(), 1);
       String follower;
       PutRecordSetsResponse response;
-      try (ThreeNodes nodes = ThreeNodes.start(config -> TestConfigs.with(config, tracing));
+      try (TestCluster nodes =
+              TestCluster.startThree(file ->
+                  file.with("tracing.endpoint", collector.endpoint()).with("tracing.one_in", 1));
           Tracing ofCaller = Tracing.of(Optional.of(tracing), "planner", "ada")) {
         new Planner(nodes.leader(), "traced.").importZone();
         follower = nodes.follower().id();

@@ -3,10 +3,7 @@ package dev.holdfast.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.dns.server.ConnectionLimits;
 import dev.holdfast.dns.server.DnsServer;
-import dev.holdfast.server.config.DnsLimits;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import java.io.DataInputStream;
@@ -16,7 +13,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,21 +35,14 @@ class TransferLimitsTest {
   private static final String LARGE = "large.example.";
 
   @RegisterExtension
-  private static final OneNode ONE = new OneNode(TransferLimitsTest::withTransfers);
+  private static final OneNode ONE =
+      new OneNode(file ->
+          file.with("dns.connections", CONNECTIONS)
+              .with("dns.connections_per_client", CONNECTIONS)
+              .with("dns.idle_timeout", "8s")
+              .withTransfers());
 
   @AutoClose private final LogLines log = LogLines.of(DnsServer.class);
-
-  private static NodeConfig withTransfers(NodeConfig config) {
-    return TestConfigs.withTransfers(
-        config,
-        new DnsLimits(
-            new ConnectionLimits(CONNECTIONS, CONNECTIONS, Duration.ofSeconds(8)),
-            Optional.empty(),
-            2,
-            Optional.empty()),
-        List.of(),
-        Optional.empty());
-  }
 
   /// A small zone, and one that is larger than the buffers of a connection.
   @BeforeAll

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.Program;
-import dev.holdfast.server.config.HostPort;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.server.transfer.Secondaries;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.LogLines;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,23 +35,12 @@ class TransferOverTlsTest {
   private static final int PORT = FreePorts.next();
 
   @RegisterExtension
-  private static final OneNode ONE = new OneNode(TransferOverTlsTest::withDnsOverTls);
+  private static final OneNode ONE =
+      new OneNode(file -> CERTIFICATES.protect(file).with("dns.tls", "127.0.0.1:" + PORT));
 
   @TempDir private Path folder;
 
   @AutoClose private final LogLines log = LogLines.of(Secondaries.class);
-
-  private static NodeConfig withDnsOverTls(NodeConfig config) {
-    NodeConfig.Dns dns = config.dns();
-    return CERTIFICATES.protect(
-        TestConfigs.with(
-            config,
-            new NodeConfig.Dns(
-                dns.maxAge(),
-                dns.startWait(),
-                dns.threads(),
-                Optional.of(new HostPort("127.0.0.1", PORT)))));
-  }
 
   @BeforeAll
   static void enableAccess() {

@@ -9,7 +9,6 @@ import dev.holdfast.contract.Failure;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.replica.NotLeaderException;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.RecordSetServiceGrpc;
 import io.grpc.Channel;
 import java.time.Duration;
@@ -28,11 +27,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class UrgentCallsTest {
 
   private static final int CALLS = 8;
-  private static final NodeConfig.Limits LIMITS =
-      new NodeConfig.Limits(CALLS, 8, 4 << 20, 256, 1_000, 100_000);
 
   @RegisterExtension
-  private final OneNode one = new OneNode(config -> TestConfigs.with(config, LIMITS));
+  private final OneNode one =
+      new OneNode(file ->
+          file.with("limits.calls", CALLS)
+              .with("limits.streams", 8)
+              .with("limits.request_octets", "4MiB"));
 
   private final CompletableFuture<Committed> never = new CompletableFuture<>();
   private final CountDownLatch arrived = new CountDownLatch(CALLS);

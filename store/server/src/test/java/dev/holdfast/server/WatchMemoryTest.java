@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.SetHistoryLimitRequest;
@@ -35,9 +34,8 @@ class WatchMemoryTest {
 
   @RegisterExtension
   private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.with(
-              config, new NodeConfig.Limits(200, 50, 64 << 20, 256, REMEMBERED, ENTRIES)));
+      new OneNode(file ->
+          file.with("limits.watch_revisions", REMEMBERED).with("limits.watch_entries", ENTRIES));
 
   @BeforeEach
   void importZone() {

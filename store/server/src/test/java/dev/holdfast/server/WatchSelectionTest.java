@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("thorough")
 class WatchSelectionTest {
 
-  @RegisterExtension private final OneNode one = new OneNode(config -> config);
+  @RegisterExtension private final OneNode one = new OneNode();
 
   @BeforeEach
   void importZone() {

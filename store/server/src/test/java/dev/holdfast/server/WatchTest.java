@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Applied;
-import dev.holdfast.server.config.NodeConfig;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
@@ -34,10 +33,7 @@ class WatchTest {
   private static final int REMEMBERED = 20;
 
   @RegisterExtension
-  private final OneNode one =
-      new OneNode(config ->
-          TestConfigs.with(
-              config, new NodeConfig.Limits(200, 50, 64 << 20, 256, REMEMBERED, 100_000)));
+  private final OneNode one = new OneNode(file -> file.with("limits.watch_revisions", REMEMBERED));
 
   @BeforeEach
   void importZone() {

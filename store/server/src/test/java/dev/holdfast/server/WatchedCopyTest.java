@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: a copy built from a watch equals the store, at every node, with several writers at once.
 /// Each revision is sent once, in order.
@@ -39,14 +38,14 @@ class WatchedCopyTest {
   private static final int NAMES = 12;
   private static final Selection ZONE = Selection.newBuilder().setZone("copy.").build();
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   /// No address is written twice, because a write that changes no record has no event.
   private final AtomicInteger lastOctet = new AtomicInteger(1);
 
   @Test
   void watchedCopiesEqualTheStore() throws Exception {
-    List<RunningNode> nodes = List.copyOf(cluster.nodes().all());
+    List<RunningNode> nodes = cluster.all();
     new Planner(nodes.getFirst(), "copy.").importZone(all("192.0.2.1"));
     long seed = System.nanoTime();
     Context.CancellableContext watching = Context.ROOT.withCancellation();

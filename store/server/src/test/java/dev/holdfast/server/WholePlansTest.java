@@ -14,7 +14,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Goal: promise 5. A plan is enacted as a whole: no DNS answer mixes two plans, and no node
 /// returns to an older one.
@@ -22,7 +21,7 @@ class WholePlansTest {
 
   private static final int PLANS = 25;
 
-  @RegisterExtension private static final SharedCluster cluster = new SharedCluster();
+  private static final TestCluster cluster = TestCluster.sharedThree();
 
   /// Both endpoints, an alias and its target. All TTLs and addresses contain the plan's number.
   private static PlannedEndpoint[] marked(int number) {
@@ -44,13 +43,13 @@ class WholePlansTest {
 
   @Test
   void noAnswerMixesTwoPlansOrGoesBack() throws Exception {
-    Planner planner = new Planner(cluster.nodes().follower(), "whole.");
+    Planner planner = new Planner(cluster.follower(), "whole.");
     planner.importZone(marked(1));
     AtomicBoolean done = new AtomicBoolean();
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try {
       List<Future<List<Integer>>> observers = new ArrayList<>();
-      for (RunningNode node : cluster.nodes().all()) {
+      for (RunningNode node : cluster.all()) {
         observers.add(threads.submit(() -> observe(node.dig(), done)));
       }
       for (int number = 2; number <= PLANS; number++) {

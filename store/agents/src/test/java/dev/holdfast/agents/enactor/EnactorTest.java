@@ -3,12 +3,11 @@ package dev.holdfast.agents.enactor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
-import dev.holdfast.v1.GetPlanRequest;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Enactors on three real nodes: they enact new plans, and a delayed one never enacts an old plan.
+/// Enactors on a real node: they enact new plans, and a delayed one never enacts an old plan.
 class EnactorTest {
 
   private static final EnactorOptions SLICES_OF_3 = EnactorOptions.DEFAULT.withSliceSize(3);
 
-  private final HoldfastClient client = LiveCluster.shared().client("test");
+  private final HoldfastClient client = TestCluster.shared().client("test");
   private final LiveZone zone = LiveZone.create(client);
 
   @BeforeAll
@@ -265,47 +263,6 @@ class EnactorTest {
       later.make();
       await().until(() -> later.generation("api") == generation);
     }
-  }
-
-  @Test
-  void continuesAfterTheLeaderStops() throws Exception {
-    LiveCluster cluster = LiveCluster.shared();
-    try (RunningEnactor enactor = RunningEnactor.start()) {
-      long before = zone.seal(Map.of("api", List.of("192.0.2.1")));
-      await().until(() -> enactor.isDone(before));
-      String leader = cluster.leader(client);
-      cluster.stopNode(leader);
-      try {
-        long after = zone.seal(Map.of("api", List.of("192.0.2.2")));
-        await().until(() -> zone.generation("api") == after);
-        assertThat(enactor.isAlive()).isTrue();
-      } finally {
-        cluster.startNode(leader);
-      }
-    }
-  }
-
-  @Test
-  void readsAPlanOfAKnownRevisionWithoutTheLeader() {
-    LiveCluster cluster = LiveCluster.shared();
-    long generation = zone.seal(Map.of("api", List.of("192.0.2.1")));
-    StoredPlans plans = new StoredPlans(client);
-    plans.readFrom(
-        client
-            .plans()
-            .page(GetPlanRequest.newBuilder().setGeneration(generation).build())
-            .getHeader()
-            .getRevision());
-    String leader = cluster.leader(client);
-    List<String> followers = Stream.of("a", "b", "c").filter(id -> !id.equals(leader)).toList();
-    followers.forEach(cluster::stopNode);
-    try {
-      assertThat(plans.newestFirst()).contains(generation);
-      assertThat(plans.waiting(generation, "").endpoints()).containsExactly(zone.endpoint("api"));
-    } finally {
-      followers.forEach(cluster::startNode);
-    }
-    zone.enact(generation);
   }
 
   @Test

@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
-import dev.holdfast.protocol.state.Formats;
-import dev.holdfast.server.Node;
-import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.AccessRole;
 import dev.holdfast.v1.AccessScope;
@@ -26,9 +22,6 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
 import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.UnfreezeRequest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +34,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// An enactor makes every waiting plan live that it can, whatever holds up another one. Each test
 /// has a node of its own, because roles and alarms count for the whole store.
@@ -59,52 +51,28 @@ class EveryPlanTest {
 
   private static final EnactorOptions ATOMIC = PATIENT.withAtomic(true);
 
-  @TempDir private Path folder;
-  private final int raft = FreePorts.next();
-  private final int grpc = FreePorts.next();
-  private final int dns = FreePorts.next();
-  private final int http = FreePorts.next();
+  private final TestCluster cluster = TestCluster.start();
   private final List<HoldfastClient> clients = new ArrayList<>();
-  private Node node;
+
   private HoldfastClient client;
   private LiveZone zone;
 
   @BeforeEach
-  void startWithAZone() throws IOException {
-    start("1MiB");
+  void startWithAZone() {
     client = client("ada");
-    until(() ->
-        client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion()
-            == Formats.NEWEST);
     zone = LiveZone.create(client);
     zone.enact(zone.seal(Map.of("api", OLD, "db", OLD)));
   }
 
-  private void start(String freeSpaceAlarm) throws IOException {
-    String config =
-        """
-        cluster: one
-        node: a
-        data: data
-        initialise: true
-        replication: {election_timeout_min: 300ms, election_timeout_max: 600ms, free_space_min: 1MiB, free_space_alarm: %s}
-        members: [{id: a, raft: '127.0.0.1:%d', grpc: '127.0.0.1:%d', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}]
-        """
-            .formatted(freeSpaceAlarm, raft, grpc, dns, http);
-    node = Node.start(NodeConfig.load(Files.writeString(folder.resolve("node.yaml"), config)));
-  }
-
   private HoldfastClient client(String caller) {
-    ClientOptions options =
-        new ClientOptions(caller, Duration.ofSeconds(60), Duration.ofSeconds(10));
-    clients.add(HoldfastClient.connect(List.of("127.0.0.1:" + grpc), options));
+    clients.add(cluster.client(caller));
     return clients.getLast();
   }
 
   @AfterEach
   void stop() {
     clients.forEach(HoldfastClient::close);
-    node.close();
+    cluster.close();
   }
 
   private EnactorPass pass(EnactorOptions options) {
@@ -308,8 +276,7 @@ class EveryPlanTest {
   void failsOverDuringAnAlarmThatRefusesANewerPlan() throws Exception {
     long older = zone.sealFailOver(Map.of("api", NEW));
     zone.seal(Map.of("api", NEWEST, "db", NEWEST));
-    node.close();
-    start("1024GiB");
+    cluster.restart(file -> file.with("replication.free_space_alarm", "1024GiB"));
     until(() -> client.cluster().status(StatusRequest.getDefaultInstance()).getAlarmsCount() > 0);
     EnactorPass pass = pass(PATIENT);
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Duration;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.Watch;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
 import dev.holdfast.v1.DeleteZoneRequest;
 import dev.holdfast.v1.EnactMode;
@@ -29,15 +29,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Automatic repair on three real nodes: from any state, the next pass enacts the newest sealed
-/// plan of each endpoint, without manual steps.
+/// Automatic repair on a real node: from any state, the next pass enacts the newest sealed plan of
+/// each endpoint, without manual steps.
 @Tag("thorough")
 class RepairTest {
 
   private static final RequestHeader REASON =
       RequestHeader.newBuilder().setReason("a test holds it").build();
 
-  private final HoldfastClient client = LiveCluster.shared().client("test");
+  private final HoldfastClient client = TestCluster.shared().client("test");
   private final LiveZone zone = LiveZone.create(client);
   private final EnactorPass pass =
       new EnactorPass(new StoredPlans(client), EnactorOptions.DEFAULT, StepHook.FREE);

@@ -1,7 +1,7 @@
 package dev.holdfast.agents.enactor;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,11 +9,12 @@ import java.util.List;
 /// An enactor at work on a thread of its own, and the steps it took.
 final class RunningEnactor implements AutoCloseable {
 
-  private final HoldfastClient client = LiveCluster.shared().client("enactor");
+  private final HoldfastClient client;
   private final List<EnactorStep> steps = Collections.synchronizedList(new ArrayList<>());
   private final Thread thread;
 
-  private RunningEnactor(EnactorOptions options, StepHook pace) {
+  private RunningEnactor(TestCluster cluster, EnactorOptions options, StepHook pace) {
+    client = cluster.client("enactor");
     Enactor enactor = new Enactor(client, options, pace.and(steps::add));
     thread =
         Thread.ofPlatform()
@@ -28,7 +29,11 @@ final class RunningEnactor implements AutoCloseable {
   }
 
   static RunningEnactor start(EnactorOptions options, StepHook pace) {
-    return new RunningEnactor(options, pace);
+    return new RunningEnactor(TestCluster.shared(), options, pace);
+  }
+
+  static RunningEnactor start(TestCluster cluster) {
+    return new RunningEnactor(cluster, EnactorOptions.DEFAULT, StepHook.FREE);
   }
 
   static RunningEnactor start() {

@@ -11,13 +11,10 @@ import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerLoop;
 import dev.holdfast.agents.planner.SubmittedFiles;
-import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.RefusedException;
 import dev.holdfast.protocol.state.Limits;
-import dev.holdfast.server.Node;
-import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.ListBackendsRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListPlansRequest;
@@ -40,16 +37,14 @@ class OlderFormatTest {
   private static final Duration LONG = Duration.ofMinutes(2);
 
   private final AtomicLong skippedNanos = new AtomicLong();
-  private final String grpc = "127.0.0.1:" + FreePorts.next();
 
   @TempDir Path folder;
 
   @Test
   void sendsWholeReportsAndHasTroubleBeyondTheirLimit() throws IOException {
-    NodeConfig config = config();
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
-        HoldfastClient client =
-            HoldfastClient.connect(List.of(grpc), new ClientOptions("planner", LONG, LONG));
+        TestCluster cluster = startInFormat(5);
+        HoldfastClient client = cluster.client("planner");
         ReportedHealth health =
             new ReportedHealth(
                 new HealthChecks(OFTEN, LONG),
@@ -59,43 +54,39 @@ class OlderFormatTest {
                 Long.MAX_VALUE)) {
       HealthCheck web = check(backend.port(), "/", OFTEN);
       List<HealthCheck> all = new ArrayList<>(List.of(web));
-      try (Node _ = startInFormat(5, config)) {
-        health.check(pools(all));
+      health.check(pools(all));
 
-        backend.answerWith(503);
-        exchangeUntil(health, () -> isListedAsDown(client, web));
-        assertThat(health.trouble()).isEmpty();
-        assertThat(isListedAsDown(client, web)).isTrue();
+      backend.answerWith(503);
+      exchangeUntil(health, () -> isListedAsDown(client, web));
+      assertThat(health.trouble()).isEmpty();
+      assertThat(isListedAsDown(client, web)).isTrue();
 
-        for (int i = 0; i < Limits.REPORTED_BACKENDS; i++) {
-          all.add(check(backend.port(), "/" + i, Duration.ofHours(1)));
-        }
-        health.check(pools(all));
-        backend.answerWith(200);
-        exchangeUntil(health, () -> health.trouble().isPresent());
-        assertThat(health.trouble().orElseThrow()).contains("10001 checks", "upgrade");
-        assertThat(isListedAsDown(client, web)).isTrue();
+      for (int i = 0; i < Limits.REPORTED_BACKENDS; i++) {
+        all.add(check(backend.port(), "/" + i, Duration.ofHours(1)));
       }
+      health.check(pools(all));
+      backend.answerWith(200);
+      exchangeUntil(health, () -> health.trouble().isPresent());
+      assertThat(health.trouble().orElseThrow()).contains("10001 checks", "upgrade");
+      assertThat(isListedAsDown(client, web)).isTrue();
 
-      try (Node _ = Node.start(config)) {
-        exchangeUntil(
-            health,
-            () -> {
-              skippedNanos.addAndGet(ReportedHealth.AFTER_REFUSAL.toNanos());
-              return health.trouble().isEmpty() && !isListedAsDown(client, web);
-            });
-        assertThat(isListedAsDown(client, web)).isFalse();
-      }
+      cluster.restart(file -> file);
+      exchangeUntil(
+          health,
+          () -> {
+            skippedNanos.addAndGet(ReportedHealth.AFTER_REFUSAL.toNanos());
+            return health.trouble().isEmpty() && !isListedAsDown(client, web);
+          });
+      assertThat(isListedAsDown(client, web)).isFalse();
     }
   }
 
   @Test
   void onlyVotesUntilTheStoreHasDefinitions() throws Exception {
-    NodeConfig config = config();
     Path plans = Files.createDirectory(folder.resolve("plans"));
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
-        HoldfastClient client =
-            HoldfastClient.connect(List.of(grpc), new ClientOptions("planner", LONG, LONG));
+        TestCluster cluster = startInFormat(6);
+        HoldfastClient client = cluster.client("planner");
         PlannerLoop planner =
             new PlannerLoop(
                 client, "one", plans, OFTEN, Duration.ZERO, new HealthChecks(OFTEN, LONG))) {
@@ -104,46 +95,44 @@ class OlderFormatTest {
           plans.resolve(zone.name() + "yaml"),
           "'': {type: A, value: 127.0.0.1, dynamic: {rules: [{pool: a}], pools: {a: {values: [{value: 127.0.0.1}]}}}, octodns: {healthcheck: {protocol: HTTP, port: %d}}}"
               .formatted(backend.port()));
-      try (Node _ = startInFormat(6, config)) {
-        zone.make();
-        await()
-            .atMost(LONG)
-            .ignoreException(RefusedException.class)
-            .until(() -> {
-              planner.runOnce();
-              return client.backends().list(ListBackendsRequest.getDefaultInstance()).count() == 1;
-            });
-        assertThat(client.plans().list(ListPlansRequest.getDefaultInstance())).isEmpty();
-        assertThat(
-                client
-                    .planners()
-                    .drift(ListDriftRequest.getDefaultInstance())
-                    .getPlanners(0)
-                    .getTrouble())
-            .contains("format 7");
-
-        PlannedContents files = PlanFolder.read(plans);
-        zone.enact(
-            new SubmittedFiles(client, List.of(), _ -> {})
-                .submit("a test", () -> files)
-                .getGeneration());
-        assertThat(client.recordSets().find(zone.name()).orElseThrow().getRecordSetsList())
-            .extracting(it -> it.getType())
-            .containsExactly("A", "NS");
-      }
-      try (Node _ = Node.start(config)) {
-        await()
-            .atMost(LONG)
-            .until(() -> {
-              planner.runOnce();
-              return client
+      zone.make();
+      await()
+          .atMost(LONG)
+          .ignoreException(RefusedException.class)
+          .until(() -> {
+            planner.runOnce();
+            return client.backends().list(ListBackendsRequest.getDefaultInstance()).count() == 1;
+          });
+      assertThat(client.plans().list(ListPlansRequest.getDefaultInstance())).isEmpty();
+      assertThat(
+              client
                   .planners()
                   .drift(ListDriftRequest.getDefaultInstance())
                   .getPlanners(0)
-                  .getTrouble()
-                  .isEmpty();
-            });
-      }
+                  .getTrouble())
+          .contains("format 7");
+
+      PlannedContents files = PlanFolder.read(plans);
+      zone.enact(
+          new SubmittedFiles(client, List.of(), _ -> {})
+              .submit("a test", () -> files)
+              .getGeneration());
+      assertThat(client.recordSets().find(zone.name()).orElseThrow().getRecordSetsList())
+          .extracting(it -> it.getType())
+          .containsExactly("A", "NS");
+
+      cluster.restart(file -> file);
+      await()
+          .atMost(LONG)
+          .until(() -> {
+            planner.runOnce();
+            return client
+                .planners()
+                .drift(ListDriftRequest.getDefaultInstance())
+                .getPlanners(0)
+                .getTrouble()
+                .isEmpty();
+          });
     }
   }
 
@@ -163,29 +152,12 @@ class OlderFormatTest {
         });
   }
 
-  private static Node startInFormat(int format, NodeConfig config) throws IOException {
+  private static TestCluster startInFormat(int format) {
     System.setProperty(NEWEST_FORMAT, String.valueOf(format));
     try {
-      return Node.start(config);
+      return TestCluster.start();
     } finally {
       System.clearProperty(NEWEST_FORMAT);
     }
-  }
-
-  private NodeConfig config() throws IOException {
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        cluster: one
-        node: n1
-        data: data
-        initialise: true
-        replication: {election_timeout_min: 300ms, election_timeout_max: 600ms, free_space_min: 1MiB}
-        members:
-          - {id: n1, grpc: '%s', raft: '127.0.0.1:%d', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}
-        """
-            .formatted(grpc, FreePorts.next(), FreePorts.next(), FreePorts.next()));
-    return NodeConfig.load(file);
   }
 }

@@ -6,11 +6,11 @@ import static dev.holdfast.agents.health.TestPools.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.Network;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.BackendReport;
@@ -35,14 +35,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Real checks, reported to three real nodes.
+/// Real checks, reported to a real node.
 @Tag("thorough")
 class ReportedHealthTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);
   private static final Duration SELDOM = Duration.ofHours(1);
 
-  private final HoldfastClient client = LiveCluster.shared().client("reported-health");
+  private final HoldfastClient client = TestCluster.shared().client("reported-health");
   private final String planner = "planner-" + UUID.randomUUID();
   private final String other = "other-" + planner;
   private final List<String> reporters = new ArrayList<>(List.of(planner, other));

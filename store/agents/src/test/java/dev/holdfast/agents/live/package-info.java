@@ -1,3 +1,2 @@
-/// A real cluster for the tests of agents: three nodes in this JVM, with their ports and their
-/// disks.
+/// The zones in which the tests of agents work, so that they can share a real node.
 package dev.holdfast.agents.live;

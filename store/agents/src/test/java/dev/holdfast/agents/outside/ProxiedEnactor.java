@@ -1,8 +1,8 @@
 package dev.holdfast.agents.outside;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.dns.NameServer;
 import java.io.IOException;
 import java.time.Clock;
@@ -63,7 +63,7 @@ final class ProxiedEnactor implements AutoCloseable {
   }
 
   ProxiedEnactor start() {
-    client = LiveCluster.shared().client("target");
+    client = TestCluster.shared().client("target");
     String name = zone.toString().replaceFirst("\\..*", "");
     byte[] secret = Base64.getDecoder().decode(NameServer.secret());
     Name owner = Name.fromConstantString("holdfast.");

@@ -3,10 +3,10 @@ package dev.holdfast.agents.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.dns.HostedZoneServer;
 import dev.holdfast.v1.HeldEndpoint;
 import dev.holdfast.v1.ListHeldEndpointsRequest;
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A zone of three real nodes, written to a local stand-in for Route 53.
+/// A zone of a real node, written to a local stand-in for Route 53.
 @Tag("thorough")
 class Route53EnactorTest {
 
@@ -32,7 +32,7 @@ class Route53EnactorTest {
 
   @Test
   void reportsAPlanWhenTheNameServersHaveIt() throws Exception {
-    try (HoldfastClient client = LiveCluster.shared().client("route53")) {
+    try (HoldfastClient client = TestCluster.shared().client("route53")) {
       LiveZone live = LiveZone.create(client);
       try (HostedZoneServer server = HostedZoneServer.start(live.name())) {
         DomainName zone = DomainName.of(live.name());
@@ -71,7 +71,7 @@ class Route53EnactorTest {
   /// then takes more real time, in which the watch can deliver the fail-over.
   @Test
   void aFailOverOvertakesALargePlan() throws Exception {
-    try (HoldfastClient client = LiveCluster.shared().client("route53")) {
+    try (HoldfastClient client = TestCluster.shared().client("route53")) {
       LiveZone live = LiveZone.create(client);
       live.enact(live.seal(Map.of("api", List.of("192.0.2.1", "192.0.2.2"))));
       try (HostedZoneServer server = HostedZoneServer.start(live.name())) {
@@ -112,7 +112,7 @@ class Route53EnactorTest {
 
   @Test
   void aTurnThatAnotherEnactorHasOvertakenWritesNothingOld() throws Exception {
-    try (HoldfastClient client = LiveCluster.shared().client("route53")) {
+    try (HoldfastClient client = TestCluster.shared().client("route53")) {
       LiveZone live = LiveZone.create(client);
       try (HostedZoneServer server = HostedZoneServer.start(live.name())) {
         DomainName zone = DomainName.of(live.name());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.agents.planfile.PlanFolder;
@@ -15,6 +14,7 @@ import dev.holdfast.dns.message.DnsjavaRecords;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.AbandonPlanRequest;
 import dev.holdfast.v1.AbortRollOutRequest;
@@ -55,11 +55,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/// A zone of three real nodes, written to a real BIND. It needs `named` on the PATH.
+/// A zone of a real node, written to a real BIND. It needs `named` on the PATH.
 @Tag("thorough")
 class TargetEnactorTest {
 
-  private final HoldfastClient client = LiveCluster.shared().client("target");
+  private final HoldfastClient client = TestCluster.shared().client("target");
   private final LiveZone live = LiveZone.create(client);
   private final DomainName zone = DomainName.of(live.name());
 

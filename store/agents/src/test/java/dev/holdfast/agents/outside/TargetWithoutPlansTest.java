@@ -1,16 +1,12 @@
 package dev.holdfast.agents.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.live.LiveZone;
-import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.server.Node;
-import dev.holdfast.server.config.NodeConfig;
-import dev.holdfast.testing.FreePorts;
+import dev.holdfast.server.TestCluster;
+import dev.holdfast.server.TestNodeFile;
 import dev.holdfast.testing.dns.NameServer;
 import dev.holdfast.v1.CreateZoneRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
@@ -26,15 +22,11 @@ import dev.holdfast.v1.SetHistoryLimitRequest;
 import dev.holdfast.v1.SignZoneRequest;
 import dev.holdfast.v1.SigningSettings;
 import dev.holdfast.v1.Soa;
-import dev.holdfast.v1.StatusRequest;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,46 +36,15 @@ import org.junit.jupiter.api.io.TempDir;
 /// this test's own, because the open plans and claims of other tests would keep deleted names.
 @Tag("thorough")
 class TargetWithoutPlansTest {
-  @TempDir static Path data;
-  private static Node node;
-  private static HoldfastClient client;
+  @AutoClose
+  private static final TestCluster cluster = TestCluster.start(TestNodeFile.single().withSecret());
+
+  @AutoClose private static final HoldfastClient client = cluster.client("target");
 
   private final LiveZone live = LiveZone.create(client);
   private final DomainName zone = DomainName.of(live.name());
   private NameServer server;
   private Target target;
-
-  @BeforeAll
-  static void startNode() throws IOException {
-    String grpc = "127.0.0.1:" + FreePorts.next();
-    Files.writeString(data.resolve("secret"), "ab".repeat(32));
-    String config =
-        """
-        cluster: one
-        node: a
-        data: data
-        initialise: true
-        secret_file: secret
-        replication: {free_space_min: 1MiB}
-        members: [{id: a, grpc: '%s', raft: '127.0.0.1:%d', dns: '127.0.0.1:%d', http: '127.0.0.1:%d'}]
-        """
-            .formatted(grpc, FreePorts.next(), FreePorts.next(), FreePorts.next());
-    node = Node.start(NodeConfig.load(Files.writeString(data.resolve("a.yaml"), config)));
-    client =
-        HoldfastClient.connect(
-            List.of(grpc), ClientOptions.DEFAULT.withDeadline(Duration.ofMinutes(2)));
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() ->
-            client.cluster().status(StatusRequest.getDefaultInstance()).getFormatVersion()
-                == Formats.NEWEST);
-  }
-
-  @AfterAll
-  static void stopNode() {
-    client.close();
-    node.close();
-  }
 
   @BeforeEach
   void adopt(@TempDir Path folder) throws Exception {

@@ -3,11 +3,11 @@ package dev.holdfast.agents.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.outside.TargetZone.Endpoint;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.dns.NameServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A zone of three real nodes, a real DNS server that has adopted it, and three enactors between
-/// them. Each plan changes `api` and `last`, and more names if asked for.
+/// A zone of a real node, a real DNS server that has adopted it, and three enactors between them.
+/// Each plan changes `api` and `last`, and more names if asked for.
 final class ThreeEnactors implements AutoCloseable {
 
   /// The newest plan must be live within this time after the last fault. The longest pause between
   /// two attempts is 10 s.
   private static final Duration BOUND = Duration.ofSeconds(30);
 
-  private final HoldfastClient client = LiveCluster.shared().client("target");
+  private final HoldfastClient client = TestCluster.shared().client("target");
   private final LiveZone live = LiveZone.create(client);
   private final DomainName zone = DomainName.of(live.name());
   private final NameServer server;

@@ -7,12 +7,12 @@ import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ class BadBackendsTest {
         ServerSocket silent = new ServerSocket(0, 50, loopback);
         ServerSocket endless = new ServerSocket(0, 50, loopback);
         LogLines log = LogLines.of(HealthChecks.class);
-        HoldfastClient client = LiveCluster.shared().client("bad-backends");
+        HoldfastClient client = TestCluster.shared().client("bad-backends");
         PoolHealth health =
             new ReportedHealth(
                 new HealthChecks(Duration.ofMillis(50), Duration.ofMillis(500)),

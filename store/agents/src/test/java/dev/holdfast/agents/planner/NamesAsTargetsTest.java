@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.TestBackend;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.InvalidPlanException;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
@@ -45,7 +45,7 @@ class NamesAsTargetsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration OFTEN = Duration.ofMillis(100);
 
-  private final HoldfastClient client = LiveCluster.shared().client("resolving-planner");
+  private final HoldfastClient client = TestCluster.shared().client("resolving-planner");
   private final LiveZone zone = LiveZone.create(client);
   private final TestResolver resolver = new TestResolver();
   private final List<Thread> planners = new ArrayList<>();

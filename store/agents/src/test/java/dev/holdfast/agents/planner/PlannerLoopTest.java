@@ -7,10 +7,10 @@ import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
 import dev.holdfast.agents.health.TestBackend;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.Backend;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.ListBackendsRequest;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Running planners with real files, real backends on loopback, and three real nodes.
+/// Running planners with real files, real backends on loopback, and a real node.
 @Tag("thorough")
 class PlannerLoopTest {
 
@@ -47,7 +47,7 @@ class PlannerLoopTest {
   /// Ends nearly every check before the server answers, as if the planner's network were cut.
   private static final Duration TOO_SHORT = Duration.ofNanos(1);
 
-  private final HoldfastClient client = LiveCluster.shared().client("running-planner");
+  private final HoldfastClient client = TestCluster.shared().client("running-planner");
   private final LiveZone zone = LiveZone.create(client);
   private final LiveZone otherZone = LiveZone.create(client);
   private final List<Thread> planners = new ArrayList<>();

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.enactor.StoredPlans;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planner.SteppedPlanner.Sealed;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.plan.PlanOrigin.Source;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;
@@ -59,7 +59,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The planner against three real nodes. The tests enact its plans, so that they decide when.
+/// The planner against a real node. The tests enact its plans, so that they decide when.
 class PlannerTest {
 
   /// Long enough for the planner to compare unsettled names again, and far too short for its
@@ -71,7 +71,7 @@ class PlannerTest {
   private static final String THREE = "192.0.2.3";
   private static final String FOUR = "192.0.2.4";
 
-  private final HoldfastClient client = LiveCluster.shared().client("operator");
+  private final HoldfastClient client = TestCluster.shared().client("operator");
   private final LiveZone zone = LiveZone.create(client);
   private final List<SteppedPlanner> planners = new ArrayList<>();
 

@@ -3,9 +3,9 @@ package dev.holdfast.agents.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.RecordSet;
 import dev.holdfast.v1.SetGuardsRequest;
@@ -40,7 +40,7 @@ class RulesTest {
             - {pool: us}
       """;
 
-  private final HoldfastClient client = LiveCluster.shared().client("operator");
+  private final HoldfastClient client = TestCluster.shared().client("operator");
   private final LiveZone zone = LiveZone.create(client);
   @TempDir Path folder;
   private SteppedPlanner planner;

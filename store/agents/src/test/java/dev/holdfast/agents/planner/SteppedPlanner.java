@@ -2,7 +2,6 @@ package dev.holdfast.agents.planner;
 
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.health.PoolHealth;
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlannedContents;
@@ -13,6 +12,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.server.TestCluster;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
@@ -73,7 +73,7 @@ final class SteppedPlanner implements AutoCloseable {
     this.name = name + "@" + zone.name();
     this.zone = zone;
     this.folder = Files.createDirectory(folder.resolve(name));
-    this.client = LiveCluster.shared().client("stepped-planner");
+    this.client = TestCluster.shared().client("stepped-planner");
     restart();
   }
 

@@ -3,12 +3,12 @@ package dev.holdfast.agents.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.agents.live.LiveCluster;
 import dev.holdfast.agents.live.LiveZone;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.server.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The planner learns of every change at its names, or learns that it may have missed one.
 class StoreWatchTest {
 
-  private final HoldfastClient client = LiveCluster.shared().client("watching-planner");
+  private final HoldfastClient client = TestCluster.shared().client("watching-planner");
   private final LiveZone zone = LiveZone.create(client);
   private final StoreWatch watch = new StoreWatch(client);
   private final SortedTable<DomainName, RecordSets> files =
