@@ -1,6 +1,9 @@
 package dev.holdfast.chaos.simulation;
 
+import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.protections.Protections;
+import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
+import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 
@@ -37,6 +40,24 @@ public final class FirstBrokenSeed {
         .breach()
         .map(it -> "%s%nseed %d%n%s".formatted(it.property(), it.seed(), it.what()))
         .orElse("");
+  }
+
+  /// Plays one script of [RareOrdersTest].
+  ///
+  /// @return the broken property, and on the next line the failure; empty if the script passes
+  public static String play(String script) throws ReflectiveOperationException {
+    try {
+      RareOrdersTest.class.getMethod(script).invoke(new RareOrdersTest());
+      return "";
+    } catch (InvocationTargetException failed) {
+      Throwable cause = failed.getCause();
+      return "%s%n%s"
+          .formatted(
+              cause instanceof BreachException breach
+                  ? breach.promise()
+                  : cause.getClass().getSimpleName(),
+              cause);
+    }
   }
 
   /// The report of this seed's failure.

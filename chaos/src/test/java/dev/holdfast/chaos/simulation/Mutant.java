@@ -10,7 +10,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.stream.Stream;
 
 /// Product and simulation, compiled from changed sources and loaded in a class loader of their own.
@@ -60,12 +59,20 @@ final class Mutant implements AutoCloseable {
     return call("describe", seed);
   }
 
-  private String call(String method, Long... arguments) {
+  /// See [FirstBrokenSeed#play].
+  String play(String script) {
+    return call("play", script);
+  }
+
+  private String call(String method, Object... arguments) {
     try {
       Class<?> hunt = loader.loadClass(FirstBrokenSeed.class.getName());
       assertThat(hunt).as("the simulation under change").isNotEqualTo(FirstBrokenSeed.class);
-      Class<?>[] types = Collections.nCopies(arguments.length, long.class).toArray(Class[]::new);
-      return (String) hunt.getMethod(method, types).invoke(null, (Object[]) arguments);
+      Class<?>[] types =
+          Stream.of(arguments)
+              .map(it -> it instanceof Long ? long.class : it.getClass())
+              .toArray(Class[]::new);
+      return (String) hunt.getMethod(method, types).invoke(null, arguments);
     } catch (InvocationTargetException failed) {
       throw new IllegalStateException("the changed simulation failed", failed.getCause());
     } catch (ReflectiveOperationException e) {

@@ -46,6 +46,14 @@ class MutantsIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.chaos.simulation.ScriptedBugs#all")
+  void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, folder)) {
+      assertFound(mutation, mutant.play(mutation.name()));
+    }
+  }
+
   private static void assertFound(Mutation mutation, String found) {
 
     // If this seed is later than the mutation's first one, pass it to Mutation#from.

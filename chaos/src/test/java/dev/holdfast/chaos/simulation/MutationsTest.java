@@ -14,7 +14,8 @@ class MutationsTest {
   @ParameterizedTest
   @MethodSource({
     "dev.holdfast.chaos.simulation.MutantsIT#mutations",
-    "dev.holdfast.chaos.simulation.ProtectionBugs#all"
+    "dev.holdfast.chaos.simulation.ProtectionBugs#all",
+    "dev.holdfast.chaos.simulation.ScriptedBugs#all"
   })
   void everyMutationFitsTheSource(Mutation mutation) throws IOException {
     assertThat(ChangedClasses.sources(mutation.edits())).isNotEmpty();

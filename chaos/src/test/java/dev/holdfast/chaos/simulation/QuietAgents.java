@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /// Silences the logs of enactors and planners: in a simulation they meet more refusals in a minute
 /// than in production in a year.
-final class QuietAgents implements BeforeAllCallback, AfterAllCallback {
+public final class QuietAgents implements BeforeAllCallback, AfterAllCallback {
 
   private static final Logger AGENTS = (Logger) LoggerFactory.getLogger("dev.holdfast.agents");
 

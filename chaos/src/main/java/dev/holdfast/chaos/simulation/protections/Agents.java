@@ -54,16 +54,22 @@ final class Agents {
     void run() throws InterruptedException;
   }
 
-  Agents(World world, Store store, SeededRandom chance, Runnable beforeWrite) {
+  /// @param sliceSize how many names an enactor writes in one command
+  Agents(
+      World world,
+      Store store,
+      int plannerCount,
+      int sliceSize,
+      SeededRandom chance,
+      Runnable beforeWrite) {
     this.world = world;
     this.store = store;
     this.chance = chance;
     this.beforeWrite = beforeWrite;
-    for (int left = chance.happens(0.3) ? 2 : 1; left > 0; left--) {
+    for (int left = plannerCount; left > 0; left--) {
       planners.add(new PlannerProcess("planner-" + left));
     }
-    EnactorOptions options =
-        EnactorOptions.DEFAULT.withSliceSize(chance.pick(List.of(3, 1000, 1000)));
+    EnactorOptions options = EnactorOptions.DEFAULT.withSliceSize(sliceSize);
     for (String name : ENACTORS) {
       EnactorPass pass =
           new EnactorPass(
@@ -119,6 +125,11 @@ final class Agents {
       case 2 -> enact();
       default -> refresh();
     }
+  }
+
+  /// Lets one planner, counted from 0, take a step with the newest files or with those that it has.
+  void plan(int planner, boolean getsFiles) {
+    planners.get(planner).plan(getsFiles);
   }
 
   /// As in the product, a pass follows an event or a pause. The second enactor works only while the

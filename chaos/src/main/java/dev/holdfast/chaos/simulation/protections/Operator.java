@@ -2,29 +2,19 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.actor.SimulatedNames;
-import dev.holdfast.chaos.simulation.actor.SubmitterProgram;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.dns.text.RdataText;
-import dev.holdfast.endpoint.FilesVersion;
-import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.guard.MaxRemoval;
 import dev.holdfast.guard.MinAddresses;
 import dev.holdfast.guard.Velocity;
-import dev.holdfast.guard.VelocityLimit;
-import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
-import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
-import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
-import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.GateAnswer;
-import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
-import dev.holdfast.zone.Zone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,20 +31,13 @@ import java.util.stream.Stream;
 /// that some runs have long series of a few kinds.
 final class Operator {
 
-  private static final String NAME = "operator";
-  private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration STAGE_TIME = Duration.ofSeconds(PlanFiles.ALIAS_TTL_SECONDS + 1L);
   private static final List<String> GUARDS_OF_NAMES =
       List.of(MaxRemoval.RULE, Velocity.RULE, MinAddresses.RULE);
-
-  /// Nothing contacts this address: the operator makes up the answers.
-  private static final RollOutPolicy POLICY =
-      new RollOutPolicy(
-          List.of(10, 30, 100), Duration.ofSeconds(10), Gate.http("http://127.0.0.1/"));
 
   private final World world;
   private final Store store;
   private final Agents agents;
+  private final Commands commands;
   private final SeededRandom chance;
   private final EventLog story;
   private final List<PlanFiles> versions = new ArrayList<>();
@@ -67,6 +50,7 @@ final class Operator {
     this.world = world;
     this.store = store;
     this.agents = agents;
+    this.commands = new Commands(world, store, chance);
     this.chance = chance;
     this.story = story;
     this.favourites = Stream.generate(() -> chance.pick(Catalogue.ALL)).limit(4).toList();
@@ -90,16 +74,12 @@ final class Operator {
     others.forEach(action -> actions.addAll(Collections.nCopies(chance.below(3), action)));
   }
 
-  private Outcome send(Command command) {
-    return store.apply(NAME, command).outcome();
-  }
-
   PlanFiles files() {
     return versions.getLast();
   }
 
   void createZones() {
-    Catalogue.ZONES.forEach(zone -> send(SimulatedNames.creation(zone)));
+    Catalogue.ZONES.forEach(zone -> commands.send(SimulatedNames.creation(zone)));
     PlanFiles first = new PlanFiles(new TreeMap<>());
     Catalogue.FIRST.forEach(owner -> first.entries().put(owner, Catalogue.entry(owner, chance)));
     publish(first);
@@ -110,38 +90,21 @@ final class Operator {
   void protectZones() {
     for (DomainName zone : Catalogue.ZONES) {
       int kind = chance.below(10);
-      setGuards(
+      commands.setGuards(
           zone,
           kind == 0 ? OptionalInt.of(2) : OptionalInt.empty(),
           kind == 1 ? OptionalInt.empty() : OptionalInt.of(20),
-          kind == 1 || kind == 2 ? Optional.empty() : Optional.of(HOUR));
+          kind == 1 || kind == 2 ? Optional.empty() : Optional.of(Commands.HOUR));
       if (kind != 3) {
-        send(new Command.SetRollOutPolicy(zone, Optional.of(POLICY)));
+        commands.setStages(zone);
       }
     }
-  }
-
-  private void setGuards(
-      DomainName zone, OptionalInt minAddresses, OptionalInt share, Optional<Duration> window) {
-    send(
-        new Command.SetGuards(
-            zone,
-            Optional.empty(),
-            new GuardSettings(
-                minAddresses,
-                OptionalInt.of(50),
-                Optional.of(new VelocityLimit(60, HOUR)),
-                share,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                window)));
   }
 
   /// Makes an edit of about the size that the guard allows. From here on there are only gates, and
   /// TXT puts at the edited names. There is no budget, which would refuse most of that.
   void concentrateOnOneEdit() {
-    setGuards(Catalogue.SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
+    commands.setGuards(Catalogue.SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
     List<DomainName> owners =
         files().entries().keySet().stream()
             .filter(owner ->
@@ -159,7 +122,7 @@ final class Operator {
     actions.addAll(
         List.of(
             this::moveRollOut,
-            () -> put(chance.pick(owners), RecordType.TXT, Catalogue.text(chance))));
+            () -> commands.put(chance.pick(owners), RecordType.TXT, Catalogue.text(chance))));
   }
 
   void act() {
@@ -179,7 +142,7 @@ final class Operator {
       if (!versions.isEmpty()
           && !Objects.equals(files.entries().get(owner), files().entries().get(owner))) {
         story.log(
-            NAME,
+            Commands.CALLER,
             () ->
                 "writes the entry %s: %s"
                     .formatted(owner, files.entries().getOrDefault(owner, new TreeMap<>())));
@@ -252,48 +215,17 @@ final class Operator {
     story.log("world", () -> "dead: " + dead);
   }
 
-  private Optional<RollOut> rollOut(DomainName zone) {
-    return store
-        .state()
-        .zones()
-        .find(zone)
-        .flatMap(Zone::rollOut)
-        .filter(it -> it.isRunning() || it.isAborted());
-  }
-
   private void moveRollOut() {
     DomainName zone = someZone();
-    rollOut(zone)
+    commands
+        .rollOut(zone)
         .ifPresent(rollOut -> {
           switch (chance.below(6)) {
-            case 0 -> send(new Command.AbortRollOut(zone, rollOut.id()));
-            case 1 -> reportGate(zone, rollOut, GateAnswer.Verdict.FAILED);
-            default -> advance(zone, rollOut);
+            case 0 -> commands.send(new Command.AbortRollOut(zone, rollOut.id()));
+            case 1 -> commands.reportGate(zone, rollOut, GateAnswer.Verdict.FAILED);
+            default -> commands.advance(zone, rollOut);
           }
         });
-  }
-
-  private void reportGate(DomainName zone, RollOut rollOut, GateAnswer.Verdict verdict) {
-    send(
-        new Command.ReportGate(
-            zone, rollOut.stage().step(), new GateAnswer(verdict, "", world.now())));
-  }
-
-  private void advance(DomainName zone, RollOut rollOut) {
-    if (rollOut.isAborted()) {
-      send(new Command.ResumeRollOut(zone, rollOut.id()));
-    } else {
-      world.pass(STAGE_TIME);
-      reportGate(zone, rollOut, GateAnswer.Verdict.PASSED);
-    }
-  }
-
-  /// Passes the gates and resumes aborted roll-outs; returns whether there was any roll-out.
-  boolean advanceRollOuts() {
-    List<DomainName> zones =
-        Catalogue.ZONES.stream().filter(zone -> rollOut(zone).isPresent()).toList();
-    zones.forEach(zone -> advance(zone, rollOut(zone).orElseThrow()));
-    return !zones.isEmpty();
   }
 
   private void editByHand() {
@@ -302,29 +234,15 @@ final class Operator {
       return;
     }
     switch (chance.below(6)) {
-      case 0 ->
-          send(
-              new Command.DeleteRecordSets(
-                  List.of(new Command.Deletion(owner, Optional.of(RecordType.TXT))),
-                  List.of(),
-                  List.of()));
-      case 1 -> put(owner, RecordType.A, Catalogue.fixed(chance));
+      case 0 -> commands.deleteText(owner);
+      case 1 -> commands.put(owner, RecordType.A, Catalogue.fixed(chance));
       case 2 ->
-          put(
+          commands.put(
               Catalogue.zoneOf(owner),
               RecordType.NS,
               Stated.Fixed.of(60, List.of("ns" + chance.below(3) + ".invalid.")));
-      default -> put(owner, RecordType.TXT, Catalogue.text(chance));
+      default -> commands.put(owner, RecordType.TXT, Catalogue.text(chance));
     }
-  }
-
-  private void put(DomainName owner, RecordType type, Stated.Fixed fixed) {
-    RecordSet set =
-        new RecordSet(
-            type,
-            fixed.ttl(),
-            fixed.values().stream().map(value -> RdataText.parse(type, value)).toList());
-    send(new Command.PutRecordSets(List.of(new Command.Put(owner, set)), List.of(), List.of()));
   }
 
   private void rollBack() {
@@ -333,41 +251,30 @@ final class Operator {
         plans.isEmpty() || chance.happens(0.3)
             ? new Command.Selection.Endpoints(List.of(someName()))
             : new Command.Selection.LiveFrom(recent(plans));
-    send(new Command.RollBack(selection, new Command.Destination.Previous(), List.of(), false));
+    commands.rollBack(selection);
   }
 
   private void giveBack() {
-    send(new Command.GiveBack(List.of(someName())));
+    commands.send(new Command.GiveBack(List.of(someName())));
   }
 
   /// Submits some of the files by hand, and leaves the plan to the enactors.
   private void submit() {
-    PlanFiles files = recent(versions);
-    List<Command.Desired> desired =
-        files.entries().keySet().stream()
-            .filter(owner -> favourites.contains(owner) || Catalogue.ZONES.contains(owner))
-            .map(files.contents()::desired)
-            .toList();
-    PlanOrigin origin =
-        new PlanOrigin(PlanOrigin.OTHER.source(), "", FilesVersion.UNKNOWN, false, true);
-    if (!desired.isEmpty()
-        && send(new Command.OpenPlan(Optional.of(origin)))
-            instanceof Outcome.PlanOpened(long generation)) {
-      store.opened(generation, files, true, false);
-      SubmitterProgram.submit(store.calls(NAME, () -> {}, _ -> {}), generation, desired, chance);
-    }
+    commands.submit(
+        recent(versions), owner -> favourites.contains(owner) || Catalogue.ZONES.contains(owner));
   }
 
   private void abandon() {
     store.state().plans().sealedNewestFirst().stream()
         .skip(chance.below(2))
         .findFirst()
-        .ifPresent(plan -> send(new Command.AbandonPlan(plan.generation())));
+        .ifPresent(plan -> commands.send(new Command.AbandonPlan(plan.generation())));
   }
 
   private void drainOrUndrain() {
     List<Long> drains = world.drains();
-    send(chance.below(3) < drains.size() ? new Command.Undrain(chance.pick(drains)) : someDrain());
+    commands.send(
+        chance.below(3) < drains.size() ? new Command.Undrain(chance.pick(drains)) : someDrain());
   }
 
   /// The drain of one server or of a whole site.
@@ -390,9 +297,9 @@ final class Operator {
 
   private void freezeOrUnfreeze() {
     if (chance.below(2) < world.freezes().size()) {
-      send(new Command.Unfreeze(chance.pick(world.freezes())));
+      commands.send(new Command.Unfreeze(chance.pick(world.freezes())));
     } else {
-      send(
+      commands.send(
           new Command.Freeze(
               chance.happens(0.2)
                   ? new Command.Held.WholeZone(someZone())
@@ -402,29 +309,24 @@ final class Operator {
 
   private void override() {
     switch (chance.below(5)) {
-      case 0 -> grant(List.of(RollOutPolicy.RULE), List.of(someZone()), 1);
-      case 1 -> grant(GUARDS_OF_NAMES, favourites, 1);
-      default -> grant(List.of(MaxEndpointsChanged.RULE), List.of(someZone()), 1);
+      case 0 -> commands.grant(List.of(RollOutPolicy.RULE), List.of(someZone()), 1);
+      case 1 -> commands.grant(GUARDS_OF_NAMES, favourites, 1);
+      default -> commands.grant(List.of(MaxEndpointsChanged.RULE), List.of(someZone()), 1);
     }
-  }
-
-  private void grant(List<String> rules, List<DomainName> names, int uses) {
-    send(
-        new Command.GrantOverride(rules, names, uses == 1 ? HOUR : Duration.ofDays(1), uses, true));
   }
 
   private void disturb() {
     switch (chance.below(4)) {
       case 0 -> {
-        story.log(NAME, () -> "breaks the files");
+        story.log(Commands.CALLER, () -> "breaks the files");
         agents.breakFiles();
       }
       case 1 -> {
-        story.log(NAME, () -> "changes the leader");
+        story.log(Commands.CALLER, () -> "changes the leader");
         store.changeLeader();
       }
       default -> {
-        story.log(NAME, () -> "restarts a planner");
+        story.log(Commands.CALLER, () -> "restarts a planner");
         agents.restartPlanner();
       }
     }
@@ -437,18 +339,23 @@ final class Operator {
   /// Does what the manual asks of an operator who wants the newest files everywhere. The roll-out
   /// policies, the drains and the dead backends stay.
   void clearTheWay() {
-    story.log(NAME, () -> "clears the way for the newest files");
+    story.log(Commands.CALLER, () -> "clears the way for the newest files");
     agents.publish(files());
-    world.freezes().forEach(held -> send(new Command.Unfreeze(held)));
+    world.freezes().forEach(held -> commands.send(new Command.Unfreeze(held)));
     store.state().plans().sealedNewestFirst().stream()
         .filter(plan -> !plan.origin().isPlanner())
-        .forEach(plan -> send(new Command.AbandonPlan(plan.generation())));
-    send(new Command.GiveBack(Catalogue.ALL));
-    grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
+        .forEach(plan -> commands.send(new Command.AbandonPlan(plan.generation())));
+    commands.send(new Command.GiveBack(Catalogue.ALL));
+    commands.grant(GUARDS_OF_NAMES, Catalogue.ALL, 1000);
     allowOneLargeChange();
   }
 
+  boolean advanceRollOuts() {
+    return commands.advanceRollOuts();
+  }
+
   void allowOneLargeChange() {
-    Catalogue.ZONES.forEach(zone -> grant(List.of(MaxEndpointsChanged.RULE), List.of(zone), 1));
+    Catalogue.ZONES.forEach(
+        zone -> commands.grant(List.of(MaxEndpointsChanged.RULE), List.of(zone), 1));
   }
 }

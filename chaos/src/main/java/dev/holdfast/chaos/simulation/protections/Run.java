@@ -3,7 +3,6 @@ package dev.holdfast.chaos.simulation.protections;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
-import dev.holdfast.chaos.simulation.judge.BreachException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,10 @@ final class Run {
     this.story = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
     this.store = new Store(world, story);
-    this.agents = new Agents(world, store, chance.fork("agents"), this::beforeWrite);
+    SeededRandom ofAgents = chance.fork("agents");
+    int planners = ofAgents.happens(0.3) ? 2 : 1;
+    int sliceSize = ofAgents.pick(List.of(3, 1000, 1000));
+    this.agents = new Agents(world, store, planners, sliceSize, ofAgents, this::beforeWrite);
     this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
   }
 

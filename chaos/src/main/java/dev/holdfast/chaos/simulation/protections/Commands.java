@@ -1,0 +1,148 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import dev.holdfast.chaos.simulation.actor.SubmitterProgram;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.VelocityLimit;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.rollout.Gate;
+import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.rollout.RollOut;
+import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.zone.Zone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+
+/// Sends the commands of an operator. The [Operator] chooses them at random, and scripts in a fixed
+/// order.
+final class Commands {
+
+  static final String CALLER = "operator";
+  static final Duration HOUR = Duration.ofHours(1);
+  private static final Duration STAGE_TIME = Duration.ofSeconds(PlanFiles.ALIAS_TTL_SECONDS + 1L);
+
+  /// Nothing contacts this address: the operator makes up the answers.
+  private static final RollOutPolicy POLICY =
+      new RollOutPolicy(
+          List.of(10, 30, 100), Duration.ofSeconds(10), Gate.http("http://127.0.0.1/"));
+
+  private final World world;
+  private final Store store;
+  private final SeededRandom chance;
+
+  /// @param chance divides plans into chunks
+  Commands(World world, Store store, SeededRandom chance) {
+    this.world = world;
+    this.store = store;
+    this.chance = chance;
+  }
+
+  Outcome send(Command command) {
+    return store.apply(CALLER, command).outcome();
+  }
+
+  void setGuards(
+      DomainName zone, OptionalInt minAddresses, OptionalInt share, Optional<Duration> window) {
+    send(
+        new Command.SetGuards(
+            zone,
+            Optional.empty(),
+            new GuardSettings(
+                minAddresses,
+                OptionalInt.of(50),
+                Optional.of(new VelocityLimit(60, HOUR)),
+                share,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                window)));
+  }
+
+  Optional<RollOut> rollOut(DomainName zone) {
+    return store
+        .state()
+        .zones()
+        .find(zone)
+        .flatMap(Zone::rollOut)
+        .filter(it -> it.isRunning() || it.isAborted());
+  }
+
+  void reportGate(DomainName zone, RollOut rollOut, GateAnswer.Verdict verdict) {
+    send(
+        new Command.ReportGate(
+            zone, rollOut.stage().step(), new GateAnswer(verdict, "", world.now())));
+  }
+
+  void advance(DomainName zone, RollOut rollOut) {
+    if (rollOut.isAborted()) {
+      send(new Command.ResumeRollOut(zone, rollOut.id()));
+    } else {
+      world.pass(STAGE_TIME);
+      reportGate(zone, rollOut, GateAnswer.Verdict.PASSED);
+    }
+  }
+
+  /// Passes the gates and resumes aborted roll-outs; returns whether there was any roll-out.
+  boolean advanceRollOuts() {
+    List<DomainName> zones =
+        Catalogue.ZONES.stream().filter(zone -> rollOut(zone).isPresent()).toList();
+    zones.forEach(zone -> advance(zone, rollOut(zone).orElseThrow()));
+    return !zones.isEmpty();
+  }
+
+  void put(DomainName owner, RecordType type, Stated.Fixed fixed) {
+    RecordSet set =
+        new RecordSet(
+            type,
+            fixed.ttl(),
+            fixed.values().stream().map(value -> RdataText.parse(type, value)).toList());
+    send(new Command.PutRecordSets(List.of(new Command.Put(owner, set)), List.of(), List.of()));
+  }
+
+  void grant(List<String> rules, List<DomainName> names, int uses) {
+    send(
+        new Command.GrantOverride(rules, names, uses == 1 ? HOUR : Duration.ofDays(1), uses, true));
+  }
+
+  void setStages(DomainName zone) {
+    send(new Command.SetRollOutPolicy(zone, Optional.of(POLICY)));
+  }
+
+  void deleteText(DomainName owner) {
+    send(
+        new Command.DeleteRecordSets(
+            List.of(new Command.Deletion(owner, Optional.of(RecordType.TXT))),
+            List.of(),
+            List.of()));
+  }
+
+  void rollBack(Command.Selection selection) {
+    send(new Command.RollBack(selection, new Command.Destination.Previous(), List.of(), false));
+  }
+
+  void submit(PlanFiles files, Predicate<DomainName> isIncluded) {
+    List<Command.Desired> desired =
+        files.entries().keySet().stream()
+            .filter(isIncluded)
+            .map(files.contents()::desired)
+            .toList();
+    PlanOrigin origin =
+        new PlanOrigin(PlanOrigin.OTHER.source(), "", FilesVersion.UNKNOWN, false, true);
+    if (!desired.isEmpty()
+        && send(new Command.OpenPlan(Optional.of(origin)))
+            instanceof Outcome.PlanOpened(long generation)) {
+      store.opened(generation, files, true, false);
+      SubmitterProgram.submit(store.calls(CALLER, () -> {}, _ -> {}), generation, desired, chance);
+    }
+  }
+}

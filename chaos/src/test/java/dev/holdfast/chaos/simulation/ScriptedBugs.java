@@ -1,0 +1,71 @@
+package dev.holdfast.chaos.simulation;
+
+import static dev.holdfast.chaos.simulation.Mutation.PROTOCOL;
+import static dev.holdfast.chaos.simulation.Mutation.SIMULATION;
+import static dev.holdfast.chaos.simulation.Mutation.edit;
+
+import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
+import dev.holdfast.testing.mutation.Edit;
+import java.util.List;
+
+/// The bug that each script of [RareOrdersTest] must find. A mutation has the name of its script.
+/// Two of the bugs are false alarms of a judge.
+final class ScriptedBugs {
+
+  private static final String PLANNER =
+      "../store/agents/src/main/java/dev/holdfast/agents/planner/";
+  private static final String WRITE = PROTOCOL + "protocol/write/";
+  private static final String JUDGES = SIMULATION + "protections/";
+
+  private ScriptedBugs() {}
+
+  static List<Mutation> all() {
+    return List.of(
+        of(
+            "filesThatDifferOnlyInAKeptTypeBeginAtTheFirstStage",
+            "containment",
+            edit(PLANNER + "FilesDigest.java", "return others.isEmpty()", "return true")),
+        of(
+            "anAliasBesideAStaticFamilyLosesWhatItsTargetLoses",
+            "fail-over",
+            edit(WRITE + "Answers.java", "&& contents.has(other)", "&& false")),
+        of(
+            "aGuardMayKeepAnAddressBesideADeadLastResort",
+            "fail-over",
+            edit(JUDGES + "FailOverJudge.java", "|| !hasLastResort", "|| true")),
+        of(
+            "aPlannerWithdrawsTwoPlansInOneStep",
+            "ConcurrentModificationException",
+            edit(PLANNER + "Planner.java", "List.copyOf(withdrawals)", "withdrawals")),
+        of(
+            "aNameBelowAWildcardIsRolledBackAfterATextHasComeAndGone",
+            "containment",
+            edit(
+                PROTOCOL + "protocol/plans/PlanChanges.java",
+                "|| isAsAddedBelowWildcard(state.zones().at(owner), generation)",
+                "")),
+        of(
+            "aNewAliasBesideStaticAddressesCountsAsAnEdit",
+            "containment",
+            edit(
+                WRITE + "Proposals.java",
+                "atTypesOfAliases(name.contents(), wanted.definition())",
+                "Answer.valuesIn(name.contents())")),
+        of(
+            "aReturnMayWaitBehindThePlanOfAPerson",
+            "progress",
+            edit(JUDGES + "LimitJudge.java", "&& !waitsForPerson.test(owner)", "")),
+        of(
+            "anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves",
+            "fail-over",
+            edit(WRITE + "RemovalLimit.java", "|| Stream.concat(", "|| false && Stream.concat(")),
+        of(
+            "anEditStaysWholeAfterAPeerHadNewerFiles",
+            "containment",
+            edit(PLANNER + "Verdict.java", "|| it.cause() == Drift.Cause.NEWER_FILES", "")));
+  }
+
+  private static Mutation of(String script, String property, Edit edit) {
+    return Mutation.of(script, List.of(property), edit);
+  }
+}

@@ -1,0 +1,201 @@
+package dev.holdfast.chaos.simulation.protections;
+
+import static dev.holdfast.chaos.simulation.protections.Catalogue.SHOP;
+import static dev.holdfast.chaos.simulation.protections.Script.fixed;
+import static dev.holdfast.chaos.simulation.protections.Script.name;
+import static dev.holdfast.chaos.simulation.protections.Script.pooled;
+import static dev.holdfast.chaos.simulation.protections.Script.site;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Orders of events that only one random run in thousands has. `MutantsIT` runs each script with
+/// the bug that it must find.
+@ExtendWith(QuietAgents.class)
+public class RareOrdersTest {
+
+  @Test
+  public void filesThatDifferOnlyInAKeptTypeBeginAtTheFirstStage() {
+    Script run = new Script(1);
+    run.operator.setStages(SHOP);
+    run.write("n1 n2 n3 n4", fixed(3));
+    run.write("n5", Map.of(RecordType.A, fixed(3), RecordType.TXT, new Stated.Kept()));
+    run.agents.rest();
+    assertThat(run.waiting()).hasSize(4);
+
+    run.write("n5", fixed(3));
+    run.operator.submit(run.files(), name("n5")::equals);
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+
+    assertThat(run.waiting()).hasSize(3);
+  }
+
+  @Test
+  public void anAliasBesideAStaticFamilyLosesWhatItsTargetLoses() {
+    Script run = new Script(1);
+    run.write(
+        "n1",
+        Map.of(RecordType.A, fixed(2), RecordType.AAAA, Stated.Fixed.of(60, List.of("fd00::1:1"))));
+    run.agents.rest();
+    run.writeAlias("front", "n1");
+    run.agents.rest();
+    run.operator.put(name("front"), RecordType.A, fixed(3));
+    assertThat(run.addresses("front")).contains("fd00::1:1");
+
+    run.write("n1", fixed(2));
+    run.agents.rest();
+
+    assertThat(run.addresses("front")).containsExactlyElementsOf(site(1, 3));
+  }
+
+  @Test
+  public void aGuardMayKeepAnAddressBesideADeadLastResort() {
+    Script run = new Script(1);
+    run.write("n1", pooled(Stated.Policy.FALLBACK, "127.9.1.1", List.of(site(1, 4))));
+    run.agents.rest();
+    run.guardRemovals();
+
+    run.world.dead().addAll(List.of("127.9.1.3", "127.9.1.4"));
+    run.agents.rest();
+
+    run.world.dead().addAll(site(1, 2));
+    run.world.dead().remove("127.9.1.3");
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  @Test
+  public void aPlannerWithdrawsTwoPlansInOneStep() {
+    Script run = new Script(1);
+    run.write("a.w", fixed(3));
+    run.agents.plan(0, true);
+    run.write("a.w", fixed(4));
+    run.write("c.w", fixed(3));
+    run.agents.plan(0, true);
+
+    // The withdrawal of the second plan uncovers the first, while a third plan becomes outdated.
+    run.remove("a.w");
+    run.write("c.w", fixed(4));
+    run.agents.plan(0, true);
+    run.remove("c.w");
+    run.agents.plan(0, true);
+    run.agents.plan(0, true);
+    run.agents.rest();
+
+    assertThat(run.addresses("a.w")).isEmpty();
+    assertThat(run.addresses("c.w")).isEmpty();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void aNameBelowAWildcardIsRolledBackAfterATextHasComeAndGone() {
+    Script run = new Script(1);
+    run.write("a.w", fixed(3));
+    run.agents.rest();
+    run.operator.put(name("a.w"), RecordType.TXT, Stated.Fixed.of(60, List.of("token")));
+    run.operator.deleteText(name("a.w"));
+    assertThat(run.addresses("a.w")).hasSize(3);
+
+    run.rollBackLastPlan();
+
+    assertThat(run.addresses("a.w")).isEmpty();
+  }
+
+  @Test
+  public void aNewAliasBesideStaticAddressesCountsAsAnEdit() {
+    Script run = new Script(2);
+    run.operator.setStages(SHOP);
+    run.write("n2", fixed(3));
+    run.agents.rest();
+
+    // The first stage is full. The put leaves only the IPv6 half of the ALIAS to the planners.
+    run.writeAlias("front", "n1");
+    run.agents.plan(0, true);
+    run.operator.put(name("front"), RecordType.A, fixed(3));
+    run.agents.rest();
+    assertThat(run.store.view().at(name("front")).wanted()).containsOnlyKeys(RecordType.A);
+
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+    assertThat(run.store.view().at(name("front")).wanted())
+        .containsEntry(RecordType.A, fixed(3))
+        .containsKey(RecordType.AAAA);
+  }
+
+  @Test
+  public void aReturnMayWaitBehindThePlanOfAPerson() {
+    Script run = new Script(1);
+    run.operator.setStages(SHOP);
+    run.write("n1", fixed(3));
+    run.agents.rest();
+
+    run.write("n1", fixed(2));
+    run.agents.plan(0, true);
+    run.operator.submit(run.files(), name("n1")::equals);
+    run.agents.rest();
+    assertThat(run.waiting()).containsExactly(name("n1"));
+
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+    assertThat(run.waiting()).isEmpty();
+  }
+
+  @Test
+  public void anAnswerFromTwoPoolsKeepsNoDeadAddressOfThePoolThatItLeaves() {
+    Script run = new Script(1);
+    Stated pools = pooled(Stated.Policy.FALLBACK, "127.9.5.1", List.of(site(1, 4), site(2, 1)));
+    // The second name keeps the checks running.
+    run.write("n1 n2", pools);
+    run.agents.rest();
+    run.guardRemovals();
+    run.write("n1", Stated.Fixed.of(60, List.of("127.9.1.1", "127.9.1.2", "127.9.2.1")));
+    run.agents.rest();
+    run.world.dead().addAll(site(1, 4));
+    run.agents.rest();
+
+    run.rollBackLastPlan();
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsExactly("127.9.2.1");
+  }
+
+  @Test
+  public void anEditStaysWholeAfterAPeerHadNewerFiles() {
+    Script run = new Script(2);
+    run.operator.setGuards(SHOP, OptionalInt.empty(), OptionalInt.of(20), Optional.empty());
+    run.operator.setStages(SHOP);
+    run.write("n1", fixed(3));
+    run.agents.rest();
+    run.write("n2 n3", fixed(3));
+    run.agents.rest();
+
+    // Only the second planner gets the files in between.
+    run.write("n3", fixed(4));
+    run.agents.plan(1, true);
+    run.world.pass(Duration.ofSeconds(11));
+    run.agents.plan(0, false);
+    run.write("n3", fixed(3));
+    run.agents.plan(1, true);
+
+    // After the abort, the edit has three names, and the guard allows two.
+    run.operator.send(
+        new Command.AbortRollOut(SHOP, run.operator.rollOut(SHOP).orElseThrow().id()));
+    run.agents.rest();
+    run.operator.advanceRollOuts();
+    run.agents.rest();
+
+    assertThat(run.waiting()).containsExactly(name("n1"), name("n2"), name("n3"));
+  }
+}
