@@ -14,6 +14,10 @@
   <name>Holdfast spec</name>
   <description>TLA+ modules, model configurations, the checker’s runner, checks of recorded traces.</description>
 
+  <properties>
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>

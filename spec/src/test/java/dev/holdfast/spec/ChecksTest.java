@@ -71,10 +71,15 @@ class ChecksTest {
     Set<String> held = new TreeSet<>();
     Set<String> broken = new TreeSet<>();
     Map<String, ModuleFamily> families = new HashMap<>();
+    // Finding the home of a property scans the modules, and many configurations share a property.
+    Map<String, String> homes = new HashMap<>();
     for (Check check : Checks.all()) {
       ModuleFamily family =
           families.computeIfAbsent(check.module(), module -> ModuleFamily.of(module).orElseThrow());
-      UnaryOperator<String> qualified = name -> family.home(name).orElseThrow() + "!" + name;
+      UnaryOperator<String> qualified =
+          name ->
+              homes.computeIfAbsent(
+                  check.module() + "!" + name, _ -> family.home(name).orElseThrow() + "!" + name);
       switch (check.expected()) {
         case Expectation.Holds _ -> {
           Configuration model =
@@ -178,6 +183,14 @@ class ChecksTest {
             "CoreRefinement",
             "PlanEnactCleanUp",
             "PlanEnactCleanUp_bug_one_step");
+  }
+
+  @Test
+  void theDefaultChecksShowAllProtectionsTogether() {
+    assertThat(Checks.select(Extent.DEFAULT))
+        .extracting(Check::configuration)
+        .contains("Wanted")
+        .anyMatch(name -> name.startsWith("Wanted_bug_"));
   }
 
   @Test

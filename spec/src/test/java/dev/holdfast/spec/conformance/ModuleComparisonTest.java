@@ -1,0 +1,53 @@
+package dev.holdfast.spec.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.spec.conformance.machine.Counterparts;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The state machine takes and refuses the same steps as `Wanted.tla` and `Retirement.tla`.
+/// [ModuleComparisonIT] compares more states of their large models, and the other modules.
+class ModuleComparisonTest {
+  private static final int SAMPLE_WIDTH = 12;
+
+  @ParameterizedTest
+  @CsvSource({
+    "Wanted_expiry,       Refresh",
+    "Wanted_velocity,     Refresh",
+    "Wanted_split_pool,   EnactPlan",
+    "Wanted_undo,         EnactPlan Refresh GiveBack RollBack",
+    "Wanted_budget,       EnactPlan Put",
+    "Wanted_new_names,    EnactPlan PassGate RollBack",
+    "Wanted_kept,         EnactPlan",
+    "Retirement_together, Delete"
+  })
+  void specAndMachineAgreeInEveryStateOfASmallModel(
+      String configuration, String acceptedAndRefused) {
+    compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused);
+  }
+
+  /// No small model has an ALIAS, variants, a freeze or a second planner.
+  @ParameterizedTest
+  @CsvSource({
+    "Wanted,         EnactPlan Refresh PassGate",
+    "Wanted_regions, Refresh",
+    "Retirement,     Delete"
+  })
+  void specAndMachineAgreeInASampleOfALargeModel(String configuration, String acceptedAndRefused) {
+    compare(configuration, SAMPLE_WIDTH, acceptedAndRefused);
+  }
+
+  /// @param width from how many states the search goes on at each distance from the start
+  /// @param acceptedAndRefused the actions that must be a step in one state and refused in another
+  static void compare(String configuration, int width, String acceptedAndRefused) {
+    String module = ModuleComparison.module(configuration);
+    ModuleComparison.Result result =
+        ModuleComparison.of(configuration, constants -> Counterparts.of(module, constants), width);
+
+    assertThat(result.difference()).isEmpty();
+    assertThat(result.states()).isGreaterThan(50);
+    assertThat(result.taken()).contains(acceptedAndRefused.split(" "));
+    assertThat(result.refused()).contains(acceptedAndRefused.split(" "));
+  }
+}
