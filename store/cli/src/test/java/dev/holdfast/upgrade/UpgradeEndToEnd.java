@@ -61,7 +61,7 @@ class UpgradeEndToEnd {
   private Path old;
   private MixedCluster cluster;
 
-  /// Release 0.2 has an earlier format than this build, so that upgrade also changes the format.
+  /// Both upgrades change the format. That from release 0.2 also brings the first definitions.
   @ParameterizedTest
   @EnumSource(names = {"V0_2", "LAST"})
   void releaseAndThisBuildWorkTogetherAndKeepAllData(Release release) throws Exception {

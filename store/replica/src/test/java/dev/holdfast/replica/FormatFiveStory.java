@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.access.Principal;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Reply;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// The part of [FormatStory] for format 5 and later: every change of keys.
 final class FormatFiveStory {
@@ -27,11 +27,10 @@ final class FormatFiveStory {
   static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
   private static final DomainName INNER = FormatStory.name("inner");
 
-  private final Function<Command, Reply> submit;
+  private final FormatStory story;
 
-  /// @param submit applies a command
-  FormatFiveStory(Function<Command, Reply> submit) {
-    this.submit = submit;
+  FormatFiveStory(FormatStory story) {
+    this.story = story;
   }
 
   void run() {
@@ -50,17 +49,24 @@ final class FormatFiveStory {
             seen,
             List.of(key(Dnskey.ZSK, 3)),
             "late"));
-    change(new KeyChange.RollKey(FormatStory.ZONE, key(Dnskey.ZSK, 3)));
+    story.refused(
+        new Command.ChangeKeys(new KeyChange.RollKey(FormatStory.ZONE, key(Dnskey.ZSK, 3))),
+        "keys-in-use");
     SigningKey again = new SigningKey(key(Dnskey.ZSK, 2).dnskey(), encrypted("second"));
     change(new KeyChange.EncryptKeys(FormatStory.ZONE, List.of(again)));
 
     List<Dnskey> others = List.of(key(Dnskey.ZSK, 4).dnskey());
     sign(INNER, SigningPolicy.DEFAULT, others);
     change(new KeyChange.SetSigning(INNER, SigningPolicy.DEFAULT, Optional.of(others)));
-    change(new KeyChange.UnsignZone(INNER, false));
+    Command unsign = new Command.ChangeKeys(new KeyChange.UnsignZone(INNER, false));
+    if (story.has(Feature.DS_CHECKS)) {
+      story.refused(unsign, "keys-in-use");
+    } else {
+      story.submit(unsign);
+    }
 
     Digest hash = Digest.ofContent(new byte[] {5});
-    submit.apply(
+    story.submit(
         new Command.AddToken(
             "encrypted",
             new Principal("secondary"),
@@ -85,7 +91,7 @@ final class FormatFiveStory {
   }
 
   private Reply change(KeyChange change) {
-    return submit.apply(new Command.ChangeKeys(change));
+    return story.submit(new Command.ChangeKeys(change));
   }
 
   static SigningKey key(int flags, int number) {

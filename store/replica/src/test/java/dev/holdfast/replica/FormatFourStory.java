@@ -4,11 +4,9 @@ import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Command.Held;
 import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.Outcome;
-import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import java.util.List;
-import java.util.function.Function;
 
 /// The part of [FormatStory] for format 4 and later: both sides of a zone cut, the serial of a
 /// deleted zone, and an override without an end. It ends with the store frozen.
@@ -16,34 +14,33 @@ final class FormatFourStory {
 
   private static final DomainName INNER = FormatStory.name("inner");
 
-  private final Function<Command, Reply> submit;
+  private final FormatStory story;
 
-  /// @param submit applies a command
-  FormatFourStory(Function<Command, Reply> submit) {
-    this.submit = submit;
+  FormatFourStory(FormatStory story) {
+    this.story = story;
   }
 
   void run() {
-    submit.apply(new Command.Unfreeze(new Held.WholeStore()));
+    story.submit(new Command.Unfreeze(new Held.WholeStore()));
     DomainName deleted = FormatStory.name("deleted");
-    submit.apply(Story.createZone(deleted));
-    submit.apply(new Command.DeleteZone(deleted, List.of()));
-    submit.apply(Story.createZone(INNER));
+    story.submit(Story.createZone(deleted));
+    story.submit(new Command.DeleteZone(deleted, List.of()));
+    story.submit(Story.createZone(INNER));
     DomainName glue = DomainName.of("ns." + INNER).in(FormatStory.ZONE);
-    submit.apply(
+    story.submit(
         new Command.PutRecordSets(
             List.of(new Command.Put(glue, FormatStory.addresses(60, 93))), List.of(), List.of()));
-    long plan = ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan()).outcome()).generation();
-    submit.apply(
+    long plan = ((Outcome.PlanOpened) story.submit(new Command.OpenPlan()).outcome()).generation();
+    story.submit(
         new Command.StageRecordSets(
             plan,
             0,
             List.of(
                 new Command.Desired(glue, RecordSets.of(FormatStory.addresses(60, 94))),
                 new Command.Desired(glue.plain(), RecordSets.of(FormatStory.addresses(60, 95))))));
-    submit.apply(
+    story.submit(
         new Command.GrantOverride(
             List.of("never-empty"), List.of(FormatStory.ZONE), Limits.WITHOUT_END, 1));
-    submit.apply(new Command.Freeze(new Held.WholeStore()));
+    story.submit(new Command.Freeze(new Held.WholeStore()));
   }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
@@ -34,7 +36,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The part of [FormatStory] for format 7 and later. It leaves definitions in live records, in
@@ -56,17 +57,16 @@ final class FormatSevenStory {
           new HealthCheck.Schedule(Optional.of(Duration.ofSeconds(3)), 2, 1),
           Optional.of(new Capacity(false, "www", 81, "/load", "/free")));
 
-  private final Function<Command, Reply> submit;
+  private final FormatStory story;
 
-  /// @param submit applies a command
-  FormatSevenStory(Function<Command, Reply> submit) {
-    this.submit = submit;
+  FormatSevenStory(FormatStory story) {
+    this.story = story;
   }
 
   void run() {
-    submit.apply(new Command.Unfreeze(new Command.Held.WholeStore()));
+    story.submit(new Command.Unfreeze(new Command.Held.WholeStore()));
     RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(OUTSIDE.target().toWire()));
-    submit.apply(
+    story.submit(
         new Command.CreateZone(
             ZONE, new Soa(60, WWW, WWW, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
     report("");
@@ -81,52 +81,52 @@ final class FormatSevenStory {
     failOverAndDrain();
     changesByHand();
     retireAndTryGate();
-    submit.apply(
+    story.submit(
         new Command.SetRollOutPolicy(
             ZONE,
             Optional.of(new RollOutPolicy(List.of(50, 100), Duration.ofDays(7), Gate.APPROVAL))));
     enact(olderThanTheFailOver);
     long unchecked = plan(pooled(WWW, 5));
-    enact(unchecked);
-    submit.apply(
-        new Command.EnactPlan(unchecked, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
-    submit.apply(new Command.Freeze(new Command.Held.WholeStore()));
+    story.refused(FormatStory.enactment(unchecked), "unchecked");
+    story.refused(
+        new Command.EnactPlan(unchecked, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()),
+        "unchecked");
+    story.submit(new Command.Freeze(new Command.Held.WholeStore()));
   }
 
   private void failOverAndDrain() {
     report("timeout");
-    submit.apply(
+    story.submit(
         new Command.Drain(
             List.of(Network.of("192.0.2.2/32")),
             List.of(new Scope.OneZone(ZONE)),
             Optional.empty(),
             true));
-    submit.apply(new Command.Refresh(List.of(API, MAIL, WWW)));
+    Reply refreshed = story.submit(new Command.Refresh(List.of(API, MAIL, WWW)));
+    assertThat(((Outcome.Refreshed) refreshed.outcome()).changed()).isEqualTo(3);
   }
 
   /// Leaves a permission with a spent budget, an orphan, and the trial of a gate with bounds.
   private void retireAndTryGate() {
     DomainName zone = DomainName.of("retiring.example.");
     List<DomainName> names = Stream.of("a", "b").map(it -> DomainName.of(it + "." + zone)).toList();
-    submit.apply(
+    story.submit(
         new Command.CreateZone(
             zone,
             new Soa(60, WWW, WWW, 1, 1, 1, 1),
             Serial.FIRST,
             RecordSets.of(RecordSet.of(RecordType.NS, 60, Rdata.of(WWW.toWire())))));
-    submit.apply(
+    story.submit(
         new Command.PutRecordSets(
             names.stream().map(it -> new Command.Put(it, FormatStory.addresses(60, 1))).toList(),
             List.of(),
             List.of()));
-    submit.apply(
+    story.submit(
         new Command.SetRetirement(
             zone, Optional.of(new Retirement.Terms(Duration.ofDays(1), 1, Duration.ofDays(1)))));
-    names.forEach(it ->
-        submit.apply(
-            new Command.DeleteRecordSets(
-                List.of(new Command.Deletion(it, Optional.empty())), List.of(), List.of())));
-    submit.apply(
+    story.submit(deletion(names.getFirst()));
+    story.refused(deletion(names.getLast()), "retirement", "never-empty");
+    story.submit(
         new Command.ReportPlanner(
             "planner-7",
             new PlannerStatus.Summary("", 0, 0),
@@ -135,7 +135,7 @@ final class FormatSevenStory {
             List.of(),
             List.of(),
             List.of()));
-    submit.apply(new Command.ReportOrphans("planner-7", Orphans.Report.of(zone, names, false)));
+    story.submit(new Command.ReportOrphans("planner-7", Orphans.Report.of(zone, names, false)));
     Gate gate =
         new Gate(
             Gate.Kind.PROMETHEUS,
@@ -143,22 +143,28 @@ final class FormatSevenStory {
             "up",
             Optional.of("0.5"),
             Optional.of("1.0"));
-    submit.apply(
+    story.submit(
         new Command.SetRollOutPolicy(
             zone, Optional.of(new RollOutPolicy(List.of(100), Duration.ofDays(1), gate))));
-    submit.apply(
+    story.submit(
         new Command.ReportGate(
             zone, 0, new GateAnswer(GateAnswer.Verdict.PASSED, "1 value", Instant.EPOCH)));
   }
 
+  private static Command deletion(DomainName name) {
+    return new Command.DeleteRecordSets(
+        List.of(new Command.Deletion(name, Optional.empty())), List.of(), List.of());
+  }
+
   private void changesByHand() {
     RecordSet other = FormatStory.addresses(60, 9);
-    submit.apply(
+    story.submit(
         new Command.PutRecordSets(
             List.of(new Command.Put(API, other), new Command.Put(MAIL, other)),
             List.of(),
             List.of()));
-    submit.apply(new Command.GiveBack(List.of(MAIL)));
+    assertThat(story.submit(new Command.GiveBack(List.of(MAIL))).outcome())
+        .isEqualTo(new Outcome.GivenBack(List.of(MAIL)));
   }
 
   private void report(String problemOfFirst) {
@@ -175,7 +181,7 @@ final class FormatSevenStory {
             0,
             List.of(),
             Optional.of(FormatStory.addresses(60, 7, 8).rdata())));
-    submit.apply(new Command.ReportBackends("planner-7", backends));
+    story.submit(new Command.ReportBackends("planner-7", backends));
   }
 
   private static Command.Desired pooled(DomainName owner, int... last) {
@@ -195,18 +201,17 @@ final class FormatSevenStory {
     PlanOrigin origin =
         new PlanOrigin(PlanOrigin.Source.FILES, "planner-7", new FilesVersion(7, 7), false, true);
     long plan =
-        ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan(Optional.of(origin))).outcome())
+        ((Outcome.PlanOpened) story.submit(new Command.OpenPlan(Optional.of(origin))).outcome())
             .generation();
     var staged =
         (Outcome.RecordSetsStaged)
-            submit.apply(new Command.StageRecordSets(plan, 0, List.of(endpoints))).outcome();
-    submit.apply(
+            story.submit(new Command.StageRecordSets(plan, 0, List.of(endpoints))).outcome();
+    story.submit(
         new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
     return plan;
   }
 
   private void enact(long plan) {
-    submit.apply(
-        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+    story.submit(FormatStory.enactment(plan));
   }
 }

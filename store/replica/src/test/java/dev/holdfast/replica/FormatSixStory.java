@@ -35,7 +35,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The part of [FormatStory] for format 6 and later: a planner's plan, a change by hand after it,
@@ -45,15 +44,14 @@ final class FormatSixStory {
   private static final DomainName KEPT = FormatStory.name("as-planned");
   private static final DomainName EDITED = FormatStory.name("by-hand");
 
-  private final Function<Command, Reply> submit;
+  private final FormatStory story;
 
-  /// @param submit applies a command
-  FormatSixStory(Function<Command, Reply> submit) {
-    this.submit = submit;
+  FormatSixStory(FormatStory story) {
+    this.story = story;
   }
 
   void run() {
-    submit.apply(new Command.Unfreeze(new Command.Held.WholeStore()));
+    story.submit(new Command.Unfreeze(new Command.Held.WholeStore()));
     planAndEdit();
     reports();
     backends();
@@ -63,49 +61,49 @@ final class FormatSixStory {
     variants();
     keysByHand();
     rollOuts();
-    submit.apply(
+    story.submit(
         new Command.Freeze(
             new Command.Held.WholeZone(DomainName.of("followed.example.")),
             Optional.of(ZoneFreeze.Purpose.FOLLOWING)));
-    submit.apply(new Command.Freeze(new Command.Held.WholeStore()));
+    story.submit(new Command.Freeze(new Command.Held.WholeStore()));
   }
 
   private void planAndEdit() {
     PlanOrigin origin =
         new PlanOrigin(
             PlanOrigin.Source.FILES, "planner-1", new FilesVersion(0xfedcba9876543210L, 7), false);
-    Reply opened = submit.apply(new Command.OpenPlan(Optional.of(origin)));
+    Reply opened = story.submit(new Command.OpenPlan(Optional.of(origin)));
     long plan = ((Outcome.PlanOpened) opened.outcome()).generation();
     RecordSets contents = RecordSets.of(FormatStory.addresses(60, 81, 82));
     List<Command.Desired> endpoints =
         List.of(new Command.Desired(KEPT, contents), new Command.Desired(EDITED, contents));
     var staged =
         (Outcome.RecordSetsStaged)
-            submit.apply(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
-    submit.apply(
+            story.submit(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
+    story.submit(
         new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
-    submit.apply(
+    story.submit(
         new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
     Command.Put edit = new Command.Put(EDITED, FormatStory.addresses(60, 81, 82, 83));
-    submit.apply(new Command.PutRecordSets(List.of(edit), List.of(), List.of()));
+    story.submit(new Command.PutRecordSets(List.of(edit), List.of(), List.of()));
   }
 
   private void drains() {
     List<Network> site = List.of(Network.of("192.0.2.0/24"), Network.of("2001:db8::/32"));
     List<Scope> names = List.of(new Scope.OneZone(FormatStory.ZONE), new Scope.Suffix(KEPT));
-    submit.apply(new Command.Drain(site, names, Optional.of(Duration.ofDays(366))));
-    Reply ended = submit.apply(new Command.Drain(site, List.of(Scope.STORE), Optional.empty()));
-    submit.apply(new Command.Undrain(((Outcome.Drained) ended.outcome()).drain()));
+    story.submit(new Command.Drain(site, names, Optional.of(Duration.ofDays(366))));
+    Reply ended = story.submit(new Command.Drain(site, List.of(Scope.STORE), Optional.empty()));
+    story.submit(new Command.Undrain(((Outcome.Drained) ended.outcome()).drain()));
   }
 
-  /// Leaves a zone that has spent some of its budget and has forgotten a name, an endpoint with
-  /// pools, and a plan with pools that waits.
+  /// Leaves a zone that has spent some of its budget, an endpoint with pools, and a plan with pools
+  /// that waits. Clean-up keeps the deleted name, because older plans are still open.
   private void budgetAndPools() {
     DomainName zone = DomainName.of("budget.example.");
     DomainName www = DomainName.of("www.budget.example.");
     DomainName job = DomainName.of("job.budget.example.");
     RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(KEPT.toWire()));
-    submit.apply(
+    story.submit(
         new Command.CreateZone(
             zone, new Soa(60, KEPT, KEPT, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
     GuardSettings budget =
@@ -118,20 +116,21 @@ final class FormatSixStory {
             Optional.empty(),
             Optional.empty(),
             Optional.of(Duration.ofDays(7)));
-    submit.apply(new Command.SetGuards(zone, Optional.empty(), budget));
-    submit.apply(
+    story.submit(new Command.SetGuards(zone, Optional.empty(), budget));
+    story.submit(
         new Command.EnactPlan(
             pooled(www, 91), new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
     RecordSet text = RecordSet.of(RecordType.TXT, 60, Rdata.of(new byte[] {1, 'x'}));
-    submit.apply(
+    story.submit(
         new Command.PutRecordSets(List.of(new Command.Put(job, text)), List.of(), List.of()));
-    submit.apply(
+    story.submit(
         new Command.DeleteRecordSets(
             List.of(new Command.Deletion(job, Optional.empty())), List.of(), List.of()));
-    submit.apply(new Command.CleanUp(1_000, Duration.ofDays(7), Optional.of(Duration.ZERO)));
-    submit.apply(
+    story.submit(new Command.CleanUp(1_000, Duration.ofDays(7), Optional.of(Duration.ZERO)));
+    story.refused(
         new Command.EnactPlan(
-            pooled(www, 93), new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
+            pooled(www, 93), new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()),
+        "max-endpoints-changed");
   }
 
   /// Leaves a zone whose second roll-out is running, with a copy that has pools.
@@ -139,33 +138,28 @@ final class FormatSixStory {
     DomainName zone = DomainName.of("staged.example.");
     DomainName www = DomainName.of("www.staged.example.");
     RecordSet server = RecordSet.of(RecordType.NS, 60, Rdata.of(KEPT.toWire()));
-    submit.apply(
+    story.submit(
         new Command.CreateZone(
             zone, new Soa(60, KEPT, KEPT, 1, 1, 1, 1), Serial.FIRST, RecordSets.of(server)));
     enactPooled(www, 101);
     Gate gate = new Gate(Gate.Kind.PROMETHEUS, "http://127.0.0.1:1", "up");
-    submit.apply(
+    story.submit(
         new Command.SetRollOutPolicy(
             zone, Optional.of(new RollOutPolicy(List.of(1, 100), Duration.ofDays(7), gate))));
     long first = enactPooled(www, 103);
-    submit.apply(new Command.ApproveStage(zone, first, List.of()));
-    submit.apply(new Command.AbortRollOut(zone, first));
-    submit.apply(new Command.ResumeRollOut(zone, first));
+    story.refused(new Command.ApproveStage(zone, first, List.of()), "staged-rollout");
+    story.submit(new Command.AbortRollOut(zone, first));
+    story.submit(new Command.ResumeRollOut(zone, first));
     long second = enactPooled(www, 105);
     GateAnswer answer =
         new GateAnswer(GateAnswer.Verdict.UNCLEAR, "no answer", FormatFiveStory.TIME);
-    submit.apply(new Command.ReportGate(zone, second, answer));
-    enactPooled(www, 107);
+    story.submit(new Command.ReportGate(zone, second, answer));
+    story.refused(FormatStory.enactment(pooled(www, 107)), "staged-rollout");
   }
 
   /// @return the revision afterwards
   private long enactPooled(DomainName owner, int address) {
-    long plan = pooled(owner, address);
-    return submit
-        .apply(
-            new Command.EnactPlan(
-                plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()))
-        .revision();
+    return story.submit(FormatStory.enactment(pooled(owner, address))).revision();
   }
 
   /// Leaves a zone with a shortened validity and a confirmed DS. The roll-over and its cancellation
@@ -181,16 +175,18 @@ final class FormatSixStory {
             new KeyChange.SignZone(
                 zone, SigningPolicy.DEFAULT, ksk, ksk, false, List.of(), time, List.of()),
             new KeyChange.SetSigning(zone, policy, Optional.empty(), List.of(), Optional.of(time)),
-            new KeyChange.ConfirmDs(zone, OptionalInt.of(ksk.dnskey().tag()), Optional.of(minute)),
+            new KeyChange.ConfirmDs(zone, OptionalInt.of(ksk.dnskey().tag()), Optional.of(minute)))
+        .forEach(change -> story.submit(new Command.ChangeKeys(change)));
+    Stream.of(
             new KeyChange.RollAlgorithm(
                 zone, FormatFiveStory.key(Dnskey.KSK, 3), FormatFiveStory.key(Dnskey.ZSK, 4)),
-            new KeyChange.CancelRollover(zone, true),
-            new KeyChange.ExportKeys(zone))
-        .forEach(change -> submit.apply(new Command.ChangeKeys(change)));
+            new KeyChange.CancelRollover(zone, true))
+        .forEach(change -> story.refused(new Command.ChangeKeys(change), "keys-in-use"));
+    story.submit(new Command.ChangeKeys(new KeyChange.ExportKeys(zone)));
   }
 
   private long pooled(DomainName owner, int primary) {
-    long plan = ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan()).outcome()).generation();
+    long plan = ((Outcome.PlanOpened) story.submit(new Command.OpenPlan()).outcome()).generation();
     RecordSet first = FormatStory.addresses(60, primary);
     Pools pools =
         new Pools(
@@ -201,8 +197,8 @@ final class FormatSixStory {
         List.of(new Command.Desired(owner, RecordSets.of(first), pools));
     var staged =
         (Outcome.RecordSetsStaged)
-            submit.apply(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
-    submit.apply(
+            story.submit(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
+    story.submit(
         new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
     return plan;
   }
@@ -216,7 +212,7 @@ final class FormatSixStory {
         new RecordSet(RecordType.A, 60, FormatStory.addresses(60, 91, 92).rdata(), List.of(1, 3));
     RecordSet set =
         RecordSet.joined(List.of(FormatStory.addresses(60, 90), weighted), List.of(clients));
-    submit.apply(
+    story.submit(
         new Command.PutRecordSets(
             List.of(new Command.Put(FormatStory.name("by-place"), set)), List.of(), List.of()));
   }
@@ -225,33 +221,33 @@ final class FormatSixStory {
     Backend web = new Backend("web", "timeout", 7, List.of("www.eu.example. A main"));
     Backend api = new Backend("api", "", List.of());
     Backend mail = new Backend("mail", "", List.of());
-    submit.apply(
+    story.submit(
         new Command.ReportBackends("planner-6", List.of(web, api), false, true, List.of()));
-    submit.apply(
+    story.submit(
         new Command.ReportBackends("planner-6", List.of(mail), false, true, List.of("api")));
   }
 
   private void overrideForEnactors() {
     DomainName retired = FormatStory.name("retired-by-plan");
     Command.Put put = new Command.Put(retired, FormatStory.addresses(60, 84, 85));
-    submit.apply(new Command.PutRecordSets(List.of(put), List.of(), List.of()));
-    submit.apply(
+    story.submit(new Command.PutRecordSets(List.of(put), List.of(), List.of()));
+    story.submit(
         new Command.GrantOverride(Guards.LIFTABLE, List.of(retired), Duration.ofDays(7), 2, true));
-    long plan = ((Outcome.PlanOpened) submit.apply(new Command.OpenPlan()).outcome()).generation();
+    long plan = ((Outcome.PlanOpened) story.submit(new Command.OpenPlan()).outcome()).generation();
     List<Command.Desired> endpoints = List.of(new Command.Desired(retired, RecordSets.NONE));
     var staged =
         (Outcome.RecordSetsStaged)
-            submit.apply(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
-    submit.apply(
+            story.submit(new Command.StageRecordSets(plan, 0, endpoints)).outcome();
+    story.submit(
         new Command.SealPlan(plan, staged.digest(), staged.endpoints(), staged.recordSets()));
-    submit.apply(
+    story.submit(
         new Command.EnactPlan(
             plan, new Command.Scope.All(), Command.Mode.ATOMIC, List.of(), Optional.empty(), true));
   }
 
   private void reports() {
     for (String planner : List.of("planner-1", "planner-2")) {
-      submit.apply(
+      story.submit(
           new Command.ReportPlanner(
               planner,
               new PlannerStatus.Summary("the folder is missing", 2, 1),
@@ -262,6 +258,6 @@ final class FormatSixStory {
                   new Command.ReportedDrift(EDITED, new Drift(Drift.Cause.CHANGED_BY_HAND, "A"))),
               List.of(KEPT)));
     }
-    submit.apply(new Command.ForgetPlanner("planner-2"));
+    story.submit(new Command.ForgetPlanner("planner-2"));
   }
 }

@@ -1,11 +1,15 @@
 package dev.holdfast.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Command.Destination;
 import dev.holdfast.protocol.state.Command.Held;
 import dev.holdfast.protocol.state.Command.Precondition;
 import dev.holdfast.protocol.state.Command.Selection;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
@@ -25,6 +29,9 @@ import java.util.function.Function;
 
 /// The requests in the recorded log of a format version: every command in each of its forms,
 /// accepted and refused. They fill every part of the state that this version can hold.
+///
+/// Each step states whether it is refused, and by which rules. A step that is refused by mistake
+/// would leave its part of the state out of the recorded data.
 ///
 /// The release that brings a version runs this once for it; later ones read the result.
 final class FormatStory {
@@ -57,22 +64,22 @@ final class FormatStory {
     freezes();
     leftOpen();
     if (format >= 2) {
-      new FormatTwoStory(this::submit, store).run();
+      new FormatTwoStory(this).run();
     }
     if (format >= 3) {
-      new FormatThreeStory(this::submit).run();
+      new FormatThreeStory(this).run();
     }
     if (format >= 4) {
-      new FormatFourStory(this::submit).run();
+      new FormatFourStory(this).run();
     }
     if (format >= 5) {
-      new FormatFiveStory(this::submit).run();
+      new FormatFiveStory(this).run();
     }
     if (format >= 6) {
-      new FormatSixStory(this::submit).run();
+      new FormatSixStory(this).run();
     }
     if (format >= 7) {
-      new FormatSevenStory(this::submit).run();
+      new FormatSevenStory(this).run();
     }
   }
 
@@ -96,11 +103,12 @@ final class FormatStory {
                 new Command.Expectation(name("www"), new Precondition.AtGeneration(second)),
                 new Command.Expectation(name("lb"), new Precondition.Present())),
             NO_OVERRIDES));
-    submit(
+    refused(
         new Command.PutRecordSets(
             List.of(new Command.Put(name("www"), addresses(30, 5))),
             List.of(new Command.Expectation(name("www"), new Precondition.AtGeneration(second))),
-            NO_OVERRIDES));
+            NO_OVERRIDES),
+        "precondition");
     submit(
         new Command.PutRecordSets(
             List.of(
@@ -120,9 +128,10 @@ final class FormatStory {
     long first = open();
     submit(stage(first, 0, desired("api", 11), desired("db", 12)));
     seal(first, submit(stage(first, 1, desired("cache", 13), desired("mail", 14))));
-    submit(
+    refused(
         new Command.EnactPlan(
-            first, new Command.Scope.All(), Command.Mode.ATOMIC, NO_OVERRIDES, reviewed("other")));
+            first, new Command.Scope.All(), Command.Mode.ATOMIC, NO_OVERRIDES, reviewed("other")),
+        "not-as-reviewed");
     submit(
         new Command.EnactPlan(first, new Command.Scope.All(), Command.Mode.ATOMIC, NO_OVERRIDES));
     long second = open();
@@ -135,14 +144,17 @@ final class FormatStory {
                 desired("api", 21),
                 desired("db", 22),
                 new Command.Desired(name("mail"), RecordSets.NONE))));
-    submit(
+    refused(
         new Command.EnactPlan(
             second,
             new Command.Scope.Named(List.of(name("api"), name("mail"), name("nowhere"))),
             Command.Mode.INDEPENDENT,
-            NO_OVERRIDES));
-    submit(
-        new Command.EnactPlan(first, new Command.Scope.All(), Command.Mode.ATOMIC, NO_OVERRIDES));
+            NO_OVERRIDES),
+        "never-empty",
+        "not-in-plan");
+    refused(
+        new Command.EnactPlan(first, new Command.Scope.All(), Command.Mode.ATOMIC, NO_OVERRIDES),
+        "stale-generation");
     return second;
   }
 
@@ -204,10 +216,10 @@ final class FormatStory {
   /// One request sent twice, and its id sent again with another body.
   private void repetitions() {
     Request repeated = request("told-twice", new Command.OpenPlan());
-    store.apply(repeated);
-    store.apply(repeated);
-    store.apply(request("told-twice", new Command.CleanUp(3, Duration.ofDays(1))));
-    store.apply(Request.of("", new Command.OpenPlan()));
+    send(repeated);
+    send(repeated);
+    send(request("told-twice", new Command.CleanUp(3, Duration.ofDays(1))), "request-id-reused");
+    send(Request.of("", new Command.OpenPlan()));
   }
 
   /// A plan that a newer one replaces, and clean-up of it and of plans left open.
@@ -228,7 +240,7 @@ final class FormatStory {
     submit(new Command.Freeze(endpoints));
     submit(new Command.Freeze(new Held.WholeZone(IMPORTED)));
     submit(new Command.Freeze(new Held.WholeStore()));
-    put(name("www"), 61);
+    refused(putAddress(name("www"), 61), "frozen");
   }
 
   private void leftOpen() {
@@ -236,9 +248,33 @@ final class FormatStory {
     submit(stage(generation, 0, desired("next", 71)));
   }
 
-  private Reply submit(Command command) {
+  boolean has(Feature feature) {
+    return feature.isIn(format);
+  }
+
+  /// A step that the store must accept at every endpoint.
+  Reply submit(Command command) {
+    return send(numbered(command));
+  }
+
+  /// A step that `rules` must refuse, as a whole or at single endpoints.
+  void refused(Command command, String... rules) {
+    send(numbered(command), rules);
+  }
+
+  /// Applies `request`, and fails unless exactly `refusingRules` refuse it.
+  Reply send(Request request, String... refusingRules) {
+    Reply reply = store.apply(request);
+    assertThat(reply.outcome().refusals())
+        .as("the rules that refuse %s in format %d", request.command(), format)
+        .map(Refusal::rule)
+        .containsExactly(refusingRules);
+    return reply;
+  }
+
+  private Request numbered(Command command) {
     requests++;
-    return store.apply(request("request-" + requests, command));
+    return request("request-" + requests, command);
   }
 
   private static Request request(String id, Command command) {
@@ -265,18 +301,23 @@ final class FormatStory {
   }
 
   private long put(DomainName owner, int value) {
-    Outcome outcome =
-        submit(
-                new Command.PutRecordSets(
-                    List.of(new Command.Put(owner, addresses(60, value))), List.of(), NO_OVERRIDES))
-            .outcome();
-    return outcome instanceof Outcome.RecordSetsPut(long generation, int _) ? generation : 0;
+    return ((Outcome.RecordSetsPut) submit(putAddress(owner, value)).outcome()).generation();
+  }
+
+  private static Command putAddress(DomainName owner, int value) {
+    return new Command.PutRecordSets(
+        List.of(new Command.Put(owner, addresses(60, value))), List.of(), NO_OVERRIDES);
   }
 
   private long grant(String rule, DomainName owner, int uses) {
     Command grant =
         new Command.GrantOverride(List.of(rule), List.of(owner), Duration.ofDays(2), uses);
     return ((Outcome.OverrideGranted) submit(grant).outcome()).override();
+  }
+
+  static Command enactment(long plan) {
+    return new Command.EnactPlan(
+        plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, NO_OVERRIDES);
   }
 
   static DomainName name(String label) {

@@ -3,7 +3,6 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.process.Program;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
@@ -42,14 +41,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// folder of a node that ran the last release of format N, and its contents as text. Neither ever
 /// changes.
 ///
-/// Only the files of a format that is in no release yet may be rewritten: add a new command to
-/// [FormatStory], and run with `-Dgolden.rewrite=true`.
+/// Only the files of a format that is in no release yet may be rewritten, by [NewestFormatTest].
 @ParameterizedClass(name = "format {0}")
 @MethodSource("formats")
 class FormatTest {
-
-  private static final InetSocketAddress ADDRESS =
-      InetSocketAddress.createUnresolved("127.0.0.1", 47101);
 
   private static final Set<String> COMMANDS_OF_FORMAT_1 =
       Set.of(
@@ -95,25 +90,11 @@ class FormatTest {
     this.kept = new KeptFolder(files.resolve("n1"));
   }
 
-  static IntStream formats() throws IOException, InterruptedException {
-    if (Boolean.getBoolean("golden.rewrite")) {
-      requireUnreleased(Formats.NEWEST);
-      FormatWriter.write(Formats.NEWEST, files(Formats.NEWEST));
-    }
+  static IntStream formats() {
     return IntStream.rangeClosed(Formats.OLDEST, Formats.NEWEST);
   }
 
-  /// A format is released if the commit of the last release has its files.
-  private static void requireUnreleased(int format) throws IOException, InterruptedException {
-    String release = Files.readAllLines(Path.of("../../.ci/releases")).getLast();
-    assertThat(Program.of("git", "ls-tree", release, files(format).toString()).output())
-        .withFailMessage(
-            "Format %d is released, so its files cannot be rewritten. Begin format %d instead.",
-            format, format + 1)
-        .isEmpty();
-  }
-
-  private static Path files(int format) {
+  static Path files(int format) {
     return Path.of("src/test/resources/format", Integer.toString(format));
   }
 
@@ -202,7 +183,10 @@ class FormatTest {
     InetSocketAddress address = Cluster.freeAddress();
     ReplicaConfig config =
         ReplicaConfig.of(
-                "kept", "n1", Map.of("n1", address), kept.moved(folder, ADDRESS, address).folder())
+                "kept",
+                "n1",
+                Map.of("n1", address),
+                kept.moved(folder, FormatWriter.ADDRESS, address).folder())
             .with(Cluster.SMALL);
     try (RatisReplica node = RatisReplica.start(config)) {
       assertIsRecordedState(node.applied().state());

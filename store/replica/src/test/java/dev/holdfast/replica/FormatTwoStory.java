@@ -9,7 +9,6 @@ import dev.holdfast.protocol.state.Command.Branch;
 import dev.holdfast.protocol.state.Command.Comparison;
 import dev.holdfast.protocol.state.Command.Condition;
 import dev.holdfast.protocol.state.Command.Held;
-import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
@@ -18,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// The part of [FormatStory] for format 2 and later: transactions, roles and tokens. It ends with
 /// access enabled and the store frozen.
@@ -27,20 +25,16 @@ final class FormatTwoStory {
   private static final Principal AUTHOR = new Principal("teller");
   private static final Principal PLANNER = new Principal("a planner");
 
-  private final Function<Command, Reply> submit;
-  private final Function<Request, Reply> store;
+  private final FormatStory story;
 
-  /// @param submit applies a command
-  /// @param store applies a request
-  FormatTwoStory(Function<Command, Reply> submit, Function<Request, Reply> store) {
-    this.submit = submit;
-    this.store = store;
+  FormatTwoStory(FormatStory story) {
+    this.story = story;
   }
 
   void run() {
-    submit.apply(new Command.Unfreeze(new Held.WholeStore()));
+    story.submit(new Command.Unfreeze(new Held.WholeStore()));
     transactions();
-    submit.apply(new Command.Freeze(new Held.WholeStore()));
+    story.submit(new Command.Freeze(new Held.WholeStore()));
     access();
   }
 
@@ -67,31 +61,31 @@ final class FormatTwoStory {
   }
 
   private void transact(Branch then, Branch otherwise, Comparison... comparisons) {
-    submit.apply(new Command.Transact(List.of(comparisons), then, otherwise, List.of()));
+    story.submit(new Command.Transact(List.of(comparisons), then, otherwise, List.of()));
   }
 
   private void access() {
     Grant admin = new Grant(AUTHOR, Role.ADMIN, Scope.STORE);
     Grant zone = new Grant(PLANNER, Role.PLANNER, new Scope.OneZone(FormatStory.ZONE));
     Grant suffix = new Grant(PLANNER, Role.READER, new Scope.Suffix(FormatStory.IMPORTED));
-    submit.apply(new Command.EnableAccess());
-    submit.apply(new Command.GrantRole(admin));
-    submit.apply(new Command.GrantRole(zone));
-    submit.apply(new Command.GrantRole(suffix));
+    story.refused(new Command.EnableAccess(), "enabler-not-admin");
+    story.submit(new Command.GrantRole(admin));
+    story.submit(new Command.GrantRole(zone));
+    story.submit(new Command.GrantRole(suffix));
     addToken("lasting", Optional.empty());
     addToken("short", Optional.of(Duration.ofDays(9)));
-    submit.apply(new Command.EnableAccess());
-    store.apply(Request.of("a stranger", new Command.OpenPlan()));
-    submit.apply(new Command.RevokeRole(admin));
-    submit.apply(new Command.RevokeRole(zone));
+    story.submit(new Command.EnableAccess());
+    story.send(Request.of("a stranger", new Command.OpenPlan()), "not-permitted");
+    story.refused(new Command.RevokeRole(admin), "last-admin");
+    story.submit(new Command.RevokeRole(zone));
     addToken("gone", Optional.empty());
-    submit.apply(new Command.RevokeToken("gone"));
-    submit.apply(new Command.DisableAccess());
-    submit.apply(new Command.EnableAccess());
+    story.submit(new Command.RevokeToken("gone"));
+    story.submit(new Command.DisableAccess());
+    story.submit(new Command.EnableAccess());
   }
 
   private void addToken(String id, Optional<Duration> validFor) {
-    submit.apply(
+    story.submit(
         new Command.AddToken(
             id, PLANNER, digest(id), Optional.empty(), validFor, Optional.empty()));
   }

@@ -1,46 +1,57 @@
 package dev.holdfast.replica;
 
-import dev.holdfast.protocol.state.Reply;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.replica.ratis.Proposal;
+import dev.holdfast.replica.ratis.RaftSettings;
+import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotHeader;
+import dev.holdfast.replica.storage.WritePace;
+import dev.holdfast.testing.Elections;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
 
 /// Writes the files of [FormatTest] for the newest format, which is in no release yet.
+///
+/// A real node stores the entries of [FormatLog]. They go straight to Raft, because the node's own
+/// stamps, batches and snapshots depend on timing.
 final class FormatWriter {
 
-  /// Some entries before the end, so that a node that starts has both a snapshot and a log to read.
-  private static final int SNAPSHOT_AFTER = 66;
+  static final InetSocketAddress ADDRESS = InetSocketAddress.createUnresolved("127.0.0.1", 47101);
 
   private FormatWriter() {}
 
-  /// Writes them to `target`, in place of those that are there.
-  static void write(int format, Path target) throws IOException {
+  /// Replaces the files in `target`.
+  static void write(Path target) throws IOException {
     Folders.delete(target);
     Path node = target.resolve("n1");
     ReplicaConfig config =
-        ReplicaConfig.of(
-                "kept",
-                "n1",
-                Map.of("n1", InetSocketAddress.createUnresolved("127.0.0.1", 47101)),
-                node)
+        ReplicaConfig.of("kept", "n1", Map.of("n1", ADDRESS), node)
             .mayInitialise(true)
-            .with(
-                new ReplicaConfig.Retention(
-                    SNAPSHOT_AFTER, 1 << 20, 1, 64 << 20, 64 << 10, 1 << 20));
-    AtomicLong seconds = new AtomicLong(Instant.parse("2026-01-01T00:00:00Z").getEpochSecond());
-    InstantSource clock = () -> Instant.ofEpochSecond(seconds.incrementAndGet(), 123_456_789);
+            .with(Cluster.TIMING)
+            .with(Cluster.LARGE);
+    List<LogEntry> entries = new FormatLog(Formats.NEWEST).entries();
     State state;
     try (RatisReplica replica =
         RatisReplica.start(
@@ -48,35 +59,48 @@ final class FormatWriter {
             (reason, cause) -> {
               throw new IllegalStateException(reason, cause.orElse(null));
             },
-            clock)) {
-      while (replica.standing().role() != NodeStanding.Role.LEADER) {
-        Thread.onSpinWait();
+            InstantSource.fixed(FormatLog.START))) {
+      Elections.expireTimeout(replica.division());
+      // The node writes the first entry itself.
+      await().atMost(TestTimeouts.WAIT).until(() -> replica.formats().inUse() == Formats.NEWEST);
+      for (LogEntry entry : entries.subList(1, entries.size() - 1)) {
+        append(replica, entry);
       }
-      awaitFormat(replica, format);
-      new FormatStory(format, request -> replica.submit(request).join().reply()).run();
-      several(replica);
+      // A node that starts from these files has both a snapshot and a later entry to read.
+      writeSnapshot(replica, node);
+      append(replica, entries.getLast());
       state = replica.applied().state();
     }
     Files.delete(node.resolve("lock"));
     describe(target, state);
   }
 
-  private static void awaitFormat(RatisReplica replica, int format) {
-    while (replica.formats().inUse() < format) {
-      Thread.onSpinWait();
-    }
+  private static void append(RatisReplica replica, LogEntry entry) throws IOException {
+    RaftServer.Division raft = replica.division();
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(ClientId.valueOf(new UUID(0, 1)))
+            .setServerId(raft.getId())
+            .setGroupId(raft.getGroup().getGroupId())
+            .setCallId(raft.getRaftLog().getNextIndex())
+            .setMessage(
+                Proposal.of(
+                    entry.stamp(), entry.requests().stream().map(EncodedRequest::of).toList()))
+            .setType(RaftClientRequest.writeRequestType())
+            .build();
+    assertThat(raft.getRaftServer().submitClientRequest(request))
+        .matches(RaftClientReply::isSuccess);
   }
 
-  /// Requests that come together share an entry.
-  private static void several(RatisReplica replica) {
-    List<CompletableFuture<Reply>> replies = new ArrayList<>();
-    for (int i = 0; i < 12; i++) {
-      replies.add(
-          replica
-              .submit(Story.keyed("together-" + i, Story.createZone(Story.endpoint(i))))
-              .thenApply(Committed::reply));
-    }
-    replies.forEach(CompletableFuture::join);
+  private static void writeSnapshot(RatisReplica replica, Path node) throws IOException {
+    SnapshotHeader header =
+        new SnapshotHeader(
+            Formats.NEWEST,
+            "kept",
+            new LogPosition(replica.standing().term(), replica.applied().index()),
+            new TreeMap<>(Map.of("n1", RaftSettings.text(ADDRESS))));
+    SnapshotFolder.open(node.resolve("snapshots"), "kept")
+        .write(header, replica.applied().state(), WritePace.hurried());
   }
 
   private static void describe(Path target, State state) throws IOException {

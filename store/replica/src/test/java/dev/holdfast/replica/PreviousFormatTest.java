@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.endpoint.Basis;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Provenance;
-import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.backup.Backup;
 import dev.holdfast.replica.backup.BackupManifest;
@@ -24,7 +22,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,19 +34,7 @@ class PreviousFormatTest {
 
   /// All states that the story of `format` passes through.
   private static List<State> story(int format) {
-    List<State> states = new ArrayList<>(List.of(State.begunIn(format)));
-    new FormatStory(
-            format,
-            request -> {
-              Step step =
-                  Protocol.apply(states.getLast(), request, START.plusSeconds(states.size()));
-              // A frozen store would refuse the changes of the later formats.
-              states.add(
-                  step.state().freezes().store().isEmpty() ? step.state() : states.getLast());
-              return step.reply();
-            })
-        .run();
-    return states;
+    return new FormatLog(format).states();
   }
 
   private static byte[] previous(State state, int format) throws IOException {
@@ -63,7 +48,7 @@ class PreviousFormatTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6})
+  @ValueSource(ints = {5, 6, 7})
   void keepsEverythingOfThatFormatThatARestoreNeeds(int format) throws IOException {
     State state = story(format).getLast();
 
@@ -153,23 +138,24 @@ class PreviousFormatTest {
         .toList();
   }
 
-  @Test
-  void readsTheLastSectionWhoseFormatIsKnown() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  void readsTheLastSectionWhoseFormatIsKnown(int readable) throws IOException {
     State state = story(Formats.NEWEST).getLast();
 
-    assertThat(savedForFormatSix(state, Formats.NEWEST).manifest().formatVersion())
+    assertThat(savedFor(readable, state, Formats.NEWEST).manifest().formatVersion())
         .isEqualTo(Formats.NEWEST);
-    Backup ofLaterRelease = savedForFormatSix(state, Formats.NEWEST + 1);
-    assertThat(ofLaterRelease.manifest().formatVersion()).isEqualTo(6);
+    Backup ofLaterRelease = savedFor(readable, state, Formats.NEWEST + 1);
+    assertThat(ofLaterRelease.manifest().formatVersion()).isEqualTo(readable);
     assertThat(ofLaterRelease.state().revision()).isEqualTo(state.revision());
   }
 
-  private static Backup savedForFormatSix(State state, int format) throws IOException {
+  private static Backup savedFor(int readable, State state, int format) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     BackupWriter.write(
         new BackupManifest(format, "demo", 77, state.revision(), START, "n1", "1.2.3"),
         state,
-        6,
+        readable,
         file);
     return BackupReader.read("the file", new ByteArrayInputStream(file.toByteArray()));
   }
