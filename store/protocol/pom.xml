@@ -30,6 +30,12 @@
       <!-- Changes the protocol's code in every small way and demands that its own tests notice:
            ./mvnw -Ppit -pl store/protocol -am verify. Its report is target/pit-reports/index.html. -->
       <id>pit</id>
+      <properties>
+        <!-- PIT splits the tags of Surefire at spaces, and cannot start with the parts of an expression. -->
+        <tests.excluded>thorough|long|full-only</tests.excluded>
+        <!-- PIT starts a short-lived JVM for each class. -->
+        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -44,7 +50,7 @@
               <excludedTestClasses>
                 <param>dev.holdfast.protocol.PromisesTest</param>
               </excludedTestClasses>
-              <threads>2</threads>
+              <threads>${tests.jvms}</threads>
               <mutationThreshold>90</mutationThreshold>
               <timestampedReports>false</timestampedReports>
               <outputFormats>
