@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
@@ -15,12 +16,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,13 +28,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs the scripts in `src/test/resources/golden` and compares their outcomes to the letter. The
 /// scripts are examples of the protocol; read them beside `docs/explanations/protocol.md`.
 ///
+/// A line such as `> ada: freeze store` is one [command][ScriptCommand] of a caller. The lines
+/// `plan`, `deploy`, `checks` and `refresh` stand for [several commands][ScriptAgents]. In every
+/// line, `.1` is short for `192.0.2.1`.
+///
 /// After an intended change: run with `-Dgolden.rewrite=true` and read the difference.
 final class GoldenScriptTest {
 
   private static final Path SCRIPTS = Path.of("src/test/resources/golden");
 
-  private State state = State.EMPTY;
-  private Instant now = Instant.parse("2025-10-19T22:00:00Z");
+  private static final Pattern SHORT_ADDRESS = Pattern.compile("(?<=[ ,=])\\.(?=\\d)");
+
+  private final ScriptStore store = new ScriptStore();
+  private final ScriptAgents agents = new ScriptAgents(store);
 
   static Stream<Path> scripts() throws IOException {
     List<Path> scripts;
@@ -63,7 +69,8 @@ final class GoldenScriptTest {
     for (String line : script) {
       if (line.startsWith("> ")) {
         played.add(line);
-        carryOut(line.substring(2)).forEach(outcome -> played.add("  " + outcome));
+        String command = SHORT_ADDRESS.matcher(line.substring(2)).replaceAll("192.0.2.");
+        carryOut(command).forEach(outcome -> played.add("  " + outcome));
       } else if (!line.startsWith("  ")) {
         played.add(line);
       }
@@ -72,13 +79,24 @@ final class GoldenScriptTest {
   }
 
   private List<String> carryOut(String line) {
-    if (line.startsWith("wait ")) {
-      now = now.plus(Duration.parse("PT" + line.substring(5).toUpperCase(Locale.ROOT)));
-      return List.of();
-    }
-    if (line.startsWith("show ")) {
-      return show(line.substring(5));
-    }
+    String[] parts = line.split(" ", 2);
+    return switch (parts[0]) {
+      case "wait" -> {
+        store.pass(ScriptCommand.duration(parts[1]));
+        yield List.of();
+      }
+      case "show" -> show(parts[1]);
+      case "plan" -> List.of("plan %d sealed".formatted(agents.plan(parts[1])));
+      case "deploy" -> agents.deploy(parts[1]);
+      case "checks" -> agents.checks(parts[1]);
+      case "refresh" -> agents.refresh();
+      case "preview-orphans" ->
+          ScriptRetirement.preview(store.state(), List.of(parts[1].split(" ")));
+      default -> apply(line);
+    };
+  }
+
+  private List<String> apply(String line) {
     String[] parts = line.split(": ", 2);
     String[] caller = parts[0].split(" #", 2);
     Optional<Request.Key> key =
@@ -87,21 +105,23 @@ final class GoldenScriptTest {
                 new Request.Key(
                     caller[1], Digest.ofContent(parts[1].getBytes(StandardCharsets.UTF_8))))
             : Optional.empty();
-    Step step =
-        Protocol.apply(
-            state,
-            new Request(key, caller[0], "", ScriptCommand.parse(state.at(now), parts[1])),
-            now);
-    state = step.state();
-    return StepText.lines(step);
+    Command command = ScriptCommand.parse(store.state(), parts[1]);
+    Step step = store.apply(new Request(key, caller[0], "", command));
+    List<String> lines = new ArrayList<>(StepText.lines(step));
+    if (command instanceof Command.ReportOrphans report
+        && step.reply().outcome() instanceof Outcome.OrphansReported) {
+      lines.addAll(ScriptRetirement.remaining(store.state(), report));
+    }
+    return lines;
   }
 
   private List<String> show(String what) {
+    State state = store.state();
     if (what.equals("plans")) {
       return state.plans().all().stream().map(GoldenScriptTest::plan).toList();
     }
     if (what.equals("planners")) {
-      return ScriptPlanners.show(state.planners(), now);
+      return ScriptPlanners.show(state.planners(), store.now());
     }
     if (what.startsWith("zone ")) {
       Optional<Zone> zone = state.zones().find(DomainName.of(what.substring(5)));

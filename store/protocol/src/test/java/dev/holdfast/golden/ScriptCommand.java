@@ -22,10 +22,10 @@ import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -88,15 +88,23 @@ final class ScriptCommand {
       case "backends" -> backends();
       case "planner" -> ScriptPlanners.report(words);
       case "forget-planner" -> new Command.ForgetPlanner(words.get(0));
+      case "retire" -> ScriptRetirement.permission(words);
+      case "orphans" ->
+          new Command.ReportOrphans(words.removeFirst(), ScriptRetirement.report(words));
+      case "give-back" -> new Command.GiveBack(names(words.get(0)));
       case "freeze" -> new Command.Freeze(held());
       case "unfreeze" -> new Command.Unfreeze(held());
       case "drain" -> drain();
-      case "undrain" -> new Command.Undrain(number(0));
+      case "undrain" ->
+          new Command.Undrain(
+              words.contains("newest")
+                  ? Collections.max(state.drains().byId().keySet())
+                  : number(0));
       case "set-stages" -> setStages();
       case "gate" -> reportGate();
       case "approve" -> new Command.ApproveStage(name(0), number(2), List.copyOf(overrides));
-      case "abort" -> new Command.AbortRollOut(name(0), number(1));
-      case "resume" -> new Command.ResumeRollOut(name(0), number(1));
+      case "abort" -> new Command.AbortRollOut(name(0), rollOut());
+      case "resume" -> new Command.ResumeRollOut(name(0), rollOut());
       case "set-guards" ->
           new Command.SetGuards(
               name(0),
@@ -134,12 +142,13 @@ final class ScriptCommand {
         false);
   }
 
-  /// `drain 192.0.2.0/24`, or `drain 192.0.2.0/24 for 1h`
+  /// `drain 192.0.2.0/24`, optionally with `for 1h`, `forced` and `below eu.example.`
   private Command drain() {
     return new Command.Drain(
-        List.of(Network.of(words.get(0))),
-        List.of(Scope.STORE),
-        words.contains("for") ? Optional.of(duration(2)) : Optional.empty());
+        Stream.of(words.get(0).split(",")).map(Network::of).toList(),
+        List.of(words.contains("below") ? new Scope.Suffix(name(words.size() - 1)) : Scope.STORE),
+        words.contains("for") ? Optional.of(duration(2)) : Optional.empty(),
+        words.contains("forced"));
   }
 
   /// `set-stages example. 10,100 wait 5m approval`, or with the URL of a gate as the last word
@@ -148,6 +157,13 @@ final class ScriptCommand {
     Gate gate = words.contains("approval") ? Gate.APPROVAL : Gate.http(words.getLast());
     return new Command.SetRollOutPolicy(
         name(0), Optional.of(new RollOutPolicy(percents, duration(3), gate)));
+  }
+
+  /// The roll-out that the command names after its zone, or else the one that the zone has.
+  private long rollOut() {
+    return words.size() > 1
+        ? number(1)
+        : state.zones().find(name(0)).orElseThrow().rollOut().orElseThrow().id();
   }
 
   /// `gate example. step 7 passed`
@@ -314,16 +330,12 @@ final class ScriptCommand {
     return new RecordSet(type, Integer.parseInt(words.get(1)), values, weights);
   }
 
-  private static Rdata rdata(RecordType type, String value) {
-    try {
-      return switch (type.toString()) {
-        case "A", "AAAA" -> Rdata.of(InetAddress.getByName(value).getAddress());
-        case "CNAME", "NS" -> Rdata.of(DomainName.of(value).toWire());
-        default -> Rdata.of(value.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-      };
-    } catch (UnknownHostException notAnAddress) {
-      throw new IllegalArgumentException(value, notAnAddress);
-    }
+  static Rdata rdata(RecordType type, String value) {
+    return switch (type.toString()) {
+      case "A", "AAAA" -> Rdata.of(InetAddress.ofLiteral(value).getAddress());
+      case "CNAME", "DNAME", "NS" -> Rdata.of(DomainName.of(value).toWire());
+      default -> Rdata.of(value.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+    };
   }
 
   private int number(int at) {
@@ -331,14 +343,18 @@ final class ScriptCommand {
   }
 
   private Duration duration(int at) {
-    return Duration.parse("PT" + words.get(at).toUpperCase(Locale.ROOT));
+    return duration(words.get(at));
+  }
+
+  static Duration duration(String text) {
+    return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
   }
 
   private DomainName name(int at) {
     return DomainName.of(words.get(at));
   }
 
-  private static List<DomainName> names(String text) {
+  static List<DomainName> names(String text) {
     return Arrays.stream(text.split(",")).map(DomainName::of).toList();
   }
 }

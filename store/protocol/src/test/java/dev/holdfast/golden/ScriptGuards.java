@@ -4,10 +4,8 @@ import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.TtlRange;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.record.Network;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -36,8 +34,7 @@ final class ScriptGuards {
 
   private static VelocityLimit velocity(String text) {
     String[] parts = text.split("/");
-    return new VelocityLimit(
-        Integer.parseInt(parts[0]), Duration.parse("PT" + parts[1].toUpperCase(Locale.ROOT)));
+    return new VelocityLimit(Integer.parseInt(parts[0]), ScriptCommand.duration(parts[1]));
   }
 
   private static TtlRange range(String text) {

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -93,13 +94,17 @@ final class StepText {
       case Outcome.Drained _,
           Outcome.Refreshed _,
           Outcome.GivenBack _,
-          Outcome.OrphansReported _,
           Outcome.RetirementSet _,
           Outcome.GateTried _,
           Outcome.Undrained _,
           Outcome.RollOutPolicySet _,
           Outcome.RollOutMoved _ ->
           outcome.summary();
+      case Outcome.OrphansReported o ->
+          "retired "
+              + o.retired()
+              + (o.settled().isEmpty() ? "" : ", ignored " + o.settled())
+              + o.nextDue().map(time -> ", report again at " + time).orElse("");
       case Outcome.GuardsSet o -> "guards of %s set".formatted(o.endpoint().orElse(o.zone()));
       case Outcome.HistoryLimitSet o ->
           "zone %s keeps %d contents".formatted(o.zone(), o.contents());
@@ -144,7 +149,11 @@ final class StepText {
         .formatted(zone.name(), zone.serial(), zone.floor(), zone.endpoints().size());
   }
 
-  private static String contents(RecordSets contents) {
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  static String contents(RecordSets contents) {
     return contents.isEmpty()
         ? "nothing"
         : contents.asList().stream().map(StepText::recordSet).collect(Collectors.joining(" and "));
@@ -170,7 +179,7 @@ final class StepText {
     try {
       return switch (set.type().toString()) {
         case "A", "AAAA" -> InetAddress.getByAddress(value.toBytes()).getHostAddress();
-        case "CNAME", "NS" -> DomainName.fromWire(value.toBytes()).toString();
+        case "CNAME", "DNAME", "NS" -> DomainName.fromWire(value.toBytes()).toString();
         default -> new String(value.toBytes(), java.nio.charset.StandardCharsets.US_ASCII);
       };
     } catch (UnknownHostException impossible) {

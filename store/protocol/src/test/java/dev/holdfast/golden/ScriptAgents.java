@@ -1,0 +1,163 @@
+package dev.holdfast.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.Live;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.refresh.AnswerIndex;
+import dev.holdfast.protocol.refresh.Conditions;
+import dev.holdfast.protocol.refresh.Refreshes;
+import dev.holdfast.protocol.state.Backend;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Event;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
+import dev.holdfast.record.RecordType;
+import dev.holdfast.wanted.HealthCheck;
+import dev.holdfast.wanted.Intent;
+import dev.holdfast.wanted.NameCondition;
+import dev.holdfast.zone.NameState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Does the routine work of a planner, an enactor and the leader, so that a script about answers
+/// needs one line for each event.
+final class ScriptAgents {
+
+  private static final String PLANNER = "planner";
+  private static final int MOST_REFRESHES = 20;
+
+  private final ScriptStore store;
+  private final AnswerIndex index = new AnswerIndex();
+  private final Set<HealthCheck> checks = new LinkedHashSet<>();
+
+  /// The results of the last line `checks`, by backend.
+  private final Map<String, String> results = new HashMap<>();
+
+  ScriptAgents(ScriptStore store) {
+    this.store = store;
+  }
+
+  /// Checks the backends of some [entries][ScriptFiles], and seals a plan of those entries.
+  long plan(String files) {
+    List<Command.Desired> entries = ScriptFiles.parse(files);
+    entries.forEach(it -> checks.addAll(it.intent().orElse(Intent.NONE).definition().checks()));
+    report();
+    FilesVersion version = new FilesVersion(files.hashCode(), store.state().revision());
+    PlanOrigin origin = new PlanOrigin(PlanOrigin.Source.FILES, PLANNER, version, false, true);
+    long plan =
+        store.accept(PLANNER, new Command.OpenPlan(Optional.of(origin))).state().lastGeneration();
+    store.accept(PLANNER, new Command.StageRecordSets(plan, 0, entries));
+    store.accept(PLANNER, ScriptCommand.parse(store.state(), "seal " + plan));
+    return plan;
+  }
+
+  List<String> deploy(String files) {
+    long plan = plan(files);
+    Command enact = ScriptCommand.parse(store.state(), "enact %d all independent".formatted(plan));
+    return StepText.lines(store.apply(new Request(Optional.empty(), "enactor", "", enact)));
+  }
+
+  /// Reports results and refreshes. In `.1,.2=down .3=unchecked .4=30 cdn.invalid.=.7,.8`, the
+  /// backend `.4` reports a weight, and a lookup finds two addresses. All other backends are up.
+  List<String> checks(String text) {
+    results.clear();
+    if (!text.equals("pass")) {
+      for (String word : text.split(" ")) {
+        String[] parts = word.split("=");
+        Stream.of(parts[0].split(",")).forEach(backend -> results.put(backend, parts[1]));
+      }
+    }
+    report();
+    return refresh();
+  }
+
+  private void report() {
+    List<Backend> backends = checks.stream().flatMap(check -> result(check).stream()).toList();
+    store.accept(PLANNER, new Command.ReportBackends(PLANNER, backends));
+  }
+
+  private Optional<Backend> result(HealthCheck check) {
+    String backend =
+        switch (check.target()) {
+          case HealthCheck.Target.Address it ->
+              Network.addressText(Rdata.of(it.address().getAddress()));
+          case HealthCheck.Target.Name it -> it.name().toString();
+          case HealthCheck.Target.Lookup it -> it.name().toString();
+        };
+    String result = results.getOrDefault(backend, "up");
+    if (result.contains(".")) {
+      List<Rdata> found =
+          Stream.of(result.split(",")).map(it -> ScriptCommand.rdata(RecordType.A, it)).toList();
+      return Optional.of(new Backend(check.key(), "", 0, List.of(), Optional.of(found)));
+    }
+    return switch (result) {
+      case "unchecked" -> Optional.empty();
+      case "up" -> Optional.of(new Backend(check.key(), "", List.of()));
+      case "down" -> Optional.of(new Backend(check.key(), "timeout", List.of()));
+      default -> Optional.of(new Backend(check.key(), "", Integer.parseInt(result), List.of()));
+    };
+  }
+
+  /// Applies the refreshes that are due. Returns each new answer, and then all conditions.
+  List<String> refresh() {
+    List<DomainName> owners = store.definedNames().stream().map(NameState::owner).toList();
+    State previewed = Refreshes.preview(store.state(), owners, store.now());
+    List<String> lines = new ArrayList<>();
+    int refreshes = 0;
+    for (var due = nextRefresh(); due.isPresent(); due = nextRefresh()) {
+      assertThat(++refreshes).as("refreshes in a row").isLessThan(MOST_REFRESHES);
+      assertThat(index.dueCount()).isEqualTo(due.get().names().size());
+      for (Event event : store.accept(AnswerWriter.AUTHOR, due.get()).events()) {
+        if (event instanceof Event.EndpointChanged changed) {
+          lines.add(answer(changed.owner(), changed.endpoint().live()));
+        }
+      }
+    }
+    for (DomainName owner : owners) {
+      assertThat(previewed.zones().contents(owner))
+          .as("the preview of %s", owner)
+          .isEqualTo(store.state().zones().contents(owner));
+      lines.add(condition(owner));
+    }
+    return lines;
+  }
+
+  private Optional<Command.Refresh> nextRefresh() {
+    index.moveTo(store.state(), store.now());
+    return index.nextRefresh();
+  }
+
+  private static String answer(DomainName owner, Live live) {
+    return "%s -> %s (%s: %s)"
+        .formatted(
+            owner,
+            StepText.contents(live.contents()),
+            StepText.word(live.change().cause().orElseThrow()),
+            live.change().reason());
+  }
+
+  private String condition(DomainName owner) {
+    NameCondition condition = Conditions.of(store.state(), owner, store.now()).orElseThrow();
+    assertThat(index.abnormal().get(owner))
+        .as("the index at %s", owner)
+        .isEqualTo(condition.isNormal() ? null : condition);
+    String kind = owner + " " + StepText.word(condition.kind());
+    return condition.obstacle() == NameCondition.Obstacle.NONE
+        ? kind
+        : "%s, obstacle: %s %s"
+            .formatted(kind, StepText.word(condition.obstacle()), condition.guard())
+            .strip();
+  }
+}
