@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.GetRecordSetsResponse;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.ReadOptions;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class AnswersOutliveTheQuorumTest {
     assertThat(
             Failures.of(() ->
                 left.recordSets()
-                    .withDeadlineAfter(3, TimeUnit.SECONDS)
+                    .withDeadlineAfter(TestTimeouts.WAIT)
                     .getRecordSets(get(Consistency.CONSISTENCY_LINEARIZABLE))))
         .isInstanceOf(Failure.Unavailable.class);
 

@@ -2,6 +2,7 @@ package dev.holdfast.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +28,7 @@ class CarrierThreadsTest {
           }
         });
       }
-      boolean allRan = running.await(10, TimeUnit.SECONDS);
+      boolean allRan = running.await(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
       busy.set(false);
 
       assertThat(allRan).isTrue();

@@ -153,15 +153,18 @@ class DrainTest {
             .watchDrains(WatchDrainsRequest.getDefaultInstance());
     assertThat(watch.next().getIdsList()).isEmpty();
 
-    admin.drain(request(OWN));
+    long hidden = admin.drain(request(OWN)).getDrain().getId();
     long lasting = admin.drain(request()).getDrain().getId();
     readUntil(watch, List.of(lasting));
 
     DrainInForce expiring =
         admin
-            .drain(request().toBuilder().setValidFor(Times.message(Duration.ofSeconds(5))).build())
+            .drain(request().toBuilder().setValidFor(Times.message(Duration.ofMinutes(10))).build())
             .getDrain();
     readUntil(watch, List.of(lasting, expiring.getId()));
+    // The command wakes the watch shortly before the expiry, which it must then notice by itself.
+    one.replica().skip(Duration.ofMinutes(10).minusSeconds(1));
+    admin.undrain(undrain(hidden));
     readUntil(watch, List.of(lasting));
     assertThat(one.replica().clock().now().getEpochSecond())
         .isGreaterThanOrEqualTo(expiring.getUntil().getSeconds());

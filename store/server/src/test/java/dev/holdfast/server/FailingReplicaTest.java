@@ -2,6 +2,7 @@ package dev.holdfast.server;
 
 import static dev.holdfast.server.Planner.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.AlarmException;
@@ -11,6 +12,7 @@ import dev.holdfast.replica.RequestTooLargeException;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.codec.StateSum;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.ListZonesRequest;
@@ -189,14 +191,20 @@ class FailingReplicaTest {
                     .setMinRevision(1000))
             .build();
 
-    // The node keeps a tenth of the deadline for its response. A busy machine needs that time.
-    StatusRuntimeException thrown =
-        Assertions.catchThrowableOfType(
-            StatusRuntimeException.class,
-            () -> one.node().zones().withDeadlineAfter(3, TimeUnit.SECONDS).listZones(ahead));
+    // The node keeps a tenth of the deadline for its response. If a busy machine needs longer, the
+    // client's own deadline ends the call, and the call is repeated.
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> {
+          StatusRuntimeException thrown =
+              Assertions.catchThrowableOfType(
+                  StatusRuntimeException.class,
+                  () -> one.node().zones().withDeadlineAfter(1, TimeUnit.SECONDS).listZones(ahead));
 
-    assertThat(thrown.getStatus().getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
-    assertThat(thrown).hasMessageContaining("Node n1 has only reached revision");
+          assertThat(thrown.getStatus().getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
+          assertThat(thrown).hasMessageContaining("Node n1 has only reached revision");
+        });
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.ThrottledException;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Limit;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.RecordSet;
 import java.time.Duration;
@@ -40,20 +41,18 @@ class LargePlanIT {
   }
 
   /// The client retries refusals that waiting could end until its deadline.
-  private HoldfastClient client() {
+  private HoldfastClient client(Duration deadline) {
     return HoldfastClient.connect(
         List.of(one.config().self().grpc().toString()),
-        ClientOptions.DEFAULT
-            .withCaller("bulky")
-            .withTryTimeout(Duration.ofSeconds(20))
-            .withDeadline(Duration.ofSeconds(20)));
+        ClientOptions.DEFAULT.withCaller("bulky").withTryTimeout(deadline).withDeadline(deadline));
   }
 
   @Test
   void refusesALargePlanAtTheLimitAndFreesItsRoomWhenAbandoned() {
     one.planner().importZone(Planner.address("api.example.", "192.0.2.1"));
     var zones = one.replica().applied().state().zones();
-    try (HoldfastClient client = client()) {
+    try (HoldfastClient client = client(TestTimeouts.WAIT.multipliedBy(3));
+        HoldfastClient givingUp = client(Duration.ofSeconds(20))) {
       long large = client.plans().open("too much");
       Throwable refused = catchThrowable(() -> client.plans().stage(large, plan(200 * MEBIBYTE)));
 
@@ -71,7 +70,7 @@ class LargePlanIT {
               Limit.STAGED_OCTETS_OF_CALLER.usual() - 2 * MEBIBYTE,
               Limit.STAGED_OCTETS_OF_CALLER.usual());
 
-      assertThat(catchThrowable(() -> client.plans().submit("more", () -> plan(2 * MEBIBYTE))))
+      assertThat(catchThrowable(() -> givingUp.plans().submit("more", () -> plan(2 * MEBIBYTE))))
           .isInstanceOfSatisfying(
               ThrottledException.class,
               beside -> assertThat(beside.retryAfter()).as("the other may be sealed").isPresent())

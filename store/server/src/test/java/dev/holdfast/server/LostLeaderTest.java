@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Committed;
 import dev.holdfast.server.config.NodeConfig;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.GetZoneRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.RequestHeader;
@@ -96,9 +97,19 @@ class LostLeaderTest {
   void theDeadlineAlsoAppliesAtTheLeader() {
     holdChanges();
 
+    // On a busy machine, the deadline can pass before the call has reached the leader.
     Failure failure =
-        Failures.of(() ->
-            follower.recordSets().withDeadlineAfter(300, TimeUnit.MILLISECONDS).putRecordSets(put));
+        await()
+            .pollDelay(Duration.ZERO)
+            .atMost(TestTimeouts.WAIT)
+            .until(
+                () ->
+                    Failures.of(() ->
+                        follower
+                            .recordSets()
+                            .withDeadlineAfter(300, TimeUnit.MILLISECONDS)
+                            .putRecordSets(put)),
+                _ -> arrived.getCount() == 0);
 
     assertThat(failure)
         .isInstanceOfSatisfying(

@@ -15,7 +15,6 @@ import dev.holdfast.replica.clock.StoreClock;
 import dev.holdfast.replica.codec.StateSum;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -41,13 +40,23 @@ final class MemoryReplica implements Replica {
       new Checkup(0, Optional.of(StateSum.ZERO), 0, new TreeSet<>(), 0, 1L << 40, List.of());
 
   private final StoreClock clock;
+  private volatile Duration skipped = Duration.ZERO;
 
   /// @param others ids of the other members
   MemoryReplica(String node, String... others) {
     this.node = node;
-    this.clock = StoreClock.alone(node, InstantSource.system());
+    this.clock = StoreClock.alone(node, this::now);
     this.members = new FixedMembers(Stream.concat(Stream.of(node), Stream.of(others)).toList());
     lead();
+  }
+
+  private Instant now() {
+    return Instant.now().plus(skipped);
+  }
+
+  /// Moves the clock ahead.
+  void skip(Duration time) {
+    skipped = skipped.plus(time);
   }
 
   void lead() {
@@ -96,7 +105,7 @@ final class MemoryReplica implements Replica {
 
   private synchronized Committed apply(Request request) {
     State before = applied.state();
-    var step = Protocol.apply(before, request, Instant.now());
+    var step = Protocol.apply(before, request, now());
     applied = new Applied(applied.index() + 1, step.state());
     clock.reached(step.state().clock());
     listeners.forEach(listener -> listener.accept(new Step(before, step.state(), step.events())));

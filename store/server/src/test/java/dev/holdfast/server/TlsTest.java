@@ -10,6 +10,7 @@ import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.Credentials;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.UnreachableException;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.tls.ReloadingTls;
 import dev.holdfast.tls.TlsFiles;
 import dev.holdfast.tls.UnusableTlsException;
@@ -32,7 +33,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -75,7 +75,7 @@ class TlsTest {
         Grpc.newChannelBuilder(node.config().self().grpc().toString(), credentials).build();
     try {
       return ClusterServiceGrpc.newBlockingStub(channel)
-          .withDeadlineAfter(10, TimeUnit.SECONDS)
+          .withDeadlineAfter(TestTimeouts.WAIT)
           .status(StatusRequest.getDefaultInstance());
     } finally {
       channel.shutdownNow();
@@ -125,7 +125,7 @@ class TlsTest {
     assertNotReached(nodes.leader(), InsecureChannelCredentials.create());
     for (int port : new int[] {raftPort(), nodes.leader().config().self().http().port()}) {
       try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        plain.setSoTimeout(10_000);
+        plain.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
         plain
             .getOutputStream()
             .write("GET /livez HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -227,7 +227,7 @@ class TlsTest {
           null);
       try (SSLSocket socket =
           (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", raftPort())) {
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
         var parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.contract.Failure;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.CleanUpRequest;
 import dev.holdfast.v1.PutRecordSetsRequest;
 import dev.holdfast.v1.SetHistoryLimitRequest;
@@ -82,6 +83,7 @@ class WatchMemoryTest {
 
   private static void awaitCollected(String what, WeakReference<?> held) {
     await(what)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> {
           System.gc();
           return held.refersTo(null);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.contract.Failure;
 import dev.holdfast.replica.Applied;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PutRecordSetsRequest;
@@ -203,7 +204,7 @@ class WatchTest {
     }
 
     WatchRecordSetsResponse next() throws InterruptedException {
-      return messages.poll(10, TimeUnit.SECONDS);
+      return messages.poll(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     List<Long> revisions() {

@@ -8,6 +8,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.OpenPlanRequest;
 import dev.holdfast.v1.PlanSource;
 import dev.holdfast.v1.PlanState;
@@ -36,7 +37,7 @@ class EnactorTest {
 
   @BeforeAll
   static void setAwaitTimeout() {
-    Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+    Awaitility.setDefaultTimeout(TestTimeouts.WAIT);
   }
 
   @AfterEach

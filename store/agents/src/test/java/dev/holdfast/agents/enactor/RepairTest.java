@@ -9,6 +9,7 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.Watch;
 import dev.holdfast.server.TestCluster;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.DeleteZoneRequest;
 import dev.holdfast.v1.EnactMode;
 import dev.holdfast.v1.EnactPlanRequest;
@@ -213,7 +214,9 @@ class RepairTest {
       pass();
       assertThat(elsewhere.generation("x")).isEqualTo(other);
       assertThat(zone.addresses("a")).containsExactly("192.0.2.1");
-      assertThat(log.lines()).filteredOn(line -> line.contains("max-endpoints-changed")).hasSize(1);
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("max-endpoints-changed") && line.contains(zone.name()))
+          .hasSize(1);
     }
     setGuards(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(100));
     pass();
@@ -236,7 +239,7 @@ class RepairTest {
   private long lastAuditSequence() throws InterruptedException {
     StreamAuditRequest all = StreamAuditRequest.getDefaultInstance();
     try (Watch<StreamAuditResponse> watch = client.audit().follow(all)) {
-      return watch.next(java.time.Duration.ofSeconds(5)).orElseThrow().getNewestSequence();
+      return watch.next(TestTimeouts.WAIT).orElseThrow().getNewestSequence();
     }
   }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class WatchedConfigurationTest extends FolderFixture {
     startWithAllZones();
     // A file that was written within the last tick is read twice, and the whole zone with it.
     FileStamp newest = FileStamp.of(folder.resolve("main.yaml"));
-    await().until(() -> !newest.isRecentAt(Instant.now()));
+    await().atMost(TestTimeouts.WAIT).until(() -> !newest.isRecentAt(Instant.now()));
     look();
     rename("zones/eu.example.yaml", entry("www", 2));
     lookUntil("www.eu.example.", 2);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.testing.FreePorts;
 import dev.holdfast.testing.LogLines;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.wanted.Capacity;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthChecksTest {
 
-  private final HealthChecks checks =
-      new HealthChecks(Duration.ofMillis(50), Duration.ofMillis(500));
+  private final HealthChecks checks = new HealthChecks(TestPools.OFTEN, TestTimeouts.WAIT);
 
   @AfterEach
   void close() {
@@ -63,10 +63,12 @@ class HealthChecksTest {
 
   @Test
   void takesSilentBackendAsDown() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+        HealthChecks hasty = new HealthChecks(TestPools.OFTEN, Duration.ofMillis(100))) {
       HealthCheck check = check(silent.getLocalPort());
-      checks.start(List.of(check));
-      awaitDown(check, true);
+      hasty.start(List.of(check));
+      await().atMost(TestTimeouts.WAIT).until(() -> hasty.result(check).isPresent());
+      assertThat(hasty.result(check).orElseThrow().isDown()).isTrue();
     }
   }
 

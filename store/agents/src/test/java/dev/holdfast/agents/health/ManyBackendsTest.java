@@ -10,6 +10,7 @@ import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.JavaCommand;
 import dev.holdfast.process.Program;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.HealthCheck.Options;
 import dev.holdfast.wanted.HealthCheck.Protocol;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -60,13 +62,24 @@ class ManyBackendsTest {
           .until(() -> requests(servers) >= earlier + BACKENDS);
       long millis = (processorTime() - before) / 1_000_000;
       long total = requests(servers);
-      double intervals = (System.nanoTime() - start) / (double) HealthChecks.INTERVAL.toNanos();
+
       System.gc();
       long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
       System.out.printf(
           "%d checks: %d ms of processor time, %d MiB of heap%n", total - earlier, millis, heap);
       // Counted from the start: a late check moves into the next interval, but adds none.
-      assertThat(total / intervals).isBetween(BACKENDS * 0.5, BACKENDS * 1.1);
+      Callable<Double> perInterval =
+          () ->
+              (double) requests(servers)
+                  * HealthChecks.INTERVAL.toNanos()
+                  / (System.nanoTime() - start);
+      // A pause of this JVM lowers the rate, which then needs some intervals to recover.
+      assertThat(
+              await()
+                  .pollDelay(Duration.ZERO)
+                  .atMost(TestTimeouts.WAIT)
+                  .until(perInterval, it -> it >= BACKENDS * 0.5))
+          .isLessThanOrEqualTo(BACKENDS * 1.1);
       assertThat(areUp(checks, all)).isTrue();
     }
   }

@@ -38,7 +38,7 @@ class Route53EnactorTest {
         DomainName zone = DomainName.of(live.name());
         Target target = Samples.route53(server, Map.of(), RequestRate.Clock.SYSTEM);
         new Adoption(client, target, zone).adopt();
-        server.propagateAfter(2);
+        server.propagateAfter(Integer.MAX_VALUE);
         Thread enactor =
             start(new TargetEnactor(client, target, List.of(zone), true, Duration.ofSeconds(30)));
         long generation = live.seal(Map.of("api", List.of("192.0.2.2")));
@@ -50,6 +50,7 @@ class Route53EnactorTest {
             .atMost(Duration.ofMinutes(1))
             .until(() -> !server.records().values(live.endpoint("api"), "A").isEmpty());
         List<Long> atOnce = client.targets().held(held).map(HeldEndpoint::getGeneration).toList();
+        server.propagateAfter(2);
         await()
             .atMost(Duration.ofMinutes(1))
             .until(() -> client.targets().held(held).findAny().isPresent());

@@ -25,8 +25,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Backends with invalid answers.
 class BadBackendsTest {
@@ -35,8 +36,15 @@ class BadBackendsTest {
 
   @TempDir Path folder;
 
-  @Test
-  void logsFileRecordAndCause() throws IOException {
+  /// Only the silent backend has a short timeout. On a busy machine, it would hide the other
+  /// causes.
+  @ParameterizedTest
+  @CsvSource({
+    "60000, 1: moved: .* is down: status 302 .*; redirects are not followed",
+    "500, 2: silent: .* is down: no answer within 500 ms",
+    "60000, 3: endless: .* keeps its weight: the answer is longer than 65536 octets"
+  })
+  void logsFileRecordAndCause(int timeoutMillis, String message) throws IOException {
     InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
     try (TestBackend redirecting = new TestBackend("127.0.0.1", 0);
         ServerSocket silent = new ServerSocket(0, 50, loopback);
@@ -45,7 +53,7 @@ class BadBackendsTest {
         HoldfastClient client = TestCluster.shared().client("bad-backends");
         PoolHealth health =
             new ReportedHealth(
-                new HealthChecks(Duration.ofMillis(50), Duration.ofMillis(500)),
+                new HealthChecks(Duration.ofMillis(50), Duration.ofMillis(timeoutMillis)),
                 client,
                 "bad-backends")) {
       redirecting.answerWith(302);
@@ -68,17 +76,7 @@ class BadBackendsTest {
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(log.lines())
-                  .anyMatch(line ->
-                      line.matches(
-                          ".*/eu.example.yaml:1: moved: .* is down: status 302 .*; redirects are not"
-                              + " followed"))
-                  .anyMatch(line ->
-                      line.matches(
-                          ".*/eu.example.yaml:2: silent: .* is down: no answer within 500 ms"))
-                  .anyMatch(line ->
-                      line.matches(
-                          ".*/eu.example.yaml:3: endless: .* keeps its weight: the answer is longer than"
-                              + " 65536 octets")));
+                  .anyMatch(line -> line.matches(".*/eu.example.yaml:" + message)));
     }
   }
 

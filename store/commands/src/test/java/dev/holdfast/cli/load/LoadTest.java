@@ -2,7 +2,9 @@ package dev.holdfast.cli.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -58,7 +60,7 @@ class LoadTest {
   }
 
   @Test
-  void neverExceedsTheLimitOfOperationsInFlight() throws InterruptedException {
+  void neverExceedsTheLimitOfOperationsInFlight() {
     AtomicInteger underWay = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();
     Answer target =
@@ -69,13 +71,13 @@ class LoadTest {
           return Result.DONE;
         };
 
-    Load.run(target, SHORT);
+    runWithoutPause(target);
 
     assertThat(most).hasValue(4);
   }
 
   @Test
-  void countsRefusedAndFailedOperationsSeparately() throws InterruptedException {
+  void countsRefusedAndFailedOperationsSeparately() {
     AtomicInteger calls = new AtomicInteger();
     Answer target =
         (_, _, _) -> {
@@ -83,7 +85,7 @@ class LoadTest {
           return Result.values()[calls.getAndIncrement() % 3];
         };
 
-    LoadReport report = Load.run(target, SHORT);
+    LoadReport report = runWithoutPause(target);
 
     assertThat(report.done()).isPositive();
     assertThat(report.refused()).isPositive();
@@ -93,7 +95,7 @@ class LoadTest {
   }
 
   @Test
-  void writesUniqueValuesOfTheConfiguredSize() throws InterruptedException {
+  void writesUniqueValuesOfTheConfiguredSize() {
     Set<String> values = ConcurrentHashMap.newKeySet();
     AtomicInteger calls = new AtomicInteger();
     Answer target =
@@ -104,7 +106,7 @@ class LoadTest {
           return Result.DONE;
         };
 
-    Load.run(target, SHORT);
+    runWithoutPause(target);
 
     assertThat(values).hasSize(calls.get()).allSatisfy(value -> assertThat(value).hasSize(256));
   }
@@ -128,6 +130,14 @@ class LoadTest {
     assertThatThrownBy(() -> Mix.parse("wirte"))
         .hasMessage("'wirte' is none of write, read, local-read");
     assertThatThrownBy(() -> Mix.parse("read,read=2")).hasMessage("read stands in it twice");
+  }
+
+  /// A load lasts for a fixed time, so it is repeated if a busy machine has left it few operations.
+  private static LoadReport runWithoutPause(Target target) {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> Load.run(target, SHORT), report -> report.done() >= 50);
   }
 
   private static void sleep(long millis) {

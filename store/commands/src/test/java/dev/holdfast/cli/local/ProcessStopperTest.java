@@ -6,6 +6,7 @@ import dev.holdfast.cli.running.ProcessIdentity;
 import dev.holdfast.cli.running.RunningProcess;
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ class ProcessStopperTest {
 
   @Test
   void stopsAProcessWithoutKillingIt() throws IOException {
-    RunningProcess node = start("node-1", "sleep 60");
-    new ProcessStopper(Duration.ofSeconds(10), reports::add).end(List.of(node));
+    RunningProcess node = start("node-1", "sleep 600");
+    new ProcessStopper(TestTimeouts.WAIT, reports::add).end(List.of(node));
     assertThat(node.isAlive()).isFalse();
     assertThat(reports).isEmpty();
   }
@@ -60,7 +61,7 @@ class ProcessStopperTest {
         script(
             "trap 'kill -0 %d 2>/dev/null && echo early || echo late; exit' TERM; echo up; while :; do sleep 0.1; done"
                 .formatted(enactor.pid()));
-    new ProcessStopper(Duration.ofSeconds(10), reports::add)
+    new ProcessStopper(TestTimeouts.WAIT, reports::add)
         .end(List.of(running("node-1", node), running("enactor-1", enactor)));
     assertThat(node.output().readLine()).isEqualTo("late");
     assertThat(reports).isEmpty();

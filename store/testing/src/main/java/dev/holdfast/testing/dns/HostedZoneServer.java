@@ -101,9 +101,11 @@ public final class HostedZoneServer implements AutoCloseable {
     return zones.get("Z1").records();
   }
 
-  /// Each change reaches the name servers only when its status was asked for so often.
+  /// Each change, also one that is pending already, reaches the name servers only when its status
+  /// has been requested so many more times.
   public synchronized void propagateAfter(int polls) {
     this.polls = polls;
+    pending.replaceAll((_, left) -> Math.min(left, polls));
   }
 
   /// The next requests are refused with these codes, one each.
