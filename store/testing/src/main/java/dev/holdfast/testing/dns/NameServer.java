@@ -214,6 +214,16 @@ public final class NameServer implements AutoCloseable {
     process.kill();
   }
 
+  /// Suspends the process for a while with SIGSTOP.
+  public void pause(long millis) throws IOException, InterruptedException {
+    process.pause();
+    try {
+      Thread.sleep(millis);
+    } finally {
+      process.resume();
+    }
+  }
+
   /// Starts the process after [#stop].
   public void run() throws IOException, InterruptedException {
     Path log = folder.resolve("log");
