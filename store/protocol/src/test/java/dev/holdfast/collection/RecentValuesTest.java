@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Recent values behave like a sorted map, with any gaps between their places.
-@Tag("thorough")
 class RecentValuesTest {
 
   private static final int CHANGES = 3_000;
 
   @Test
+  @Tag("thorough")
   void behavesLikeATreeMapUnderRandomChanges() {
     for (int seed = 0; seed < 20; seed++) {
       Random random = new Random(seed);
@@ -121,5 +121,20 @@ class RecentValuesTest {
         .isThrownBy(() -> RecentValues.empty().lastPlace());
     assertThatExceptionOfType(NoSuchElementException.class)
         .isThrownBy(() -> RecentValues.empty().withoutFirst());
+  }
+
+  @Test
+  void findsValuesAcrossBlocksAndGaps() {
+    TreeMap<Long, String> model = new TreeMap<>();
+    List.of(0L, 1L, 62L, 64L, 70L, 300L, 301L, 1000L)
+        .forEach(place -> model.put(place, "value " + place));
+    RecentValues<String> recent = RecentValues.copyOf(model);
+    while (!model.isEmpty()) {
+      assertSame(recent, model, new Random(1), "from " + model.firstKey());
+      assertThat(recent.containsKey(64L)).isEqualTo(model.containsKey(64L));
+      model.pollFirstEntry();
+      recent = recent.withoutFirst();
+    }
+    assertThat(recent).isEmpty();
   }
 }

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// scripts are examples of the protocol; read them beside `docs/explanations/protocol.md`.
 ///
 /// A line such as `> ada: freeze store` is one [command][ScriptCommand] of a caller. The lines
-/// `plan`, `deploy`, `checks` and `refresh` stand for [several commands][ScriptAgents]. In every
-/// line, `.1` is short for `192.0.2.1`.
+/// `plan`, `deploy`, `submit`, `checks` and `refresh` stand for [several commands][ScriptAgents].
+/// In every line, `.1` is short for `192.0.2.1`.
 ///
 /// After an intended change: run with `-Dgolden.rewrite=true` and read the difference.
 final class GoldenScriptTest {
@@ -88,6 +88,12 @@ final class GoldenScriptTest {
       case "show" -> show(parts[1]);
       case "plan" -> List.of("plan %d sealed".formatted(agents.plan(parts[1])));
       case "deploy" -> agents.deploy(parts[1]);
+      case "submit" -> agents.submit(parts[1]);
+      case "diff" -> ScriptViews.diff(store.state(), parts[1]);
+      case "preview" ->
+          ScriptViews.preview(
+              store.state(), (Command.EnactPlan) ScriptCommand.parse(store.state(), parts[1]));
+      case "status" -> ScriptViews.status(store.state(), DomainName.of(parts[1]));
       case "checks" -> agents.checks(parts[1]);
       case "refresh" -> agents.refresh();
       case "preview-orphans" ->

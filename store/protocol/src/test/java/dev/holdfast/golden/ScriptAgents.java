@@ -51,11 +51,15 @@ final class ScriptAgents {
 
   /// Checks the backends of some [entries][ScriptFiles], and seals a plan of those entries.
   long plan(String files) {
+    return plan(PlanOrigin.Source.FILES, files);
+  }
+
+  private long plan(PlanOrigin.Source source, String files) {
     List<Command.Desired> entries = ScriptFiles.parse(files);
     entries.forEach(it -> checks.addAll(it.intent().orElse(Intent.NONE).definition().checks()));
     report();
     FilesVersion version = new FilesVersion(files.hashCode(), store.state().revision());
-    PlanOrigin origin = new PlanOrigin(PlanOrigin.Source.FILES, PLANNER, version, false, true);
+    PlanOrigin origin = new PlanOrigin(source, PLANNER, version, false, true);
     long plan =
         store.accept(PLANNER, new Command.OpenPlan(Optional.of(origin))).state().lastGeneration();
     store.accept(PLANNER, new Command.StageRecordSets(plan, 0, entries));
@@ -64,7 +68,15 @@ final class ScriptAgents {
   }
 
   List<String> deploy(String files) {
-    long plan = plan(files);
+    return enact(plan(files));
+  }
+
+  /// Enacts the entries as a person's plan.
+  List<String> submit(String files) {
+    return enact(plan(PlanOrigin.Source.OTHER, files));
+  }
+
+  private List<String> enact(long plan) {
     Command enact = ScriptCommand.parse(store.state(), "enact %d all independent".formatted(plan));
     return StepText.lines(store.apply(new Request(Optional.empty(), "enactor", "", enact)));
   }

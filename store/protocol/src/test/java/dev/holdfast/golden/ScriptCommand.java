@@ -230,7 +230,7 @@ final class ScriptCommand {
     boolean freeze = words.remove("freezing");
     Command.Selection selection =
         words.getFirst().equals("plan")
-            ? new Command.Selection.LiveFrom(Long.parseLong(words.remove(1)))
+            ? new Command.Selection.LiveFrom(number(1))
             : new Command.Selection.Endpoints(names(words.getFirst()));
     Command.Destination destination =
         words.contains("to")
@@ -338,8 +338,15 @@ final class ScriptCommand {
     };
   }
 
+  /// A number, the `newest` plan, or the `current` step of the zone's roll-out.
   private int number(int at) {
-    return Integer.parseInt(words.get(at));
+    return switch (words.get(at)) {
+      case "newest" ->
+          (int) state.plans().all().stream().mapToLong(Plan::generation).max().orElseThrow();
+      case "current" ->
+          (int) state.zones().find(name(0)).orElseThrow().rollOut().orElseThrow().stage().step();
+      default -> Integer.parseInt(words.get(at));
+    };
   }
 
   private Duration duration(int at) {

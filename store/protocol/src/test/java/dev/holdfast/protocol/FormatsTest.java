@@ -7,6 +7,8 @@ import dev.holdfast.format.NewFields;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Rules;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -46,6 +48,17 @@ class FormatsTest {
     List<Command> commands = List.of(old, new Command.ChangeKeys(new KeyChange.ExportKeys(APEX)));
 
     assertThat(NewFields.without(commands, since -> !since.value().isIn(5))).contains(List.of(old));
+  }
+
+  @Test
+  void theFormatOfAStateOnlyRises() {
+    State begun = State.begunIn(5);
+
+    assertThat(begun.isEmpty()).isTrue();
+    assertThat(begun.drawingGeneration().isEmpty()).isFalse();
+    assertThat(begun.reaching(6).rules()).isEqualTo(Rules.of(6));
+    assertThat(begun.reaching(5)).isSameAs(begun);
+    assertThat(begun.reaching(4)).isSameAs(begun);
   }
 
   private static Command unsignWithDsTtl(List<Long> overrides) {

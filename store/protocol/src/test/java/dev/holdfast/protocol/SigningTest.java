@@ -4,6 +4,7 @@ import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.freeze.ZoneFreeze;
+import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
@@ -13,6 +14,7 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.signing.AlgorithmRollover;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.KeySteps;
 import dev.holdfast.signing.ParentView;
@@ -34,6 +36,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What signing does to the rest of the store. `SigningEqualityTest` has the timing of all steps.
 class SigningTest {
@@ -43,7 +48,10 @@ class SigningTest {
   private static final DomainName APEX = DomainName.of(CHILD);
   private static final SigningKey KSK = key(Dnskey.KSK, 1);
   private static final SigningKey ZSK = key(Dnskey.ZSK, 2);
+  private static final SigningKey NEXT_KSK = key(Dnskey.KSK, 4);
+  private static final SigningKey NEXT_ZSK = key(Dnskey.ZSK, 5);
   private static final Duration FIRST_WAIT = Duration.ofMinutes(65);
+  private static final Duration RECORDS_WAIT = Duration.ofDays(7).plusMinutes(5);
   private static final ParentView NO_DS = new ParentView(List.of(), List.of(), 0);
   private static final String BOGUS = "signed-zone " + CHILD;
 
@@ -613,6 +621,201 @@ class SigningTest {
     pass(FIRST_WAIT);
     advance(viewOf(KSK));
     assertThat(signing().keys()).containsExactly(KSK, ZSK);
+  }
+
+  @Test
+  void keysOfAnotherAlgorithmSignBeforeTheyArePublishedAndTheOldOnesAfterTheyAreWithdrawn() {
+    beginAlgorithmRollover();
+    assertThat(change(new KeyChange.RollAlgorithm(APEX, KSK, ZSK)))
+        .containsExactly("keys-in-use " + CHILD);
+    assertThat(signing().signers(RecordType.A, true)).containsExactly(ZSK, NEXT_ZSK);
+    assertThat(signing().signers(RecordType.DNSKEY, true)).containsExactly(KSK);
+    assertThat(steps().needsParent()).isFalse();
+
+    takeStepAfter(RECORDS_WAIT, viewOf(KSK));
+    assertThat(signing().signers(RecordType.CDS, true)).containsExactly(KSK, NEXT_KSK);
+    assertThat(cds()).isEqualTo(dsOf(KSK).rdata());
+
+    takeStepAfter(FIRST_WAIT, viewOf(KSK));
+    assertThat(cds()).isEqualTo(dsOf(NEXT_KSK).rdata());
+    assertThat(signing().publishedKeys()).containsExactly(NEXT_KSK, NEXT_ZSK, KSK, ZSK);
+    assertThat(steps().needsParent()).isTrue();
+    advance(viewOf(KSK));
+
+    takeStepAfter(FIRST_WAIT, viewOf(NEXT_KSK));
+    assertThat(signing().publishedKeys()).containsExactly(NEXT_KSK, NEXT_ZSK);
+    assertThat(signing().signers(RecordType.A, false)).containsExactly(NEXT_ZSK, ZSK);
+    assertThat(change(new KeyChange.CancelRollover(APEX, true))).hasSize(1);
+
+    takeStepAfter(FIRST_WAIT, viewOf(NEXT_KSK));
+    assertThat(signing().keys()).containsExactly(NEXT_KSK, NEXT_ZSK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,", "1, WITHDRAWN", "2, REPLACED"})
+  void aCancelledChangeOfTheAlgorithmRemovesTheNewKeysInReverseOrder(
+      int taken, AlgorithmRollover.Phase phase) {
+    beginAlgorithmRollover();
+    Stream.of(RECORDS_WAIT, FIRST_WAIT)
+        .limit(taken)
+        .forEach(wait -> takeStepAfter(wait, viewOf(KSK)));
+
+    assertThat(change(new KeyChange.CancelRollover(APEX, true))).isEmpty();
+
+    assertThat(cds()).isEqualTo(dsOf(KSK).rdata());
+    assertThat(signing().algorithmRollover().map(AlgorithmRollover::phase))
+        .isEqualTo(Optional.ofNullable(phase));
+  }
+
+  @Test
+  void aRollOverIsNotCancelledIfTheParentKnowsOnlyTheNewKey() {
+    store.apply(
+        new Command.DeleteZone(
+            DomainName.of("example."), List.of(store.grant(1, "zone-not-empty", "example."))));
+    signWithParentElsewhere();
+    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+    advance(viewOf(NEXT_KSK));
+
+    assertThat(change(new KeyChange.CancelRollover(APEX, true))).containsExactly(BOGUS);
+  }
+
+  @Test
+  void theLeaderRollsAKeyAtTheEndOfItsLifetime() {
+    Instant end = store.now().plus(Duration.ofDays(90));
+    signAndWait();
+    assertThat(steps().nextRollover(false)).contains(end);
+    assertThat(steps().nextRollover(true)).isEmpty();
+    pass(Duration.between(store.now(), end).minusSeconds(1));
+    offerNextKeys();
+    assertThat(signing().keys()).containsExactly(KSK, ZSK);
+
+    pass(Duration.ofSeconds(1));
+    offerNextKeys();
+
+    assertThat(signing().keys()).containsExactly(KSK, ZSK, NEXT_ZSK);
+    assertThat(steps().nextRollover(false)).isEmpty();
+    assertThat(steps().mayRoll(true)).isTrue();
+    takeStepAfter(FIRST_WAIT, viewOf(KSK));
+    assertThat(signing().signers(RecordType.A, false)).containsExactly(NEXT_ZSK);
+    assertThat(steps().needsRecordTtl()).isFalse();
+    takeStepAfter(RECORDS_WAIT, viewOf(KSK));
+    assertThat(signing().keys()).containsExactly(KSK, NEXT_ZSK);
+  }
+
+  @Test
+  void aSingleKeyIsRolledInBothJobsAndHasATwinMeanwhile() {
+    store.apply(signing(KSK, KSK, false));
+    takeStepAfter(FIRST_WAIT, NO_DS);
+    assertThat(signing().twin()).isEmpty();
+    assertThat(steps().nextRollover(false)).isEmpty();
+
+    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+
+    assertThat(signing().twin()).contains(key(Dnskey.ZSK, 1).dnskey());
+    assertThat(signing().zsk().keys()).containsExactly(KSK, NEXT_KSK);
+    assertThat(signing().ksk().keys()).containsExactly(KSK, NEXT_KSK);
+    assertThat(change(new KeyChange.RollKey(APEX, key(Dnskey.KSK, 9)))).hasSize(1);
+    assertThat(change(new KeyChange.RollKey(APEX, key(Dnskey.KSK, 9), true))).isEmpty();
+    assertThat(signing().zsk().rollover().orElseThrow().recordTtl()).isPresent();
+    change(new KeyChange.CancelRollover(APEX, false));
+    assertThat(signing().keys()).containsExactly(KSK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void eachOfTwoKeysIsHurriedAndCancelledByItself(boolean ksk) {
+    signAndWait();
+    SigningKey third = key(ksk ? Dnskey.KSK : Dnskey.ZSK, 9);
+    change(new KeyChange.RollKey(APEX, ksk ? NEXT_KSK : NEXT_ZSK));
+    assertThat(change(new KeyChange.RollKey(APEX, third))).hasSize(1);
+    assertThat(change(new KeyChange.RollKey(APEX, third, true))).isEmpty();
+    assertThat(change(new KeyChange.RollKey(APEX, ksk ? NEXT_ZSK : NEXT_KSK, true))).isEmpty();
+
+    change(new KeyChange.CancelRollover(APEX, ksk));
+
+    assertThat(signing().keys()).containsExactlyInAnyOrder(KSK, ZSK, ksk ? NEXT_ZSK : NEXT_KSK);
+  }
+
+  @Test
+  void aConfirmedDsEndsARollOverAlthoughTheParentCannotBeAsked() {
+    signWithParentElsewhere();
+    change(new KeyChange.RollKey(APEX, NEXT_KSK));
+    waitOnce();
+    assertThat(steps().assumesDsTtl()).isTrue();
+    assertThat(steps().needsParent()).isTrue();
+
+    change(
+        new KeyChange.ConfirmDs(
+            APEX, OptionalInt.of(NEXT_KSK.dnskey().tag()), Optional.of(Duration.ofMinutes(1))));
+    waitOnce();
+
+    assertThat(signing().keys()).containsExactly(NEXT_KSK, ZSK);
+  }
+
+  @Test
+  void anotherSecretReplacesPrivateKeysAndChangesNoAnswer() {
+    beginAlgorithmRollover();
+    Serial before = store.serial(CHILD);
+    List<SigningKey> again =
+        signing().keys().stream()
+            .map(key -> new SigningKey(key.dnskey(), new Encrypted("other", "")))
+            .toList();
+
+    change(new KeyChange.EncryptKeys(APEX, again));
+
+    assertThat(signing().keys()).isEqualTo(again);
+    assertThat(store.serial(CHILD)).isEqualTo(before);
+  }
+
+  @Test
+  void aNodeWithoutRenewalsStopsAnsweringADayBeforeSignaturesExpire() {
+    SignatureTimes times = SignatureTimes.at(Duration.ofDays(14), store.now());
+
+    assertThat(times.shortestLife()).hasDays(10);
+    assertThat(times.lastAnswer()).isEqualTo(times.firstExpiration().minus(Duration.ofDays(1)));
+  }
+
+  @Test
+  void theStatusOfANameListsTheTypesThatTheNodesWrite() {
+    signAndWait();
+    var status = EndpointStatus.reader(store.state(), store.now());
+
+    assertThat(status.apply(APEX).ownedByNodes()).contains(RecordType.RRSIG, RecordType.DNSKEY);
+    assertThat(status.apply(DomainName.of("www." + CHILD)).ownedByNodes())
+        .contains(RecordType.RRSIG)
+        .doesNotContain(RecordType.DNSKEY);
+    assertThat(status.apply(DomainName.ofEndpoint(CUT)).ownedByNodes())
+        .containsExactly(RecordType.DS);
+  }
+
+  private void beginAlgorithmRollover() {
+    signWithParentElsewhere();
+    assertThat(change(new KeyChange.RollAlgorithm(APEX, NEXT_KSK, NEXT_ZSK))).isEmpty();
+  }
+
+  /// Checks that the next step comes exactly `wait` after all servers have the present one.
+  private void takeStepAfter(Duration wait, ParentView parent) {
+    long version = signing().version();
+    assertThat(steps().waitsForServers()).isTrue();
+    advance(parent);
+    assertThat(steps().waitsForServers()).isFalse();
+    pass(wait.minusSeconds(1));
+    advance(parent);
+    assertThat(signing().version()).isEqualTo(version);
+    pass(Duration.ofSeconds(1));
+    advance(parent);
+    assertThat(signing().version()).isGreaterThan(version);
+  }
+
+  private void offerNextKeys() {
+    KeySteps.Observation seen = new KeySteps.Observation(true, Optional.empty());
+    change(
+        new KeyChange.AdvanceSigning(
+            APEX, store.now(), steady, signing().version(), seen, List.of(NEXT_KSK, NEXT_ZSK), ""));
+  }
+
+  private KeySteps steps() {
+    return new KeySteps(APEX, signing());
   }
 
   private void waitOnce() {

@@ -10,9 +10,12 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.access.Token;
 import dev.holdfast.access.TsigAlgorithm;
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.KeyChange;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.Digest;
+import dev.holdfast.record.Encrypted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -129,6 +132,31 @@ class TokensTest {
     assertThatThrownBy(() -> new Principal(" x")).hasMessageContaining("without space around it");
     assertThatThrownBy(() -> new Principal("x".repeat(256))).hasMessageContaining("1 to 255");
     assertThatThrownBy(() -> new Command.RevokeToken("CI.1")).hasMessageContaining("'CI.1'");
+  }
+
+  @Test
+  void encryptsATsigKeyOnlyIfItsIdStillNamesThatKey() {
+    Digest octets = Digest.ofContent(new byte[1]);
+    Digest hash = Digest.ofContent(octets.toBytes());
+    Encrypted encrypted = new Encrypted("secret", "text");
+    Token plain =
+        new Token(
+            "dhcp",
+            new Principal("kea"),
+            octets,
+            Optional.of(TsigAlgorithm.values()[0]),
+            Optional.empty(),
+            new Change("", "", store.now(), 1));
+    store.restore(store.state().with(store.state().access().with(plain)));
+    store.apply(new Command.ChangeKeys(new KeyChange.EncryptToken("dhcp", octets, encrypted)));
+    assertThat(store.state().access().token("dhcp")).contains(plain);
+
+    store.apply(new Command.ChangeKeys(new KeyChange.EncryptToken("dhcp", hash, encrypted)));
+
+    Token stored = store.state().access().token("dhcp").orElseThrow();
+    assertThat(stored.key()).contains(encrypted);
+    assertThat(stored.hash()).isEqualTo(hash);
+    assertThat(stored.decrypted(octets.toBytes())).isEqualTo(plain);
   }
 
   private Optional<Principal> bearer(String id, Digest hash, Instant now) {

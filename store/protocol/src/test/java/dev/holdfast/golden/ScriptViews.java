@@ -1,0 +1,100 @@
+package dev.holdfast.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.plans.FilesPreview;
+import dev.holdfast.protocol.plans.PlanPreview;
+import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.PlannedChange;
+import dev.holdfast.record.DomainName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Shows what planners and operators read in golden scripts: previews and the status of names.
+final class ScriptViews {
+
+  private ScriptViews() {}
+
+  /// What the [entries][ScriptFiles] of plan files would do.
+  static List<String> diff(State state, String files) {
+    SortedMap<DomainName, Command.Desired> entries = new TreeMap<>();
+    ScriptFiles.parse(files).forEach(entry -> entries.put(entry.owner(), entry));
+    FilesPreview preview = FilesPreview.of(state, entries, state.clock());
+    List<String> lines = new ArrayList<>();
+    lines.add(preview.plan().origin().isPlanner() ? "as a planner's plan" : "as a person's plan");
+    lines.addAll(preview(preview.state(), preview.command()));
+    return lines;
+  }
+
+  static List<String> preview(State state, Command.EnactPlan command) {
+    List<Refusal> problems = PlanPreview.refusalsOfRequest(state, command, state.clock());
+    if (!problems.isEmpty()) {
+      return problems.stream().map(Refusal::message).toList();
+    }
+    PlanPreview preview = PlanPreview.of(state, command, state.clock());
+    Plan.Sealed plan = (Plan.Sealed) state.plans().find(command.generation()).orElseThrow();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%d already live, %d refused"
+            .formatted(preview.alreadyLiveCount(), preview.refusedCount()));
+    preview.refusalsOfWholeChange().forEach(it -> lines.add("as a whole: " + it.message()));
+    for (DomainName owner : plan.contents().endpoints().keySet()) {
+      assertThat(PlannedChange.exists(state, plan).test(owner, state.zones().at(owner)))
+          .as("a change at %s", owner)
+          .isEqualTo(!preview.changeAt(owner).isEmpty());
+      lines.add(owner + " " + verdict(preview, owner));
+    }
+    return lines;
+  }
+
+  private static String verdict(PlanPreview preview, DomainName owner) {
+    PlannedChange change = preview.changeAt(owner);
+    return switch (preview.at(owner)) {
+      case PlanPreview.Verdict.Unchanged _ -> "is unchanged";
+      case PlanPreview.Verdict.Overtaken _ -> "is overtaken";
+      case PlanPreview.Verdict.Refused it ->
+          "is refused by " + it.refusals().stream().map(Refusal::rule).toList();
+      case PlanPreview.Verdict.WouldChange _ ->
+          (change.changesRecords() ? "would get " : "would keep ")
+              + StepText.contents(change.after().contents())
+              + (change.changesPools() ? ", with another definition" : "")
+              + (change.widensPools() ? " that counts as a change" : "");
+    };
+  }
+
+  static List<String> status(State state, DomainName owner) {
+    EndpointStatus status = EndpointStatus.reader(state, state.clock()).apply(owner);
+    List<String> facts = new ArrayList<>();
+    facts.add(status.wanted().definition().isEmpty() ? "static" : "defined");
+    facts.add(
+        switch (status.provenance()) {
+          case Provenance.Unknown _ -> "of no planner";
+          case Provenance.Planned _ -> "as planned";
+          case Provenance.ByHand it -> it.types() + " changed by hand";
+        });
+    facts.add("edited in revision " + status.revision());
+    facts.add(status.pools().inOrder().size() + " pools");
+    facts.add(
+        "%d addresses may go, %d must stay".formatted(status.removable(), status.leastAddresses()));
+    if (status.isApex()) {
+      facts.add("apex");
+    }
+    status
+        .waiting()
+        .ifPresent(it ->
+            facts.add(
+                "plan %d with %d pools %s"
+                    .formatted(
+                        it.generation(),
+                        it.pools().inOrder().size(),
+                        it.isHeld() ? "is held" : "waits")));
+    return List.of(String.join(", ", facts));
+  }
+}
