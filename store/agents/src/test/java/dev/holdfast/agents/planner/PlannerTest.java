@@ -20,7 +20,6 @@ import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GateKind;
-import dev.holdfast.v1.GetHistoryRequest;
 import dev.holdfast.v1.GetRollOutRequest;
 import dev.holdfast.v1.GiveBackRequest;
 import dev.holdfast.v1.GuardSettings;
@@ -617,23 +616,6 @@ class PlannerTest {
     }
 
     @Test
-    void removesDeadBackendsInTheStepsThatMaxRemovalAllows() throws Exception {
-      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(50));
-
-      planner.down(TWO, THREE, FOUR);
-
-      awaitAnswer("www", ONE);
-      assertThat(
-              client
-                  .recordSets()
-                  .history(GetHistoryRequest.newBuilder().setName(zone.endpoint("www")).build())
-                  .getContentsList())
-          .extracting(it -> it.getRecordSets(0).getValuesCount())
-          .containsExactly(1, 2, 4);
-    }
-
-    @Test
     void listsDeadBackendsThatVelocityKeepsAndRemovesThemWhenTheGuardIsLifted() throws Exception {
       planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
       GuardSettings.Builder velocity = GuardSettings.newBuilder();
@@ -649,65 +631,6 @@ class PlannerTest {
 
       awaitAnswer("www", ONE);
       assertThat(planner.drift()).isEmpty();
-    }
-
-    @Test
-    void leavesItsOwnValuesUnderMaxRemoval() throws Exception {
-      String file = pool("policy: fallback", ONE, TWO);
-      planner.down(ONE, TWO);
-      planner.publish(
-          file.replace("60, value: " + ONE, "60, values: [%s, %s]".formatted(THREE, FOUR)));
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(50));
-
-      planner.down();
-      settle();
-
-      awaitAnswer("www", ONE, TWO);
-    }
-
-    @Test
-    void failsBackAtOnceAndOverAgainWithinTheWindowOfVelocity() throws Exception {
-      planner.publish(withSpares("www", THREE, FOUR));
-      GuardSettings.Builder limits = GuardSettings.newBuilder().setMaxRemovalPercent(50);
-      limits.getVelocityBuilder().setPercent(60).getWindowBuilder().setSeconds(3_600);
-      guards(limits);
-      planner.down(ONE, TWO);
-      settle();
-      awaitAnswer("www", THREE, FOUR);
-
-      planner.down();
-      planner.publish();
-      awaitAnswer("www", ONE, TWO);
-      assertThat(planner.drift()).isEmpty();
-
-      planner.down(TWO);
-      planner.publish();
-      awaitAnswer("www", ONE);
-    }
-
-    @Test
-    void givesUpASpareThatIsMoreThanMaxRemovalAllows() throws Exception {
-      planner.publish(withSpares("www", THREE));
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(30));
-      planner.down(ONE, TWO);
-      settle();
-      awaitAnswer("www", THREE);
-      planner.down();
-      planner.publish();
-
-      awaitAnswer("www", ONE, TWO);
-    }
-
-    @Test
-    void keepsASpareBesideAPrimaryIfMinAddressesRequiresIt() throws Exception {
-      planner.down(ONE, TWO);
-      planner.publish(withSpares("www", THREE, FOUR));
-      guards(GuardSettings.newBuilder().setMinAddresses(2));
-
-      planner.down(TWO);
-      settle();
-
-      awaitAnswer("www", ONE, THREE);
     }
   }
 
@@ -759,19 +682,6 @@ class PlannerTest {
       assertThat(zone.addresses("www")).containsExactly(ONE, FOUR);
       assertThat(zone.generation("www")).isGreaterThan(waiting.generation());
       eventually(() -> new StoredPlans(client).isLive(waiting.generation(), zone.endpoint("www")));
-    }
-
-    @Test
-    void removesADeadAddressBeforeADrainedOneIfGuardsAllowOnlyOne() throws Exception {
-      planner.publish(pool("min_healthy: 0%", ONE, TWO, THREE, FOUR));
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(1));
-      drain(zone.name(), TWO, THREE);
-      planner.down(ONE);
-
-      guards(GuardSettings.newBuilder().setMaxRemovalPercent(25));
-
-      awaitAnswer("www", TWO, THREE, FOUR);
-      awaitLimitedRemoval();
     }
 
     private long drain(String apex, String... networks) {

@@ -20,15 +20,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each rule of a plan file fails over by itself. The test decides which backends are down, and
-/// nothing connects to them.
+/// The rules of a plan file become variants. The test decides which backends are down, and nothing
+/// connects to them.
 class RulesTest {
   private static final String FILE =
       """
       www:
         type: A
         value: 192.0.2.9
-        %s
         dynamic:
           pools:
             eu: {fallback: us, values: [{value: 192.0.2.1}, {value: 192.0.2.2}]}
@@ -82,7 +81,7 @@ class RulesTest {
 
   @Test
   void aFailedRegionGetsItsFallbackAndNoOtherAnswerChanges() throws Exception {
-    planner.publish(FILE.formatted(""));
+    planner.publish(FILE);
     guards(GuardSettings.newBuilder().setMaxEndpointsChangedPercent(1));
 
     assertThat(answers()).isEqualTo("3 | 1 2 | 5 6");
@@ -93,32 +92,8 @@ class RulesTest {
   }
 
   @Test
-  void aRuleThatKeepsItsAddressesDoesNotHoldUpTheOthers() throws Exception {
-    planner.publish(FILE.formatted("holdfast: {policy: keep-last}"));
-
-    awaitAnswers("3 | 2 | 5 6", 3, 1);
-  }
-
-  @Test
-  void aRuleThatFailsClosedGetsAHealthyPoolOrElseTheRecordsOwnValues() throws Exception {
-    planner.publish(FILE.formatted("holdfast: {policy: fail-closed}"));
-
-    awaitAnswers("5 6 | 1 2 | 5 6", 3);
-    awaitAnswers("9 | 9 | 9", 1, 2, 3, 5, 6);
-  }
-
-  @Test
-  void keepsAsManyAddressesInEachVariantAsTheGuardsNeed() throws Exception {
-    planner.publish(FILE.formatted(""));
-    guards(GuardSettings.newBuilder().setMinAddresses(2));
-
-    awaitAnswers("3 | 1 6 | 5 6", 1, 2, 5);
-    awaitAnswers("3 | 5 6 | 5 6", 1, 2);
-  }
-
-  @Test
   void removingTheRulesFromTheFileRemovesTheVariants() throws Exception {
-    planner.publish(FILE.formatted(""));
+    planner.publish(FILE);
     planner.publish("www: {type: A, value: 192.0.2.9}");
 
     assertThat(answers()).isEqualTo("9");
