@@ -5,6 +5,7 @@ import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.Tally;
 import dev.holdfast.chaos.simulation.judge.CommandListener;
 import dev.holdfast.guard.Guards;
+import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -56,6 +57,9 @@ final class CommandLog implements CommandListener {
   }
 
   private void count(Refusal refusal) {
+    if (refusal.rule().equals(MaxEndpointsChanged.RULE)) {
+      tally.count(CoverageGoal.ZONE_GUARD_REFUSED);
+    }
     if (refusal.rule().equals(Rule.STALE_GENERATION)) {
       tally.count(CoverageGoal.LATE_WRITE_REFUSED);
     } else if (refusal.rule().equals(Rule.FROZEN)) {

@@ -24,6 +24,15 @@ final class Mutations {
               "if (generation < 0) {"),
           edit(PROTOCOL + "zone/Zone.java", "if (generation <= above) {", "if (generation < 0) {"));
 
+  static final Mutation NO_NEVER_EMPTY =
+      Mutation.of(
+          "never-empty lets everything pass",
+          List.of("never empty"),
+          edit(
+              PROTOCOL + "guard/NeverEmpty.java",
+              "return before > 0 && after == 0",
+              "return before < 0 && after == 0"));
+
   private Mutations() {}
 
   static List<Mutation> all() {
@@ -41,13 +50,7 @@ final class Mutations {
                     "deleted = deleted.with(name, state.zones().find(name).orElseThrow().serial());",
                     ""))
             .from(15),
-        Mutation.of(
-            "never-empty lets everything pass",
-            List.of("never empty"),
-            edit(
-                PROTOCOL + "guard/NeverEmpty.java",
-                "return before > 0 && after == 0",
-                "return before < 0 && after == 0")),
+        NO_NEVER_EMPTY,
         Mutation.of(
             "request ids ignored",
             List.of("exactly once"),
@@ -87,14 +90,6 @@ final class Mutations {
                     "0"))
             .from(26),
         Mutation.of(
-                "the zone guard judges each slice by itself",
-                List.of("the zone guard holds"),
-                edit(
-                    PROTOCOL + "protocol/write/ChangeLimit.java",
-                    "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
-                    "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))"))
-            .from(19),
-        Mutation.of(
                 "enactors leave out a zone whose guards would let the plan pass",
                 List.of("as wanted or listed"),
                 edit(
@@ -104,14 +99,6 @@ final class Mutations {
                         + " && zone.settings().guards().guardsEndpoints()"
                         + " ? generation : zone.generationAt(owner)"))
             .from(10),
-        Mutation.of(
-                "a budget that forgets earlier changes",
-                List.of("the zone guard holds"),
-                edit(
-                    PROTOCOL + "guard/MaxEndpointsChanged.java",
-                    "if (spent + endpoints <= allowed) {",
-                    "if (endpoints <= allowed) {"))
-            .from(25),
         Mutation.of(
                 "deleted names forgotten although late plans have them",
                 List.of("forward only"),

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Bugs that the simulation of the protections must find. Each takes away one rule by which
-/// fail-over, guards, roll-outs, drains and undo work together.
+/// fail-over, guards, roll-outs, drains, retirement and undo work together.
 final class ProtectionBugs {
 
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String SELECTION = PROTOCOL + "wanted/Selection.java";
+  private static final String SURVEY = PROTOCOL + "protocol/reports/OrphanSurvey.java";
+  private static final List<String> RETIREMENT = List.of("retirement");
   private static final List<String> FAIL_OVER = List.of("fail-over");
   private static final List<String> CONTAINMENT = List.of("containment");
   private static final List<String> TRUTH = List.of("truth");
@@ -20,7 +22,16 @@ final class ProtectionBugs {
   private ProtectionBugs() {}
 
   static List<Mutation> all() {
-    return Stream.of(ofAnswers(), ofEdits()).flatMap(List::stream).toList();
+    return Stream.of(
+            ofAnswers(),
+            ofWeightsAndRemovals(),
+            ofEdits(),
+            ofZoneGuard(),
+            ofOrphans(),
+            ofPermissions(),
+            ofEveryWrite())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Mutation> ofAnswers() {
@@ -32,28 +43,28 @@ final class ProtectionBugs {
                     WRITE + "Proposals.java",
                     "} else if (!definition.isEmpty()) {",
                     "} else if (!definition.isEmpty() && !writer.undoes()) {"))
-            .from(32),
+            .from(38),
         Mutation.of(
                 "an edit does not wait for its new checks",
                 FAIL_OVER,
                 edit(WRITE + "LiveWriter.java", ".or(() -> proposals.unchecked(proposal))", ""))
-            .from(10),
+            .from(21),
         Mutation.of(
                 "a dead address with a healthy replacement counts as a removal",
                 FAIL_OVER,
                 edit(WRITE + "RemovalLimit.java", "!leavesPoolOf(", "number >= 0 || leavesPoolOf("),
                 edit(WRITE + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
-            .from(86),
+            .from(8),
         Mutation.of(
                 "a drain takes the last working address without force",
                 FAIL_OVER,
                 edit(SELECTION, "drained.filter(this::works).isPresent()", "drained.isPresent()"))
-            .from(76),
+            .from(79),
         Mutation.of(
                 "the clients of a dead region get no healthy one",
                 FAIL_OVER,
                 edit(SELECTION, "mayBorrow && hasEnough(pool)", "areAllOut && hasEnough(pool)"))
-            .from(15),
+            .from(19),
         Mutation.of(
             "an ALIAS follows its target only in a later step",
             FAIL_OVER,
@@ -76,14 +87,143 @@ final class ProtectionBugs {
                     WRITE + "AnswerWriter.java",
                     "!update.before().definition().hasTargets()",
                     "update.before().definition().isEmpty()"))
-            .from(103),
+            .from(8),
         Mutation.of(
-                "a name that answers with dead addresses counts as degraded",
-                TRUTH,
+            "a name that answers with dead addresses counts as degraded",
+            TRUTH,
+            edit(
+                PROTOCOL + "wanted/NameCondition.java", "? Kind.ANSWERS_DEAD", "? Kind.DEGRADED")));
+  }
+
+  private static List<Mutation> ofWeightsAndRemovals() {
+    return List.of(
+        Mutation.of(
+                "a guard keeps dead addresses before drained ones",
+                FAIL_OVER,
                 edit(
-                    PROTOCOL + "wanted/NameCondition.java",
-                    "? Kind.ANSWERS_DEAD",
-                    "? Kind.DEGRADED"))
+                    WRITE + "RemovalLimit.java",
+                    "Comparator.comparing(Fact::isDown).thenComparing(Fact::drained)",
+                    "Comparator.comparing(Fact::drained).thenComparing(Fact::isDown)"))
+            .from(17),
+        Mutation.of(
+            "a guard that keeps an address drops the weights",
+            CONTAINMENT,
+            edit(
+                WRITE + "RemovalLimit.java",
+                "isWeighted ? List.copyOf(weights.values()) : List.of()",
+                "List.of()")),
+        Mutation.of(
+                "the healthy share of a pool is counted without weights",
+                FAIL_OVER,
+                edit(SELECTION, "works ? weight(member) : 0", "works ? 1 : 0"),
+                edit(SELECTION, "value()) ? weight(member) : 0", "value()) ? 1 : 0"))
+            .from(172));
+  }
+
+  private static List<Mutation> ofOrphans() {
+    return List.of(
+        Mutation.of(
+                "a name is retired while a planner is silent",
+                RETIREMENT,
+                edit(SURVEY, " && !planner.isSilent(state.clock())", ""))
+            .from(6),
+        Mutation.of(
+                "a name is retired while a planner has a broken file",
+                RETIREMENT,
+                edit(SURVEY, "files.problem().isEmpty() && ", ""))
+            .from(81),
+        Mutation.of(
+                "one planner is enough to retire a name",
+                RETIREMENT,
+                edit(SURVEY, " || entries.size() < votes.size()", ""))
+            .from(27),
+        Mutation.of(
+                "the delay does not begin when a name leaves the files",
+                RETIREMENT,
+                edit(
+                    SURVEY, "entries.stream().map(Orphans.Name::since)", "Stream.<Instant>empty()"))
+            .from(3),
+        Mutation.of(
+                "truncated files retire names",
+                RETIREMENT,
+                edit(SURVEY, "|| covered > permission.terms().budget()", ""))
+            .from(3));
+  }
+
+  private static List<Mutation> ofPermissions() {
+    return List.of(
+        Mutation.of(
+                "the delay does not begin anew with a permission",
+                RETIREMENT,
+                edit(SURVEY, "permission.by().at(), ", ""))
+            .from(57),
+        Mutation.of(
+                "a retirement takes nothing from its budget",
+                RETIREMENT,
+                edit(
+                    WRITE + "RetirementLimit.java",
+                    "permission.left(state.clock())",
+                    "permission.terms().budget()"))
+            .from(123),
+        Mutation.of(
+                "the name server of a zone is retired",
+                RETIREMENT,
+                edit(
+                    WRITE + "RetirementLimit.java",
+                    "DomainName.fromWire(server.toBytes()).equals(owner)",
+                    "false"))
+            .from(141),
+        Mutation.of(
+                "the target of an alias is retired",
+                RETIREMENT,
+                edit(
+                    WRITE + "RetirementLimit.java",
+                    "!new AffectedAliases(state.zones(), after).directlyTo(owner).isEmpty()",
+                    "false"),
+                edit(
+                    WRITE + "RetirementLimit.java",
+                    "!lifted.contains(it.name())",
+                    "lifted.isEmpty()"))
+            .from(93),
+        Mutation.of(
+                "a retirement cannot use the whole budget",
+                PROGRESS,
+                edit(
+                    WRITE + "RetirementLimit.java",
+                    "updates.size() <= left",
+                    "updates.size() < left"))
+            .from(3));
+  }
+
+  private static List<Mutation> ofEveryWrite() {
+    return List.of(Mutations.NO_FENCE.from(23), Mutations.NO_NEVER_EMPTY.from(15));
+  }
+
+  private static List<Mutation> ofZoneGuard() {
+    return List.of(
+        Mutation.of(
+                "the zone guard refuses a roll-back",
+                PROGRESS,
+                edit(
+                    WRITE + "Writer.java",
+                    "RollBack _ -> new Row(Counted.NO",
+                    "RollBack _ -> new Row(Counted.YES"))
+            .from(17),
+        Mutation.of(
+                "the zone guard judges each slice by itself",
+                CONTAINMENT,
+                edit(
+                    WRITE + "ChangeLimit.java",
+                    "plan.map(sealed -> PlanEffects.of(state, sealed, zone))",
+                    "plan.map(sealed -> new PlanEffect(0, counted.getOrDefault(zone.name(), 1), 0))"))
+            .from(7),
+        Mutation.of(
+                "a budget that forgets earlier changes",
+                CONTAINMENT,
+                edit(
+                    PROTOCOL + "guard/MaxEndpointsChanged.java",
+                    "if (spent + endpoints <= allowed) {",
+                    "if (endpoints <= allowed) {"))
             .from(2));
   }
 
@@ -94,19 +234,20 @@ final class ProtectionBugs {
                 CONTAINMENT,
                 edit(
                     WRITE + "StageLimit.java", "_ -> state.has(Feature.DEFINITIONS)", "_ -> false"))
-            .from(98),
+            .from(35),
         Mutation.of(
-            "a plan overwrites a type that it is to keep",
-            CONTAINMENT,
-            edit(
-                PROTOCOL + "endpoint/HandEdits.java",
-                "type -> !files.has(type)",
-                "type -> !files.has(type) && !type.toString().equals(\"TXT\")")),
+                "a plan overwrites a type that it is to keep",
+                CONTAINMENT,
+                edit(
+                    PROTOCOL + "endpoint/HandEdits.java",
+                    "type -> !files.has(type)",
+                    "type -> !files.has(type) && !type.toString().equals(\"TXT\")"))
+            .from(7),
         Mutation.of(
                 "a put cuts a refused plan down to a rest that passes",
                 CONTAINMENT,
                 edit(WRITE + "PlanEffects.java", "plan.isOfDefiningPlanner() ||", ""))
-            .from(28),
+            .from(7),
         Mutation.of(
                 "an undo refunds no budget",
                 PROGRESS,
@@ -114,7 +255,7 @@ final class ProtectionBugs {
                     WRITE + "ChangeLimit.java",
                     "Zones after = refunded(zones);",
                     "Zones after = zones;"))
-            .from(6),
+            .from(17),
         Mutation.of(
                 "a new name below a wildcard does not count",
                 CONTAINMENT,
@@ -122,7 +263,7 @@ final class ProtectionBugs {
                     WRITE + "NewNames.java",
                     "return wildcardOver(name, plan).isPresent()",
                     "return plan < 0"))
-            .from(3),
+            .from(13),
         Mutation.of(
                 "the apex does not go last",
                 CONTAINMENT,
@@ -130,7 +271,7 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/plans/Enactment.java",
                     "apexes.add(name);",
                     "write(writer, plan, owner, contents, name);"))
-            .from(43),
+            .from(32),
         Mutation.of(
                 "a stage passes that has changed nothing",
                 CONTAINMENT,
@@ -138,6 +279,6 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/controls/RollOutTransitions.java",
                     "rollOut.stage().changed() == 0",
                     "rollOut.stage().changed() < 0"))
-            .from(112));
+            .from(21));
   }
 }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// With all protections switched on, fail-over, containment, truth and progress hold. [MutantsIT]
-/// shows that such runs find bugs.
+/// With all protections switched on, fail-over, containment, retirement, truth and progress hold,
+/// no name becomes empty, and no generation goes back. [MutantsIT] shows that such runs find bugs.
 @ExtendWith(QuietAgents.class)
 class ProtectionsIT {
 
@@ -22,7 +22,7 @@ class ProtectionsIT {
   @Test
   @Tag("long")
   void noPropertyIsBrokenAndEverySituationOccurs() {
-    Protections report = simulate(6, TestSize.choose(195, 1_995));
+    Protections report = simulate(6, TestSize.choose(295, 2_995));
 
     assertThat(report.counts())
         .allSatisfy((situation, count) ->

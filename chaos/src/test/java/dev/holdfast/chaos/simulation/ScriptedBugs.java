@@ -9,13 +9,15 @@ import dev.holdfast.testing.mutation.Edit;
 import java.util.List;
 
 /// The bug that each script of [RareOrdersTest] must find. A mutation has the name of its script.
-/// Two of the bugs are false alarms of a judge.
+/// Some of the bugs are false alarms of a judge.
 final class ScriptedBugs {
 
   private static final String PLANNER =
       "../store/agents/src/main/java/dev/holdfast/agents/planner/";
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String JUDGES = SIMULATION + "protections/";
+  private static final Edit NO_EXCUSE_BESIDE_LAST_RESORT =
+      edit(JUDGES + "FailOverJudge.java", "|| !hasLastResort", "|| true");
 
   private ScriptedBugs() {}
 
@@ -30,9 +32,13 @@ final class ScriptedBugs {
             "fail-over",
             edit(WRITE + "Answers.java", "&& contents.has(other)", "&& false")),
         of(
-            "aGuardMayKeepAnAddressBesideADeadLastResort",
+            "velocityMayKeepAnAddressBesideADeadLastResort",
             "fail-over",
-            edit(JUDGES + "FailOverJudge.java", "|| !hasLastResort", "|| true")),
+            NO_EXCUSE_BESIDE_LAST_RESORT),
+        of(
+            "minAddressesMayKeepAnAddressBesideADeadLastResort",
+            "fail-over",
+            NO_EXCUSE_BESIDE_LAST_RESORT),
         of(
             "aPlannerWithdrawsTwoPlansInOneStep",
             "ConcurrentModificationException",
@@ -62,7 +68,14 @@ final class ScriptedBugs {
         of(
             "anEditStaysWholeAfterAPeerHadNewerFiles",
             "containment",
-            edit(PLANNER + "Verdict.java", "|| it.cause() == Drift.Cause.NEWER_FILES", "")));
+            edit(PLANNER + "Verdict.java", "|| it.cause() == Drift.Cause.NEWER_FILES", "")),
+        of(
+            "aNameStaysIfTheLastPlannerThatHadItLosesItsFiles",
+            "retirement",
+            edit(
+                PROTOCOL + "protocol/reports/OrphanSurvey.java",
+                "entries.stream().anyMatch(Orphans.Name::isDisputed)",
+                "false")));
   }
 
   private static Mutation of(String script, String property, Edit edit) {

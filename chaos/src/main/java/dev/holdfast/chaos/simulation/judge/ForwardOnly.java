@@ -11,7 +11,7 @@ import java.util.Map;
 
 /// The live generation of a name only grows, even if the name is forgotten or its zone is deleted
 /// in between, and its contents change only with the generation.
-final class ForwardOnly implements Promise {
+public final class ForwardOnly implements Promise {
 
   private final Map<DomainName, Endpoint> newest = new HashMap<>();
 

@@ -12,19 +12,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /// A name with an address keeps at least one, unless an override permits otherwise. Checked by its
 /// DNS answers before and after.
-final class NeverEmpty implements Promise {
+public final class NeverEmpty implements Promise {
+
+  /// Decides whether a step may take the last address of a name without an override.
+  public interface Excuse {
+    boolean covers(State before, Step step, DomainName name);
+  }
 
   private static final String GUARD = "never-empty";
 
   private final List<DomainName> names;
+  private final BiPredicate<Zones, DomainName> hasAddress;
+  private final Excuse excuse;
   private final Map<DomainName, TreeSet<Long>> emptied = new HashMap<>();
 
   /// @param names all names that are queried
   NeverEmpty(List<DomainName> names) {
+    this(names, Answers::hasAddress, (_, _, _) -> false);
+  }
+
+  private NeverEmpty(
+      List<DomainName> names, BiPredicate<Zones, DomainName> hasAddress, Excuse excuse) {
     this.names = names;
+    this.hasAddress = hasAddress;
+    this.excuse = excuse;
+  }
+
+  /// For names whose CNAMEs may lead to another zone or out of the store.
+  public static NeverEmpty acrossZones(List<DomainName> names, Excuse excuse) {
+    return new NeverEmpty(names, Answers::leadsToAddress, excuse);
   }
 
   @Override
@@ -34,8 +54,9 @@ final class NeverEmpty implements Promise {
       return;
     }
     for (DomainName name : names) {
-      if (Answers.hasAddress(before.zones(), name) && !Answers.hasAddress(now, name)) {
-        if (!isPermitted(before, step.state(), request.command(), name)) {
+      if (!hasAddress.test(now, name) && hasAddress.test(before.zones(), name)) {
+        if (!excuse.covers(before, step, name)
+            && !isPermitted(before, step.state(), request.command(), name)) {
           throw new BreachException(
               "never empty",
               "%s answers no more, by %s of %s"

@@ -5,7 +5,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 
 /// A rule that every command keeps.
-interface Promise {
+public interface Promise {
 
   /// @throws BreachException if the step broke it
   void judge(State before, Request request, Step step);

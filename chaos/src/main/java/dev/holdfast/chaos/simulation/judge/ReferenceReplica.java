@@ -50,8 +50,8 @@ public final class ReferenceReplica implements ClusterListener {
 
   /// @param rules at the start of the log
   /// @param names all names that are queried
-  /// @param guarded the zone of static names whose guards are checked. The simulation of the
-  ///   protections checks guards and stages at the names of planners
+  /// @param guarded the zone of static names whose `velocity` is checked. The simulation of the
+  ///   protections checks the zone guard and the stages
   public ReferenceReplica(
       Rules rules,
       List<DomainName> names,
@@ -70,7 +70,6 @@ public final class ReferenceReplica implements ClusterListener {
             new WholePlans(),
             new FreezesHold(),
             new VelocityHolds(guarded),
-            new ZoneGuardHolds(guarded, tally),
             new LimitsHold(),
             new RollBacksUndo(),
             new ZonesApart(),

@@ -56,6 +56,14 @@ record Act(
         : Catalogue.ALL.stream().filter(owner -> before.at(owner) != after.at(owner)).toList();
   }
 
+  List<DomainName> retired() {
+    return retiredBy(outcome);
+  }
+
+  static List<DomainName> retiredBy(Outcome outcome) {
+    return outcome instanceof Outcome.OrphansReported reported ? reported.retired() : List.of();
+  }
+
   boolean deletes(long generation) {
     return outcome.equals(new Outcome.PlanAbandoned(generation))
         || outcome instanceof Outcome.CleanedUp cleanUp && cleanUp.cleaned().contains(generation);

@@ -4,6 +4,7 @@ import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.OrphanReport;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
@@ -43,6 +44,9 @@ final class Agents {
 
   /// The agents that are in the middle of a step.
   private final Set<String> busy = new HashSet<>();
+
+  /// The planners that get no newer files.
+  private final Set<String> cutOff = new HashSet<>();
 
   private PlanFiles files = new PlanFiles(new TreeMap<>());
   private FolderContents parsed = FolderContents.NONE;
@@ -111,18 +115,34 @@ final class Agents {
     return new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
   }
 
+  int somePlanner() {
+    return chance.below(planners.size());
+  }
+
   void restartPlanner() {
-    int index = chance.below(planners.size());
+    int index = somePlanner();
     String name = planners.get(index).name;
     unlessBusy(name, () -> planners.set(index, new PlannerProcess(name)));
   }
 
+  /// One planner gets no newer files until the next rest.
+  ///
+  /// @param losesFiles whether it finds its folder empty meanwhile
+  void interruptDelivery(int number, boolean losesFiles) {
+    PlannerProcess planner = planners.get(number);
+    cutOff.add(planner.name);
+    if (losesFiles) {
+      planner.loseFiles();
+    }
+  }
+
   /// Lets one agent take one step.
   void step() {
-    switch (chance.below(4)) {
+    switch (chance.below(5)) {
       case 0 -> chance.pick(planners).plan(chance.happens(0.8));
       case 1 -> chance.pick(planners).check();
       case 2 -> enact();
+      case 3 -> chance.pick(planners).searchOrphans();
       default -> refresh();
     }
   }
@@ -153,6 +173,7 @@ final class Agents {
     for (PlannerProcess planner : planners) {
       planner.plan(true);
       planner.check();
+      planner.searchOrphans();
     }
     refresh();
     enact();
@@ -161,6 +182,7 @@ final class Agents {
 
   /// Runs the agents until nothing changes any more, and has that state judged.
   void rest() {
+    cutOff.clear();
     for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
       if (rounds > MOST_ROUNDS) {
         throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
@@ -177,6 +199,8 @@ final class Agents {
     private final String name;
     private final Checks checks;
     private final Planner planner;
+    private final OrphanReport orphans;
+    private RetirementJudge.Folder found = RetirementJudge.Folder.GONE;
     private PlanFiles own = new PlanFiles(new TreeMap<>());
     private FolderContents folder = FolderContents.NONE;
 
@@ -192,6 +216,7 @@ final class Agents {
               new SimulatedHealth(name, calls, checks::run),
               new SimulatedPlannerStore(name, chance, unlogged, calls, () -> {}),
               world::now);
+      this.orphans = planner.orphans(new OrphanCalls(name, calls));
     }
 
     private void wrote(Outcome outcome) {
@@ -199,6 +224,8 @@ final class Agents {
         store.opened(generation, own, false, own == files);
       } else if (outcome instanceof Outcome.BackendsReported) {
         checks.reported();
+      } else if (outcome instanceof Outcome.PlannerReported) {
+        store.retirements().reported(name, found);
       }
     }
 
@@ -208,13 +235,31 @@ final class Agents {
           () -> {
             if (areFilesBroken) {
               folder = folder(folder.contents(), Optional.of("a syntax error"));
-            } else if (getsFiles || own.entries().isEmpty()) {
+              found = RetirementJudge.Folder.BROKEN;
+            } else if (!cutOff.contains(name) && (getsFiles || own.entries().isEmpty())) {
               own = files;
               folder = parsed;
+              found = RetirementJudge.Folder.GOOD;
             }
             planner.followFiles();
             planner.report();
           });
+    }
+
+    void loseFiles() {
+      unlessBusy(
+          name,
+          () -> {
+            own = new PlanFiles(new TreeMap<>());
+            folder = FolderContents.NONE;
+            found = RetirementJudge.Folder.GONE;
+            planner.followFiles();
+            planner.report();
+          });
+    }
+
+    void searchOrphans() {
+      unlessBusy(name, () -> store.retirements().searching(name, own, store.view(), orphans::step));
     }
 
     void check() {

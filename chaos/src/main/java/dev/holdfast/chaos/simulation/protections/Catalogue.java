@@ -25,6 +25,8 @@ final class Catalogue {
   static final int SITES = 4;
   static final int SERVERS = 4;
 
+  private static final double WEIGHTED = 0.3;
+
   /// The only name outside the store.
   static final String CDN = "cdn.invalid.";
 
@@ -51,7 +53,12 @@ final class Catalogue {
   private static final List<DomainName> OF_HOSTS = names(SHOP, "h1 h2");
 
   static final List<DomainName> FIRST = join(List.of(OF_HOSTS, SERVICES, CNAMES, FRONTS));
-  static final List<DomainName> ALL = join(List.of(FIRST, BELOW_WILDCARD, NEW));
+  static final List<DomainName> EDITABLE = join(List.of(FIRST, BELOW_WILDCARD, NEW));
+
+  /// A CNAME and its target, to which nothing else leads. Only runs that retire names have them.
+  static final List<DomainName> PAIR = names(SHOP, "blog pages");
+
+  static final List<DomainName> ALL = join(List.of(EDITABLE, PAIR));
 
   private static final List<String> TARGETS =
       List.of("n1.shop.test.", "n2.shop.test.", "a.w.shop.test.", "www.shop.test.", CDN);
@@ -95,6 +102,10 @@ final class Catalogue {
   /// A new entry for this name.
   static SortedMap<RecordType, Stated> entry(DomainName owner, SeededRandom chance) {
     SortedMap<RecordType, Stated> entry = new TreeMap<>();
+    if (owner.equals(PAIR.getFirst())) {
+      entry.put(RecordType.CNAME, Stated.Fixed.of(60, List.of(PAIR.getLast().toString())));
+      return entry;
+    }
     if (CNAMES.contains(owner)) {
       entry.put(RecordType.CNAME, cname(chance));
       return entry;
@@ -112,8 +123,9 @@ final class Catalogue {
     } else {
       int shape = chance.below(8);
       Stated.Policy policy = policy(chance);
+      boolean isWeighted = chance.happens(WEIGHTED);
       for (RecordType family : FAMILIES.subList(0, chance.happens(0.25) ? 2 : 1)) {
-        entry.put(family, pooled(family, shape, policy));
+        entry.put(family, pooled(family, shape, policy, isWeighted));
       }
     }
     if (ZONES.contains(owner)) {
@@ -141,7 +153,8 @@ final class Catalogue {
 
   /// Most shapes begin at the first site, so that the guards on removals allow most edits. The
   /// server beyond the last site is in no pool, and never fails.
-  private static Stated pooled(RecordType family, int shape, Stated.Policy policy) {
+  private static Stated pooled(
+      RecordType family, int shape, Stated.Policy policy, boolean isWeighted) {
     List<List<String>> chain =
         switch (shape) {
           case 0 -> List.of(servers(family, 1, 4));
@@ -154,23 +167,41 @@ final class Catalogue {
         };
     List<String> office = shape >= 6 ? servers(family, 3, 2) : List.of();
     String own = shape % 2 == 0 ? chain.getFirst().getFirst() : address(family, SITES + 1, 1);
-    return new Stated.Pooled(30, chain, office, own, policy, PATHS.getFirst());
+    return record(chain, office, own, policy, isWeighted);
+  }
+
+  /// With weights, the members of each pool have 1, 2, 3 and so on.
+  private static Stated record(
+      List<List<String>> chain,
+      List<String> office,
+      String own,
+      Stated.Policy policy,
+      boolean isWeighted) {
+    Stated.Pooled record =
+        new Stated.Pooled(30, chain, office, own, policy, PATHS.getFirst(), new TreeMap<>());
+    if (isWeighted) {
+      for (List<String> pool : record.pools()) {
+        pool.stream()
+            .skip(1)
+            .forEach(value -> record.weights().put(value, 1 + pool.indexOf(value)));
+      }
+    }
+    return record;
   }
 
   private static Stated cname(SeededRandom chance) {
     return chance.happens(0.3)
         ? Stated.Fixed.of(60, List.of(TARGETS.get(chance.below(2))))
-        : cnamePool(chance.below(3), policy(chance));
+        : cnamePool(chance.below(3), policy(chance), chance.happens(WEIGHTED));
   }
 
-  private static Stated cnamePool(int shape, Stated.Policy policy) {
+  private static Stated cnamePool(int shape, Stated.Policy policy, boolean isWeighted) {
     List<List<String>> chain =
         switch (shape) {
           case 0 -> List.of(HOSTS.subList(0, 1), HOSTS.subList(1, 2));
           case 1 -> List.of(HOSTS.subList(0, 2), HOSTS.subList(2, 3));
           default -> List.of(HOSTS.subList(2, 3), HOSTS.subList(0, 1));
         };
-    return new Stated.Pooled(
-        30, chain, List.of(), chain.getFirst().getFirst(), policy, PATHS.getFirst());
+    return record(chain, List.of(), chain.getFirst().getFirst(), policy, isWeighted);
   }
 }

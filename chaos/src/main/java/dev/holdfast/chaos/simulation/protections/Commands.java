@@ -5,6 +5,7 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.dns.text.RdataText;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
@@ -29,6 +30,8 @@ final class Commands {
 
   static final String CALLER = "operator";
   static final Duration HOUR = Duration.ofHours(1);
+  static final Duration RETIREMENT_DELAY = Duration.ofSeconds(30);
+  static final Duration RETIREMENT_WINDOW = Duration.ofMinutes(5);
   private static final Duration STAGE_TIME = Duration.ofSeconds(PlanFiles.ALIAS_TTL_SECONDS + 1L);
 
   /// Nothing contacts this address: the operator makes up the answers.
@@ -116,6 +119,13 @@ final class Commands {
 
   void setStages(DomainName zone) {
     send(new Command.SetRollOutPolicy(zone, Optional.of(POLICY)));
+  }
+
+  /// @param budget how many names may be retired within [#RETIREMENT_WINDOW]
+  void allowRetiring(DomainName zone, int budget) {
+    send(
+        new Command.SetRetirement(
+            zone, Optional.of(new Retirement.Terms(RETIREMENT_DELAY, budget, RETIREMENT_WINDOW))));
   }
 
   void deleteText(DomainName owner) {

@@ -98,6 +98,9 @@ final class EditJudge {
                   it instanceof Refusal.GuardBroken
                       && it.endpoint().equals(Optional.of(slot.owner)));
     }
+    if (act.retired().contains(slot.owner)) {
+      return next.isEmpty();
+    }
     if (act.isAbort()) {
       return next.equals(staged.get(slot));
     }
@@ -132,7 +135,8 @@ final class EditJudge {
         staged.keySet().removeIf(it -> it.owner.equals(slot.owner));
       }
     }
-    if (act.isEnactment() && !act.plan().orElseThrow().isManual()) {
+    if (act.isEnactment() && !act.plan().orElseThrow().isManual()
+        || act.retired().contains(slot.owner)) {
       byHand.remove(slot);
     } else {
       byHand.add(slot);

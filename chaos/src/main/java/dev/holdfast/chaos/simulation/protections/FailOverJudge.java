@@ -58,6 +58,8 @@ final class FailOverJudge {
       judgeCapacity(act, was, name);
       for (Choice choice : choices(act.after(), name)) {
         choice.judgeWrite(act, was.answer(choice.type, choice.client));
+        choice.judgeWeights(was);
+        choice.judgeKept(was.answer(choice.type, choice.client));
       }
     }
     if (!written.isEmpty()) {
@@ -199,8 +201,15 @@ final class FailOverJudge {
         || view.at(DomainName.of(target)).answer(RecordType.CNAME).contains(Catalogue.CDN);
   }
 
+  /// An ALIAS keeps its live addresses if an edit points it at a name that has been retired.
+  private boolean hasNoAddress(View view, String target) {
+    return Catalogue.FAMILIES.stream()
+        .allMatch(family -> world.resolve(view, target, family, Stated.Client.ELSEWHERE).isEmpty());
+  }
+
   private void judgeAlias(View view, View.Name name, RecordType family, boolean isAtRest) {
-    if (!(name.wanted().get(family) instanceof Stated.Alias(String target))) {
+    if (!(name.wanted().get(family) instanceof Stated.Alias(String target))
+        || hasNoAddress(view, target)) {
       return;
     }
     for (Stated.Client client : Stated.Client.values()) {
@@ -270,11 +279,49 @@ final class FailOverJudge {
       return !isDead(value) && !drained.contains(value);
     }
 
-    /// Whether at least half of the members that are not drained are healthy.
+    /// Whether at least half of the members that are not drained are healthy, by weight.
     private boolean hasEnough(List<String> pool) {
-      long good = pool.stream().filter(this::isGood).count();
-      return good > 0
-          && 2 * good >= pool.stream().filter(value -> !drained.contains(value)).count();
+      int good = weight(pool, this::isGood);
+      return good > 0 && 2 * good >= weight(pool, value -> !drained.contains(value));
+    }
+
+    private int weight(List<String> pool, Predicate<String> counts) {
+      return pool.stream().filter(counts).mapToInt(record::weight).sum();
+    }
+
+    private boolean isHalf(List<String> pool, Predicate<String> counts) {
+      return 2 * weight(pool, counts) >= weight(pool, _ -> true);
+    }
+
+    private boolean hasStatedWeight(String value) {
+      return answer.size() == 1 || name.weight(value, client) == record.weight(value);
+    }
+
+    /// A value that a guard or a policy keeps in the answer may also keep its earlier weight.
+    void judgeWeights(View.Name was) {
+      for (String value : answer) {
+        if (!hasStatedWeight(value)
+            && !(was.answer(type, client).contains(value)
+                && was.weight(value, client) == name.weight(value, client))) {
+          throw broken(Property.CONTAINMENT, "a write gives a value a weight that is not wanted");
+        }
+      }
+    }
+
+    /// No policy asks for a dead member of a preferred pool that is healthy enough. So a guard has
+    /// kept it, and a drained member that works would have served the clients better.
+    void judgeKept(Set<String> earlier) {
+      List<String> pool = record.poolsOf(client).getFirst();
+      if (type.isAddress()
+          && pool.stream().anyMatch(value -> isDead(value) && answer.contains(value))
+          && pool.stream()
+              .anyMatch(
+                  value -> !isDead(value) && earlier.contains(value) && !answer.contains(value))
+          && pool.stream().anyMatch(this::isGood)
+          && isHalf(pool, value -> !isDead(value))
+          && members.stream().allMatch(value -> world.isKnown(probe(value)))) {
+        throw broken(Property.FAIL_OVER, "a write removes a working address and keeps a dead one");
+      }
     }
 
     private BreachException broken(Property property, String what) {
@@ -343,6 +390,9 @@ final class FailOverJudge {
         world.count(Situation.EXCUSED_BY_POLICY);
       } else if (isOfGuard()) {
         world.count(Situation.EXCUSED_BY_GUARD);
+        if (!record.weights().isEmpty()) {
+          world.count(Situation.WEIGHTED_AND_GUARDED);
+        }
       } else {
         throw broken(Property.FAIL_OVER, "a client gets a dead or drained value, or none");
       }
@@ -351,12 +401,10 @@ final class FailOverJudge {
     private void judgeLastWorkingValue() {
       boolean couldWork =
           record.poolsOf(client).stream()
-              .anyMatch(pool -> {
-                long spared = pool.stream().filter(this::maySpare).count();
-                return record.policy() == Stated.Policy.FALLBACK
-                    ? 2 * spared >= pool.size()
-                    : spared > 0;
-              });
+              .anyMatch(pool ->
+                  record.policy() == Stated.Policy.FALLBACK
+                      ? isHalf(pool, this::maySpare)
+                      : pool.stream().anyMatch(this::maySpare));
       if (couldWork && answer.stream().allMatch(this::isDead)) {
         throw broken(Property.FAIL_OVER, "a drain without force has taken the last working value");
       }
@@ -370,6 +418,10 @@ final class FailOverJudge {
       List<String> first = record.poolsOf(client).getFirst();
       if (hasEnough(first) && !first.stream().filter(this::isGood).allMatch(answer::contains)) {
         throw broken(Property.FAIL_OVER, "a good member of the preferred pool is not answered");
+      }
+      if (hasEnough(first)
+          && !first.stream().filter(this::isGood).allMatch(this::hasStatedWeight)) {
+        throw broken(Property.FAIL_OVER, "a good member of the preferred pool has a wrong weight");
       }
       if (!answer.containsAll(first)) {
         world.count(Situation.FAILED_OVER);
@@ -406,8 +458,8 @@ final class FailOverJudge {
     }
 
     /// Whether a guard forbids the removal of one more address. That excuses only an answer which
-    /// has all good members of a pool, or the record's own value if its policy asks for that. A
-    /// move to another pool is no removal for `velocity`.
+    /// has all good members of a pool, or the record's own value or last answer if its policy asks
+    /// for that. A move to another pool is no removal for `velocity`.
     private boolean isOfGuard() {
       boolean hasLastResort =
           record.policy() == Stated.Policy.FALLBACK
@@ -415,6 +467,7 @@ final class FailOverJudge {
               && isOfPolicy(List.of(record.own()));
       if (!type.isAddress()
           || !hasLastResort
+              && !keepsLastAnswer()
               && Stream.concat(record.pools().stream(), Stream.of(List.of(record.own())))
                   .map(pool -> pool.stream().filter(this::isGood).toList())
                   .noneMatch(good -> !good.isEmpty() && answer.containsAll(good))) {
@@ -426,6 +479,12 @@ final class FailOverJudge {
       return ofClient <= guards.minAddresses().orElse(0)
           || record.pools().stream().anyMatch(pool -> pool.containsAll(answer))
               && guards.velocity().filter(this::isExhausted).isPresent();
+    }
+
+    private boolean keepsLastAnswer() {
+      return record.policy() == Stated.Policy.KEEP_LAST
+          && !drained.containsAll(answer)
+          && record.poolsOf(client).stream().flatMap(List::stream).noneMatch(this::isGood);
     }
 
     private boolean isExhausted(VelocityLimit limit) {

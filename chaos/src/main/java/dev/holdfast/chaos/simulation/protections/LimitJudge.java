@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /// Edits change no more names of one zone than its guard, its budget and its stage allow. The judge
 /// keeps counts of its own. An edit counts if clients got an answer for the name before it, from
-/// the name itself or from a wildcard.
+/// the name itself or from a wildcard. A retirement has a budget of its own, which
+/// [RetirementJudge] checks.
 final class LimitJudge {
 
   private static final Duration FREE_RETURN = Duration.ofHours(1);
@@ -91,7 +92,7 @@ final class LimitJudge {
         refund(owner);
       } else {
         replaced.put(owner, new Replaced(world.now(), act.before().at(owner).wanted()));
-        if (act.before().serves(owner)) {
+        if (act.before().serves(owner) && !act.retired().contains(owner)) {
           world.count(Situation.EDIT_COUNTED);
           counted.add(owner);
         }
@@ -116,7 +117,8 @@ final class LimitJudge {
             .allMatch(type -> next.get(type) instanceof Stated.Kept);
   }
 
-  /// No guard and no stage holds up files that take the last edit of a name back.
+  /// No guard and no stage holds up files that take the last edit of a name back. A retired name
+  /// comes back as a new one, so guards can hold it up.
   ///
   /// @param waitsForPerson the names whose newest plan is a person's, with the same entry as the
   ///   files. Enactors write only that plan there, and it always counts
@@ -131,6 +133,7 @@ final class LimitJudge {
               && !edits.isByHand(owner)
               && !waitsForPerson.test(owner)
               && !world.isFrozen(owner)
+              && !view.at(owner).wanted().isEmpty()
               && !files.differences(view.at(owner)).isEmpty()) {
             throw Property.PROGRESS.broken("a return is held up", view.at(owner), entry);
           }
@@ -227,14 +230,19 @@ final class LimitJudge {
         && !isReturn(plan.openedAt(), owner, plan.files().entries().get(owner));
   }
 
-  /// Fail-overs and undone edits take nothing from the budget.
+  /// Fail-overs and undone edits take nothing from the budget. The guard refuses no undo, and no
+  /// slice of a plan as a whole, because the slice can have names of other zones.
   private void judgeRefusal(Act act, Refusal refusal) {
+    if (refusal.rule().equals(MaxEndpointsChanged.RULE)
+        && (act.isUndo() || act.isEnactment() && act.outcome() instanceof Outcome.Refused)) {
+      throw Property.PROGRESS.broken("the zone guard refuses an undo or a whole slice", refusal);
+    }
     if (refusal instanceof Refusal.GuardBroken broken
         && broken.name().isWithin(zone)
         && broken.violation() instanceof Guard.Violation.OverBudget over) {
       world.count(Situation.BUDGET_REFUSED);
       List<Spent> lately = spentWithin(over.window().plus(ROUNDING)).toList();
-      if (act.isUndo() || over.spent() > lately.size()) {
+      if (over.spent() > lately.size()) {
         throw Property.PROGRESS.broken(
             "a budget counts more than the edits that stand", over, lately);
       }

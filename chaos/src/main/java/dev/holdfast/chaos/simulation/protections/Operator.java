@@ -53,7 +53,7 @@ final class Operator {
     this.commands = new Commands(world, store, chance);
     this.chance = chance;
     this.story = story;
-    this.favourites = Stream.generate(() -> chance.pick(Catalogue.ALL)).limit(4).toList();
+    this.favourites = Stream.generate(() -> chance.pick(Catalogue.EDITABLE)).limit(4).toList();
     List<Runnable> frequent = List.of(this::editFiles, this::changeHealth, this::moveRollOut);
     List<Runnable> others =
         List.of(
@@ -66,6 +66,7 @@ final class Operator {
             this::abandon,
             this::drainOrUndrain,
             this::drainOrUndrain,
+            this::failDuringMaintenance,
             this::freezeOrUnfreeze,
             this::override,
             this::disturb,
@@ -115,7 +116,7 @@ final class Operator {
     if (owners.isEmpty()) {
       return;
     }
-    PlanFiles next = new PlanFiles(new TreeMap<>(files().entries()));
+    PlanFiles next = files().copy();
     owners.forEach(owner -> changePath(next, owner, Catalogue.PATHS.getLast()));
     publish(next);
     actions.clear();
@@ -125,12 +126,97 @@ final class Operator {
             () -> commands.put(chance.pick(owners), RecordType.TXT, Catalogue.text(chance))));
   }
 
+  /// Adds the [Catalogue#PAIR] to the files.
+  void addPair() {
+    PlanFiles next = files().copy();
+    Catalogue.PAIR.forEach(owner -> next.entries().put(owner, Catalogue.entry(owner, chance)));
+    publish(next);
+  }
+
+  /// From here on, most actions take names from the files or disturb the planners. Only a few of
+  /// the other actions stay, because a running roll-out prevents every retirement.
+  void concentrateOnRetirement() {
+    List<Runnable> others = List.copyOf(actions);
+    actions.clear();
+    actions.addAll(
+        Collections.nCopies(chance.pick(List.of(0, 2, 6)), () -> chance.pick(others).run()));
+    actions.addAll(Collections.nCopies(2 + chance.below(2), this::removeName));
+    actions.addAll(
+        Collections.nCopies(
+            8, () -> world.pass(Duration.ofSeconds(chance.pick(List.of(11, 11, 21, 61))))));
+    actions.addAll(List.of(this::restoreNames, this::advanceRollOuts, this::disturbDelivery));
+    Stream.<Runnable>of(
+            this::truncateFiles, this::changePermission, this::moveNameServer, this::disturb)
+        .forEach(action ->
+            actions.addAll(Collections.nCopies(chance.pick(List.of(0, 0, 1, 3)), action)));
+    Catalogue.ZONES.stream().filter(_ -> chance.happens(0.9)).forEach(this::allowRetiring);
+  }
+
+  private void allowRetiring(DomainName zone) {
+    commands.allowRetiring(zone, 1 + chance.below(3));
+  }
+
+  private void changePermission() {
+    if (chance.happens(0.2)) {
+      commands.send(new Command.SetRetirement(someZone(), Optional.empty()));
+    } else {
+      allowRetiring(someZone());
+    }
+  }
+
+  private void removeName() {
+    remove(List.of(chance.pick(chance.happens(0.4) ? favourites : Catalogue.ALL)));
+  }
+
+  private void truncateFiles() {
+    DomainName zone = someZone();
+    remove(
+        files().entries().reversed().keySet().stream()
+            .filter(owner -> owner.isBelow(zone))
+            .limit(chance.skewed(2, Catalogue.ALL.size()))
+            .toList());
+  }
+
+  private void remove(List<DomainName> owners) {
+    PlanFiles next = files().copy();
+    owners.forEach(next.entries()::remove);
+    publish(next);
+  }
+
+  /// Gives each name that has left the files its last entry again.
+  void restoreNames() {
+    PlanFiles next = files().copy();
+    versions.forEach(version -> next.entries().putAll(version.entries()));
+    publish(next);
+  }
+
+  /// Takes the [Catalogue#PAIR] from the files, under a permission whose budget fits it exactly.
+  void retirePair() {
+    commands.allowRetiring(Catalogue.SHOP, Catalogue.PAIR.size());
+    remove(Catalogue.PAIR);
+  }
+
+  private void moveNameServer() {
+    DomainName server = someName();
+    if (!server.equals(Catalogue.WILDCARD)) {
+      commands.put(
+          Catalogue.zoneOf(server), RecordType.NS, Stated.Fixed.of(60, List.of(server.toString())));
+    }
+  }
+
+  private void disturbDelivery() {
+    boolean losesFiles = chance.happens(0.4);
+    story.log(
+        "world", () -> losesFiles ? "a planner loses its files" : "a planner gets no newer files");
+    agents.interruptDelivery(agents.somePlanner(), losesFiles);
+  }
+
   void act() {
     chance.pick(actions).run();
   }
 
   private DomainName someName() {
-    return chance.pick(chance.happens(0.7) ? favourites : Catalogue.ALL);
+    return chance.pick(chance.happens(0.7) ? favourites : Catalogue.EDITABLE);
   }
 
   private DomainName someZone() {
@@ -153,7 +239,7 @@ final class Operator {
   }
 
   private void editFiles() {
-    PlanFiles next = new PlanFiles(new TreeMap<>(files().entries()));
+    PlanFiles next = files().copy();
     List<DomainName> owners =
         chance.happens(0.05)
             ? Catalogue.BELOW_WILDCARD
@@ -277,10 +363,25 @@ final class Operator {
         chance.below(3) < drains.size() ? new Command.Undrain(chance.pick(drains)) : someDrain());
   }
 
+  /// Two servers of the first site fail while a third is being drained, so that a guard has to
+  /// choose which address it keeps.
+  private void failDuringMaintenance() {
+    int drained = 1 + chance.below(Catalogue.SERVERS);
+    commands.send(drain(1, drained));
+    for (int next = drained; next < drained + 2; next++) {
+      int server = 1 + next % Catalogue.SERVERS;
+      Catalogue.FAMILIES.forEach(family -> world.dead().add(Catalogue.address(family, 1, server)));
+    }
+    story.log("world", () -> "dead: " + world.dead());
+  }
+
   /// The drain of one server or of a whole site.
   Command.Drain someDrain() {
-    int site = someSite();
-    int server = chance.below(Catalogue.SERVERS);
+    return drain(someSite(), chance.below(Catalogue.SERVERS));
+  }
+
+  /// @param server 0 for the whole site
+  private Command.Drain drain(int site, int server) {
     List<Network> networks =
         Catalogue.FAMILIES.stream()
             .map(family -> RdataText.parse(family, Catalogue.address(family, site, server)))

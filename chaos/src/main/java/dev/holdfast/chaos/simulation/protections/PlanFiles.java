@@ -35,6 +35,11 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
     return types;
   }
 
+  /// A copy whose entries the caller may replace and remove.
+  PlanFiles copy() {
+    return new PlanFiles(new TreeMap<>(entries));
+  }
+
   /// The files as the product's parser reads them.
   PlannedContents contents() {
     return new PlannedContents(
@@ -98,7 +103,10 @@ record PlanFiles(SortedMap<DomainName, SortedMap<RecordType, Stated>> entries) {
           "p%d: {values: %s%s}"
               .formatted(
                   pools.size(),
-                  pool.stream().map(value -> "{value: '" + value + "'}").toList(),
+                  pool.stream()
+                      .map(value ->
+                          "{value: '%s', weight: %d}".formatted(value, record.weight(value)))
+                      .toList(),
                   next < record.chain().size() ? ", fallback: p" + next : ""));
     }
     String office =

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 enum Property {
   FAIL_OVER,
   CONTAINMENT,
+  RETIREMENT,
   TRUTH,
   PROGRESS;
 

@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.protections;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
+import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ final class Run {
 
   private static final int PERIODS = 2;
   private static final int MOST_ACTIONS = 14;
+  private static final int MOST_ACTIONS_WITH_RETIREMENT = 50;
   private static final int MOST_GATES = 20;
   private static final double LATE_WRITES = 0.1;
 
@@ -25,6 +27,9 @@ final class Run {
   /// In a random mix, a put seldom meets a name whose edit waits or is being rolled out.
   private final boolean hasOneEdit;
 
+  /// In a random mix, a name seldom stays out of the files for long enough to be retired.
+  private final boolean retiresNames;
+
   private boolean isDisturbed;
 
   /// @param isLogged whether to keep a log of events
@@ -32,11 +37,12 @@ final class Run {
     Timeline timeline = new Timeline();
     this.chance = new SeededRandom(seed);
     this.hasOneEdit = seed % 7 == 0;
+    this.retiresNames = !hasOneEdit && seed % 3 == 0;
     this.story = new EventLog(timeline, isLogged);
     this.world = new World(timeline);
     this.store = new Store(world, story);
     SeededRandom ofAgents = chance.fork("agents");
-    int planners = ofAgents.happens(0.3) ? 2 : 1;
+    int planners = 1 + (retiresNames ? ofAgents.below(3) : ofAgents.pick(List.of(0, 0, 1)));
     int sliceSize = ofAgents.pick(List.of(3, 1000, 1000));
     this.agents = new Agents(world, store, planners, sliceSize, ofAgents, this::beforeWrite);
     this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
@@ -53,15 +59,21 @@ final class Run {
   /// @throws BreachException if a property does not hold
   void play() {
     operator.createZones();
+    if (retiresNames) {
+      operator.addPair();
+    }
     agents.rest();
     store.enacted().clear();
     operator.protectZones();
     if (hasOneEdit) {
       operator.concentrateOnOneEdit();
+    } else if (retiresNames) {
+      operator.concentrateOnRetirement();
     }
+    int mostActions = retiresNames ? MOST_ACTIONS_WITH_RETIREMENT : MOST_ACTIONS;
     for (int period = 0; period < PERIODS; period++) {
       isDisturbed = true;
-      for (int left = chance.below(MOST_ACTIONS); left >= 0; left--) {
+      for (int left = chance.below(mostActions); left >= 0; left--) {
         act();
       }
       isDisturbed = false;
@@ -70,7 +82,29 @@ final class Run {
         store.drainWithPreview(operator.someDrain());
       }
     }
-    judgeProgress();
+    if (retiresNames) {
+      operator.restoreNames();
+      judgeProgress();
+      judgeRetirementOfPair();
+    } else {
+      judgeProgress();
+    }
+  }
+
+  private void judgeRetirementOfPair() {
+    operator.retirePair();
+    agents.round();
+    // The second window is for the budget, which the store adds up in steps.
+    world.pass(Commands.RETIREMENT_WINDOW.multipliedBy(2));
+    agents.rest();
+    world.pass(Commands.RETIREMENT_DELAY);
+    agents.rest();
+    for (DomainName owner : Catalogue.PAIR) {
+      if (!store.view().at(owner).wanted().isEmpty()) {
+        throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
+      }
+    }
+    world.count(Situation.PAIR_RETIRED);
   }
 
   private void act() {

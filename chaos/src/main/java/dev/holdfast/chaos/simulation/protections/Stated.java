@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation.protections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -22,14 +23,20 @@ sealed interface Stated {
   /// @param office the only pool of the office's clients; empty if the record has no rule for them
   /// @param own the record's own value
   /// @param path of the check
+  /// @param weights of the members whose weight is not 1
   record Pooled(
       int ttl,
       List<List<String>> chain,
       List<String> office,
       String own,
       Policy policy,
-      String path)
+      String path,
+      SortedMap<String, Integer> weights)
       implements Stated {
+
+    int weight(String value) {
+      return weights.getOrDefault(value, 1);
+    }
 
     List<List<String>> poolsOf(Client client) {
       return client == Client.OFFICE && !office.isEmpty() ? List.of(office) : chain;
@@ -50,7 +57,7 @@ sealed interface Stated {
     }
 
     Pooled withPath(String other) {
-      return new Pooled(ttl, chain, office, own, policy, other);
+      return new Pooled(ttl, chain, office, own, policy, other, weights);
     }
   }
 

@@ -3,6 +3,9 @@ package dev.holdfast.chaos.simulation.protections;
 import dev.holdfast.access.Scope;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.judge.ForwardOnly;
+import dev.holdfast.chaos.simulation.judge.NeverEmpty;
+import dev.holdfast.chaos.simulation.judge.Promise;
 import dev.holdfast.drain.Drain;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.GuardOverride;
@@ -16,6 +19,7 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordType;
 import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
@@ -40,6 +44,13 @@ final class Store {
   private final List<LimitJudge> limits;
   private final FailOverJudge failOvers;
   private final TruthJudge truth;
+  private final RetirementJudge retirements;
+  private final List<Promise> promises =
+      List.of(
+          new ForwardOnly(),
+          NeverEmpty.acrossZones(
+              Catalogue.ALL,
+              (before, step, owner) -> retires(step, owner) || hidesWildcard(before, step, owner)));
   private final WaitingNames waiting = new WaitingNames();
   private final Map<Long, Act.Submitted> plans = new HashMap<>();
   private final List<Long> enacted = new ArrayList<>();
@@ -55,6 +66,28 @@ final class Store {
     this.limits = Catalogue.ZONES.stream().map(zone -> new LimitJudge(world, edits, zone)).toList();
     this.failOvers = new FailOverJudge(world);
     this.truth = new TruthJudge(world);
+    this.retirements = new RetirementJudge(world);
+  }
+
+  /// The names for which only the wildcard has answered go with it.
+  private static boolean retires(Step step, DomainName owner) {
+    List<DomainName> retired = Act.retiredBy(step.reply().outcome());
+    return retired.contains(owner)
+        || retired.contains(Catalogue.WILDCARD) && Catalogue.BELOW_WILDCARD.contains(owner);
+  }
+
+  /// A known gap of the product: `never-empty` does not judge the first records of a name. If a new
+  /// name fails closed at once, its TXT record hides the addresses of the wildcard.
+  private static boolean hidesWildcard(State before, Step step, DomainName owner) {
+    View.Name name = View.EMPTY.next(step.state().zones()).at(owner);
+    return before.zones().contents(owner).isEmpty()
+        && name.answers().containsKey(RecordType.TXT)
+        && name.wanted().get(RecordType.A) instanceof Stated.Pooled record
+        && record.policy() == Stated.Policy.FAIL_CLOSED;
+  }
+
+  RetirementJudge retirements() {
+    return retirements;
   }
 
   State state() {
@@ -104,9 +137,8 @@ final class Store {
 
   Reply apply(String caller, Command command) {
     State before = state;
-    Step step =
-        Protocol.apply(
-            before, new Request(Optional.empty(), caller, "simulated", command), world.now());
+    Request request = new Request(Optional.empty(), caller, "simulated", command);
+    Step step = Protocol.apply(before, request, world.now());
     state = step.state();
     View next = state.zones() == before.zones() ? view : view.next(state.zones());
     Act act =
@@ -122,6 +154,8 @@ final class Store {
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
+    retirements.judge(caller, act);
+    promises.forEach(promise -> promise.judge(before, request, step));
     limits.forEach(judge -> judge.judge(act));
     edits.judge(act);
     failOvers.judge(act);
@@ -144,6 +178,7 @@ final class Store {
     return act.isEnactment()
         ? act.outcome().refusals().isEmpty() || !act.edited().isEmpty()
         : !(act.command() instanceof Command.ReportPlanner
+            || act.command() instanceof Command.ReportOrphans && act.retired().isEmpty()
             || act.command() instanceof Command.ReportBackends report && report.unchanged());
   }
 

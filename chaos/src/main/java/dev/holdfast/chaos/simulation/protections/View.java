@@ -35,12 +35,18 @@ record View(Map<DomainName, Name> names) {
 
   /// @param isUndone whether the history shows the last edit as an undo
   /// @param answers by type, the values of each client
+  /// @param weights for each client, those of the values in weighted answers
   record Name(
       DomainName owner,
       Optional<Live> live,
       boolean isUndone,
       SortedMap<RecordType, Stated> wanted,
-      Map<RecordType, List<SortedSet<String>>> answers) {
+      Map<RecordType, List<SortedSet<String>>> answers,
+      Map<Stated.Client, Map<String, Integer>> weights) {
+
+    int weight(String value, Stated.Client client) {
+      return weights.getOrDefault(client, Map.of()).getOrDefault(value, 1);
+    }
 
     SortedSet<String> answer(RecordType type, Stated.Client client) {
       List<SortedSet<String>> byClient = answers.get(type);
@@ -62,7 +68,8 @@ record View(Map<DomainName, Name> names) {
 
     @Override
     public String toString() {
-      return "%s wants %s and answers %s".formatted(owner, wanted, answers);
+      return "%s wants %s and answers %s".formatted(owner, wanted, answers)
+          + (weights.isEmpty() ? "" : " with the weights " + weights);
     }
   }
 
@@ -90,6 +97,7 @@ record View(Map<DomainName, Name> names) {
             live,
             endpoint.filter(it -> it.lastEdit().change().isUndo()).isPresent(),
             new TreeMap<>(),
+            new TreeMap<>(),
             new TreeMap<>());
     for (RecordSet set : live.map(Live::contents).orElse(RecordSets.NONE)) {
       SortedSet<String> values = new TreeSet<>(texts(set.type(), set.rdata()));
@@ -101,6 +109,7 @@ record View(Map<DomainName, Name> names) {
                   ? new TreeSet<>(texts(set.type(), set.variants().getFirst().rdata()))
                   : values));
       name.wanted.put(set.type(), new Stated.Fixed(set.ttlSeconds(), values));
+      readWeights(name, set);
     }
     Definition definition = live.map(Live::definition).orElse(Definition.NONE);
     definition.pooled().forEach(set -> name.wanted.put(set.type(), stated(set)));
@@ -111,21 +120,41 @@ record View(Map<DomainName, Name> names) {
     return name;
   }
 
+  private static void readWeights(Name name, RecordSet set) {
+    for (Stated.Client client : Stated.Client.values()) {
+      RecordSet part = set.variant(set.hasVariants() ? client.ordinal() : 0);
+      for (int i = 0; i < part.weights().size(); i++) {
+        name.weights
+            .computeIfAbsent(client, _ -> new TreeMap<>())
+            .put(text(set.type(), part.rdata().get(i)), part.weights().get(i));
+      }
+    }
+  }
+
   private static Stated stated(PooledSet set) {
+    SortedMap<String, Integer> weights = new TreeMap<>();
+    set.allPools().stream()
+        .flatMap(pool -> pool.members().stream())
+        .filter(member -> member.weight() != 1)
+        .forEach(member -> weights.put(text(set.type(), member.value()), member.weight()));
     return new Stated.Pooled(
         set.lastResort().ttlSeconds(),
         set.pools().stream().map(pool -> texts(set.type(), pool.values())).toList(),
         set.rules().isEmpty() ? List.of() : texts(set.type(), set.poolsOf(1).getFirst().values()),
         texts(set.type(), set.lastResort().rdata()).getFirst(),
         Stated.Policy.valueOf(set.policy().action().name()),
-        set.check().path());
+        set.check().path(),
+        weights);
   }
 
   private static List<String> texts(RecordType type, List<Rdata> values) {
     List<String> texts = new ArrayList<>(values.size());
-    values.forEach(
-        value -> texts.add(TEXTS.computeIfAbsent(value, _ -> RdataText.print(type, value))));
+    values.forEach(value -> texts.add(text(type, value)));
     return texts;
+  }
+
+  private static String text(RecordType type, Rdata value) {
+    return TEXTS.computeIfAbsent(value, _ -> RdataText.print(type, value));
   }
 
   static List<RecordType> differences(

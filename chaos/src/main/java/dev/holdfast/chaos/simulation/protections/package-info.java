@@ -1,17 +1,19 @@
-/// Simulates all protections together: guards, budgets, roll-outs, drains, freezes and roll-backs,
-/// at names with pools, variants, aliases and wildcards. There is one copy of the state and no
-/// Raft, so a run takes milliseconds. The state machine, the choice of names to refresh, the
-/// planner, the enactor's pass, the previews and the drift are production code.
+/// Simulates all protections together: guards, budgets, roll-outs, drains, freezes, roll-backs and
+/// retirement, at names with pools, weights, variants, aliases and wildcards. There is one copy of
+/// the state and no Raft, so a run takes milliseconds. The state machine, the choice of names to
+/// refresh, the planner, the enactor's pass, the previews and the drift are production code.
 ///
 /// In a [Run], the [Operator] and the [Agents] act on the [Store] in a random order. The judges
-/// check four properties:
+/// check these properties:
 ///
 /// | property | judges |
 /// |---|---|
 /// | fail-over | [FailOverJudge] |
 /// | containment | [EditJudge], [LimitJudge] |
+/// | retirement | [RetirementJudge] |
 /// | truth | [TruthJudge] |
 /// | progress | [Run] at its end, and [LimitJudge] for each refusal by a budget |
+/// | never empty, forward only | `NeverEmpty` and `ForwardOnly`, which the simulation with Raft also uses |
 ///
 /// Invariant: a judge uses no rule of the product. It has the [World], the commands with their
 /// outcomes, and a [View] of what the store answers and shows.

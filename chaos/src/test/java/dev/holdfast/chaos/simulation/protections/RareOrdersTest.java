@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -60,7 +61,7 @@ public class RareOrdersTest {
   }
 
   @Test
-  public void aGuardMayKeepAnAddressBesideADeadLastResort() {
+  public void velocityMayKeepAnAddressBesideADeadLastResort() {
     Script run = new Script(1);
     run.write("n1", pooled(Stated.Policy.FALLBACK, "127.9.1.1", List.of(site(1, 4))));
     run.agents.rest();
@@ -74,6 +75,28 @@ public class RareOrdersTest {
     run.agents.rest();
 
     assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+  }
+
+  @Test
+  public void minAddressesMayKeepAnAddressBesideADeadLastResort() {
+    Script run = new Script(1);
+    run.write(
+        "n1",
+        new Stated.Pooled(
+            30,
+            List.of(site(1, 2)),
+            site(3, 2),
+            "127.9.1.1",
+            Stated.Policy.FALLBACK,
+            "/health",
+            new TreeMap<>()));
+    run.agents.rest();
+    run.operator.setGuards(SHOP, OptionalInt.of(2), OptionalInt.empty(), Optional.empty());
+
+    run.world.dead().addAll(site(1, 2));
+    run.agents.rest();
+
+    assertThat(run.addresses("n1")).containsAll(site(1, 2));
   }
 
   @Test
@@ -197,5 +220,22 @@ public class RareOrdersTest {
     run.agents.rest();
 
     assertThat(run.waiting()).containsExactly(name("n1"), name("n2"), name("n3"));
+  }
+
+  @Test
+  public void aNameStaysIfTheLastPlannerThatHadItLosesItsFiles() {
+    Script run = new Script(2);
+    run.operator.allowRetiring(SHOP, 1);
+    run.agents.interruptDelivery(1, false);
+    run.remove("n1");
+    run.agents.round();
+    run.world.pass(Commands.RETIREMENT_DELAY);
+    run.agents.round();
+
+    run.agents.interruptDelivery(1, true);
+    run.world.pass(Commands.RETIREMENT_DELAY.minusSeconds(1));
+    run.agents.round();
+
+    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
   }
 }
