@@ -53,4 +53,14 @@ class RemovalsTest {
     assertThat(removals.within(HOUR, START.plus(HOUR))).isEqualTo(Removals.KEPT + 1);
     assertThat(removals.within(HOUR, START.plus(HOUR).plusSeconds(1))).isEqualTo(Removals.KEPT - 1);
   }
+
+  @Test
+  void returningAddressesTakeBackTheLatestRemovals() {
+    Duration day = Duration.ofDays(1);
+    Removals first = Removals.NONE.with(3, day, Instant.EPOCH);
+    Removals both = first.with(2, day, Instant.EPOCH.plusSeconds(1));
+
+    assertThat(both.without(2)).isEqualTo(first);
+    assertThat(both.without(3)).isEqualTo(Removals.NONE.with(2, day, Instant.EPOCH));
+  }
 }

@@ -85,6 +85,10 @@ final class GoldenScriptTest {
         store.pass(ScriptCommand.duration(parts[1]));
         yield List.of();
       }
+      case "format" -> {
+        store.format(Integer.parseInt(parts[1]));
+        yield List.of();
+      }
       case "show" -> show(parts[1]);
       case "plan" -> List.of("plan %d sealed".formatted(agents.plan(parts[1])));
       case "deploy" -> agents.deploy(parts[1]);
@@ -125,6 +129,9 @@ final class GoldenScriptTest {
     State state = store.state();
     if (what.equals("plans")) {
       return state.plans().all().stream().map(GoldenScriptTest::plan).toList();
+    }
+    if (what.equals("audit")) {
+      return ScriptViews.audit(state);
     }
     if (what.equals("planners")) {
       return ScriptPlanners.show(state.planners(), store.now());

@@ -133,6 +133,8 @@ final class ScriptAgents {
       assertThat(index.dueCount()).isEqualTo(due.get().names().size());
       for (Event event : store.accept(AnswerWriter.AUTHOR, due.get()).events()) {
         if (event instanceof Event.EndpointChanged changed) {
+          assertThat(changed.endpoint().live().change().revision())
+              .isEqualTo(store.state().revision());
           lines.add(answer(changed.owner(), changed.endpoint().live()));
         }
       }

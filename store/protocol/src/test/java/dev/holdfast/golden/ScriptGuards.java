@@ -23,7 +23,8 @@ final class ScriptGuards {
         value(words, "ttl-range").map(ScriptGuards::range),
         value(words, "families").map("on"::equals),
         value(words, "allowed-networks")
-            .map(list -> Arrays.stream(list.split(",")).map(Network::of).toList()));
+            .map(list -> Arrays.stream(list.split(",")).map(Network::of).toList()),
+        value(words, "within").map(ScriptCommand::duration));
   }
 
   private static OptionalInt number(List<String> words, String guard) {

@@ -28,6 +28,11 @@ final class ScriptStore {
     return now;
   }
 
+  /// Begins the log in a format, or upgrades to that format.
+  void format(int version) {
+    state = state.isEmpty() ? State.begunIn(version) : Protocol.reaching(state, version);
+  }
+
   void pass(Duration time) {
     now = now.plus(time);
   }

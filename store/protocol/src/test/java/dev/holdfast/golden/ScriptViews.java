@@ -7,6 +7,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.plans.FilesPreview;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Shows what planners and operators read in golden scripts: previews and the status of names.
+/// Shows what planners and operators read in golden scripts: previews, statuses and the audit log.
 final class ScriptViews {
 
   private ScriptViews() {}
@@ -67,6 +68,17 @@ final class ScriptViews {
               + (change.changesPools() ? ", with another definition" : "")
               + (change.widensPools() ? " that counts as a change" : "");
     };
+  }
+
+  static List<String> audit(State state) {
+    return state.audit().entries().values().stream().map(ScriptViews::entry).toList();
+  }
+
+  private static String entry(AuditEntry entry) {
+    AuditEntry.Facts facts = entry.facts().orElseThrow();
+    return "%s %s: %s".formatted(entry.command(), entry.subjects(), entry.result())
+        + (facts.enactedPlan() == 0 ? "" : ", plan " + facts.enactedPlan())
+        + (facts.causes().isEmpty() ? "" : ", causes " + facts.causes());
   }
 
   static List<String> status(State state, DomainName owner) {

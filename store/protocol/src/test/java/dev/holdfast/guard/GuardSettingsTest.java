@@ -139,6 +139,30 @@ class GuardSettingsTest {
         .withMessageContaining("4 or 16 octets, not 5");
   }
 
+  @Test
+  void eachOptionalGuardKnowsItsNameAndWhetherItIsSet() {
+    GuardSettings all =
+        new GuardSettings(
+            OptionalInt.of(0),
+            OptionalInt.of(100),
+            Optional.of(new VelocityLimit(100, Duration.ofDays(7))),
+            OptionalInt.empty(),
+            Optional.of(new TtlRange(0, 0)),
+            Optional.of(true),
+            Optional.of(List.of(Network.of("::/0"))));
+
+    assertThat(Guards.OF_ENDPOINTS)
+        .filteredOn(guard -> guard.isSetIn(all) && !guard.isSetIn(GuardSettings.NONE))
+        .extracting(Guard::rule)
+        .containsExactly(
+            "min-addresses",
+            "max-removal",
+            "velocity",
+            "ttl-range",
+            "families",
+            "allowed-networks");
+  }
+
   private static void refuses(String text, String because) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Network.of(text))

@@ -3,7 +3,12 @@ package dev.holdfast.protocol;
 import static dev.holdfast.protocol.StoreFixture.a;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.access.Grant;
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
+import dev.holdfast.backend.PlannerReport;
+import dev.holdfast.backend.Reporter;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
@@ -311,6 +316,91 @@ class ProtectionsTest {
 
     assertThat(tolerant.nextRefresh()).contains(new Command.Refresh(List.of(name("www"))));
     assertThat(failures).singleElement().asString().contains("damaged.example.");
+  }
+
+  @Test
+  void aReportCountsOnlyAtTheNamesThatItsCallerMayPlan() {
+    deploy(pooled("api", a(1, 2)), pooled("www", a(1, 2)));
+    store.pass(PlannerReport.VALID_FOR);
+    grant("someone", Role.ADMIN, Scope.STORE);
+    grant("guest", Role.PLANNER, new Scope.Suffix(name("api")));
+    store.apply(new Command.EnableAccess());
+    Backend dead = new Backend(check("/").at(a(1).rdata().getFirst()).key(), "timeout", List.of());
+    store.apply(
+        "guest",
+        "",
+        new Command.ReportBackends(new Reporter("planner", "guest").key(), List.of(dead)));
+    settle();
+    assertThat(answer("api")).isEqualTo(a(2));
+    assertThat(answer("www")).isEqualTo(a(1, 2));
+
+    grant("guest", Role.PLANNER, Scope.STORE);
+    settle();
+
+    assertThat(answer("www")).isEqualTo(a(2));
+  }
+
+  @Test
+  void aPlanCannotPutACnameBesideATypeThatItKeeps() {
+    store.apply(store.put("www.example.", TEXT));
+    long plan =
+        plan(
+            new Command.Desired(
+                name("www"),
+                RecordSets.of(StoreFixture.cname("a.invalid.")),
+                new Intent(Definition.NONE, List.of(RecordType.TXT), false)));
+
+    assertThat(store.refusals(store.enact(plan, Command.Mode.ATOMIC)))
+        .containsExactly("cname-alone www.example.");
+  }
+
+  @Test
+  void aPutWhileAWrongPlanIsOpenDoesNotCutItDown() {
+    deploy(many(10, label -> pooled(label, a(1))));
+    store.guards("example.", guards(20, Optional.empty()));
+    store.apply(
+        new Command.OpenPlan(
+            Optional.of(
+                new PlanOrigin(
+                    PlanOrigin.Source.FILES,
+                    "planner",
+                    new FilesVersion(9, store.state().revision()),
+                    false,
+                    true))));
+    long wrong = store.state().lastGeneration();
+    store.apply(store.put("n0.example.", TEXT));
+
+    store.seal(wrong, List.of(many(3, label -> pooled(label, a(9)))));
+    store.apply(store.enact(wrong, Command.Mode.INDEPENDENT));
+
+    assertThat(answering(a(1))).isEqualTo(10);
+  }
+
+  @Test
+  void aPlannerFromBeforePoolsMayFailOverPastTheGuardOfTheZone() {
+    assertThat(enactWithoutOrigin(PlanOrigin.Source.FILES, RecordSets.of(a(1, 2)))).isEmpty();
+    store.guards("example.", guards(0, Optional.empty()));
+
+    assertThat(enactWithoutOrigin(PlanOrigin.Source.HEALTH, RecordSets.of(a(2)))).isEmpty();
+    assertThat(enactWithoutOrigin(PlanOrigin.Source.HEALTH, RecordSets.of(a(2), TEXT)))
+        .containsExactly("max-endpoints-changed example.");
+    assertThat(enactWithoutOrigin(PlanOrigin.Source.FILES, RecordSets.of(a(3))))
+        .containsExactly("max-endpoints-changed example.");
+  }
+
+  private List<String> enactWithoutOrigin(PlanOrigin.Source source, RecordSets contents) {
+    store.apply("planner", PlanOrigin.reason(source, "plans", 1), new Command.OpenPlan());
+    long plan = store.state().lastGeneration();
+    store.seal(
+        plan,
+        List.of(
+            new Command.Desired(name("api"), contents),
+            new Command.Desired(name("www"), contents)));
+    return store.refusals(store.enact(plan, Command.Mode.ATOMIC));
+  }
+
+  private void grant(String caller, Role role, Scope scope) {
+    store.apply(new Command.GrantRole(new Grant(new Principal(caller), role, scope)));
   }
 
   private static DomainName name(String label) {

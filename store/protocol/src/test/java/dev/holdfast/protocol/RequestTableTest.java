@@ -14,6 +14,7 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -101,5 +102,26 @@ final class RequestTableTest {
     assertThat(ids.contains("r-0")).isFalse();
     assertThat(ids.contains("r-1")).isTrue();
     assertThat(ids.contains("r-" + ForgottenRequestIds.KEPT)).isTrue();
+  }
+
+  @Test
+  void aTableIsRebuiltFromItsStoredEntries() {
+    StoreFixture fixture = new StoreFixture();
+    fixture.applyOnce("old", new Command.OpenPlan());
+    assertThat(fixture.state().requests().forgottenBefore(Instant.MAX)).isEmpty();
+    fixture.pass(Limits.REQUEST_MEMORY);
+    fixture.applyOnce("new", new Command.OpenPlan());
+    RequestTable stored = fixture.state().requests();
+
+    RequestTable rebuilt =
+        RequestTable.of(
+            stored.bySequence().values(),
+            stored.nextSequence(),
+            ForgottenRequestIds.of(
+                List.copyOf(stored.spent().inOrder().values()), stored.spent().next()));
+
+    assertThat(rebuilt).isEqualTo(stored);
+    assertThat(rebuilt.spent().contains("old")).isTrue();
+    assertThat(rebuilt.forgottenBefore(Instant.MAX)).contains(fixture.now());
   }
 }

@@ -12,6 +12,9 @@ import dev.holdfast.access.Scope;
 import dev.holdfast.backend.BackendReports;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.reports.BackendHealth;
 import dev.holdfast.protocol.state.Backend;
@@ -20,6 +23,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -140,6 +144,56 @@ class ScopedCallersTest {
     grant("eu", Role.PLANNER, Scope.STORE);
 
     assertThat(BackendHealth.Voters.of(store.state())).isNotEqualTo(before);
+  }
+
+  @Test
+  void aPlannerKeepsNoOrphanAliveThatItsCallerMayNotPlan() {
+    DomainName zone = DomainName.of("example.");
+    Stream.of("a.example.", "b.example.").forEach(name -> store.apply(store.put(name, a(1))));
+    store.apply(
+        new Command.SetRetirement(
+            zone,
+            Optional.of(new Retirement.Terms(Duration.ofSeconds(1), 1, Duration.ofHours(1)))));
+    for (String caller : List.of("someone", "apps")) {
+      store.apply(
+          caller,
+          "",
+          new Command.ReportPlanner(
+              new Reporter("planner", caller).key(),
+              new PlannerStatus.Summary("", 0, 0),
+              false,
+              List.of(new Command.ReportedZone(zone, "")),
+              List.of(),
+              List.of(),
+              List.of()));
+    }
+    Command report =
+        new Command.ReportOrphans(
+            new Reporter("planner", "someone").key(),
+            Orphans.Report.of(zone, List.of(DomainName.of("a.example.")), false));
+
+    store.apply(report);
+    store.pass(Duration.ofSeconds(1));
+    store.apply(report);
+
+    assertThat(store.state().planners().byKey()).hasSize(2);
+    assertThat(store.contents("a.example.")).isEmpty();
+  }
+
+  @Test
+  void onlyItsOpenerMayAbandonAPlanWithoutAFurtherRole() {
+    store.apply("eu", "", new Command.OpenPlan());
+    long plan = store.state().lastGeneration();
+    store.apply(
+        new Command.RevokeRole(
+            new Grant(
+                new Principal("eu"),
+                Role.PLANNER,
+                new Scope.OneZone(DomainName.of("eu.example.")))));
+
+    assertThat(Permissions.judge(store.state(), "eu", new Command.AbandonPlan(plan))).isEmpty();
+    assertThat(Permissions.judge(store.state(), "stranger", new Command.AbandonPlan(plan)))
+        .isPresent();
   }
 
   private void report(String caller, Backend... backends) {

@@ -78,6 +78,12 @@ class SerialsTest {
     assertThat(store.serial("example.").isAfter(last.ahead(10))).isTrue();
   }
 
+  @Test
+  void aSerialIsUnsigned() {
+    assertThat(Serial.of(0xffff_ffffL).value()).isEqualTo(0xffff_ffffL);
+    assertThat(Serial.of(0xffff_ffffL)).isGreaterThan(Serial.FIRST);
+  }
+
   private void load(int serial) {
     RecordSets apex = store.contents("example.");
     long plan = store.plan("us.example.", apex);

@@ -8,6 +8,8 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.KeyChange;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Encrypted;
 import dev.holdfast.record.Rdata;
@@ -786,6 +788,73 @@ class SigningTest {
         .doesNotContain(RecordType.DNSKEY);
     assertThat(status.apply(DomainName.ofEndpoint(CUT)).ownedByNodes())
         .containsExactly(RecordType.DS);
+  }
+
+  @Test
+  void unsigningAtOnceIsRefusedOnlyIfAnOutsideParentHasHadADs() {
+    store.apply(
+        new Command.DeleteZone(
+            DomainName.of("example."), List.of(store.grant(1, "zone-not-empty", "example."))));
+    signWithParentElsewhere();
+    advance(NO_DS);
+    assertThat(change(new KeyChange.UnsignZone(APEX, true))).isEmpty();
+
+    signWithParentElsewhere();
+    advance(viewOf(KSK));
+    advance(NO_DS);
+
+    assertThat(change(new KeyChange.UnsignZone(APEX, true))).containsExactly(BOGUS);
+  }
+
+  @Test
+  void theOutcomeOfAStepNamesTheKeys() {
+    signAndWait();
+
+    assertThat(store.apply(new Command.ChangeKeys(new KeyChange.RollKey(APEX, NEXT_ZSK))))
+        .isEqualTo(
+            new Outcome.KeysChanged(
+                "signed; keys [1296, 1551, 2319]; 1551 signs the records, 1296 is for the parent"));
+  }
+
+  @Test
+  void eachRefusedChangeOfKeysHasItsOwnCause() {
+    signAndWait();
+    change(new KeyChange.RollKey(APEX, NEXT_ZSK));
+    List<Dnskey> rsa = List.of(Dnskey.of(Dnskey.KSK, Dnskey.RSASHA256, new byte[1]));
+    List<Dnskey> many = IntStream.range(10, 19).mapToObj(i -> key(Dnskey.ZSK, i).dnskey()).toList();
+
+    assertThat(
+            Stream.of(
+                    new KeyChange.RollKey(APEX, key(Dnskey.ZSK, 9)),
+                    new KeyChange.CancelRollover(APEX, true),
+                    new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(rsa)),
+                    new KeyChange.SetSigning(APEX, SigningPolicy.DEFAULT, Optional.of(many)),
+                    new KeyChange.ExportKeys(DomainName.of("other.")))
+                .map(it -> store.apply(new Command.ChangeKeys(it)).refusals().getFirst()))
+        .hasExactlyElementsOfTypes(
+            Refusal.KeyStepUnderWay.class,
+            Refusal.NoRollover.class,
+            Refusal.OtherAlgorithm.class,
+            Refusal.TooManyOtherKeys.class,
+            Refusal.NoSuchZone.class);
+  }
+
+  @Test
+  void theWaitForUnsigningBeginsWhenTheDsIsGoneAndAllServersHaveTheStep() {
+    signWithParentElsewhere();
+    change(new KeyChange.UnsignZone(APEX, false));
+    advance(viewOf(KSK));
+    assertThat(steps().stageEnd()).isEmpty();
+    assertThat(
+            steps()
+                .noting(new KeySteps.Observation(false, Optional.of(NO_DS)), store.now())
+                .stageEnd())
+        .isEmpty();
+
+    advance(NO_DS);
+    advance();
+
+    assertThat(steps().stageEnd()).contains(store.now().plus(FIRST_WAIT));
   }
 
   private void beginAlgorithmRollover() {

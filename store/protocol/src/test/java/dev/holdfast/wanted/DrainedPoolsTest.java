@@ -24,6 +24,7 @@ class DrainedPoolsTest {
   @CsvSource({
     // policy, drained, down, published
     "FAIL_OPEN, 12, '', 3",
+    "FAIL_OPEN, 12, 12, 3",
     "FAIL_OPEN, 123, '', 4",
     "FAIL_OPEN, 1, 234, 23",
     "FAIL_OPEN, 1234, '', 5",
@@ -35,6 +36,7 @@ class DrainedPoolsTest {
     "KEEP_LAST, 123, 4, 4",
     "KEEP_LAST, 12345, 1234, 123",
     "FAIL_CLOSED, 1, 2, 3",
+    "FAIL_CLOSED, 1234, '', 5",
     "FAIL_CLOSED, 1, 234, 1",
     "FAIL_CLOSED, 1, 1234, ''",
   })
