@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -87,6 +88,11 @@ final class GoldenScriptTest {
       }
       case "format" -> {
         store.format(Integer.parseInt(parts[1]));
+        yield List.of();
+      }
+      case "limit" -> {
+        String[] words = parts[1].split(" ");
+        store.limit(Limit.valueOf(words[0]), Long.parseLong(words[1]));
         yield List.of();
       }
       case "show" -> show(parts[1]);

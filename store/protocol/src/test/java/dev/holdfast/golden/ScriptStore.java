@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -31,6 +32,10 @@ final class ScriptStore {
   /// Begins the log in a format, or upgrades to that format.
   void format(int version) {
     state = state.isEmpty() ? State.begunIn(version) : Protocol.reaching(state, version);
+  }
+
+  void limit(Limit limit, long most) {
+    state = state.with(state.rules().with(limit, most));
   }
 
   void pass(Duration time) {

@@ -10,6 +10,7 @@ import dev.holdfast.access.Principal;
 import dev.holdfast.access.Scope;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.guard.GuardSettings;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
@@ -17,12 +18,14 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import dev.holdfast.record.Network;
+import dev.holdfast.record.Rdata;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.zone.Soa;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +86,9 @@ class CommandArgumentsTest {
         new Range("drained networks", 1, 256, n -> drain(n, 1, 1)),
         new Range("scopes of a drain", 1, 1000, n -> drain(1, n, 1)),
         new Range("drain", 1, YEAR_SECONDS, n -> drain(1, 1, n)),
+        new Range("history", 0, 100, n -> new Command.SetHistoryLimit(ZONE, n)),
+        new Range("share of a budget", 0, 100, n -> budget(n, 1)),
+        new Range("window of a budget", 1, 7 * 86_400, n -> budget(1, n)),
         new Range("principal", 1, 255, n -> new Principal(text(n))),
         new Range(
             "age of plans", 0, YEAR_SECONDS, n -> new Command.CleanUp(1, Duration.ofSeconds(n))),
@@ -151,6 +157,27 @@ class CommandArgumentsTest {
         .isThrownBy(() -> new Soa(0, ZONE, ZONE, 0, 0, 0, -1));
   }
 
+  @Test
+  void aLookupFindsUpToAThousandAddressesOfEitherFamily() {
+    Rdata six = Rdata.of(new byte[16]);
+
+    assertThat(found(1000, six).found().orElseThrow()).hasSize(1000);
+    assertThatIllegalArgumentException().isThrownBy(() -> found(1001, six));
+    assertThatIllegalArgumentException().isThrownBy(() -> found(1, Rdata.of(new byte[5])));
+  }
+
+  @Test
+  void aPartOfAReportCannotBothChangeAndRemoveACheck() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() ->
+            new Command.ReportBackends(
+                "one", List.of(new Backend("web", "", List.of())), false, true, List.of("web")));
+  }
+
+  private static Backend found(int count, Rdata value) {
+    return new Backend("lookup", "", 0, List.of(), Optional.of(Collections.nCopies(count, value)));
+  }
+
   private static Command transaction(Command.Branch then, Command.Branch otherwise) {
     return new Command.Transact(List.of(), then, otherwise, List.of());
   }
@@ -180,6 +207,18 @@ class CommandArgumentsTest {
     return new Command.Drain(
         Collections.nCopies(networks, Network.of("192.0.2.0/24")),
         Collections.nCopies(scopes, Scope.STORE),
+        Optional.of(Duration.ofSeconds(seconds)));
+  }
+
+  private static GuardSettings budget(int percent, int seconds) {
+    return new GuardSettings(
+        OptionalInt.empty(),
+        OptionalInt.empty(),
+        Optional.empty(),
+        OptionalInt.of(percent),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.of(Duration.ofSeconds(seconds)));
   }
 

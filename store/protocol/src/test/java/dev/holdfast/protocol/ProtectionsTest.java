@@ -13,12 +13,14 @@ import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Live;
 import dev.holdfast.guard.GuardSettings;
+import dev.holdfast.guard.Retirement;
 import dev.holdfast.guard.VelocityLimit;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.refresh.AnswerIndex;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
@@ -386,6 +388,20 @@ class ProtectionsTest {
         .containsExactly("max-endpoints-changed example.");
     assertThat(enactWithoutOrigin(PlanOrigin.Source.FILES, RecordSets.of(a(3))))
         .containsExactly("max-endpoints-changed example.");
+  }
+
+  @Test
+  void aZoneHasAtMostAHundredPermissionsToRetireNames() {
+    var terms = Optional.of(new Retirement.Terms(Duration.ofHours(1), 1, Duration.ofHours(1)));
+    for (int i = 0; i < 100; i++) {
+      assertThat(store.refusals(new Command.SetRetirement(name("n" + i), terms))).isEmpty();
+    }
+
+    assertThat(store.apply(new Command.SetRetirement(ZONE, terms)).refusals())
+        .singleElement()
+        .extracting(Refusal::message)
+        .asString()
+        .endsWith("at most 100 permissions; found 101");
   }
 
   private List<String> enactWithoutOrigin(PlanOrigin.Source source, RecordSets contents) {

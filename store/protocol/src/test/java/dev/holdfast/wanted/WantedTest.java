@@ -2,6 +2,7 @@ package dev.holdfast.wanted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.record.Clients;
@@ -118,6 +119,27 @@ class WantedTest {
     assertThatExceptionOfType(InvalidRecordException.class)
         .isThrownBy(
             () -> definition(FailurePolicy.STANDARD, pools(a(1)), Collections.nCopies(101, valid)));
+  }
+
+  @Test
+  void aPoolOfAnEarlierPlannerHasEachValueOnceAndInOrder() {
+    Rdata one = a(1).rdata().getFirst();
+    Rdata two = a(2).rdata().getFirst();
+
+    assertThat(new Pools.Pool(RecordType.A, 60, List.of(two, one)).values())
+        .containsExactly(one, two);
+    assertThat(new Pools.Pool(RecordType.A, 60, List.of(one, one)).values()).containsExactly(one);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Pools.Pool(RecordType.TXT, 60, List.of(one)));
+  }
+
+  @Test
+  void theOrderOfTypesInADefinitionDoesNotMatter() {
+    Alias four = new Alias(RecordType.A, 0, DomainName.of("lb.example."));
+    Alias six = new Alias(RecordType.AAAA, 0, four.target());
+
+    assertThat(new Definition(List.of(), List.of(six, four)))
+        .isEqualTo(new Definition(List.of(), List.of(four, six)));
   }
 
   private static Definition alias() {
