@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// The retry logic of one call: the timeout of each attempt, the pauses between attempts, and the
@@ -27,6 +28,7 @@ final class Attempts {
 
   private final ClientOptions options;
   private final boolean isChange;
+  private final LongSupplier deadlineClock;
 
   /// The last error of each node, by address.
   private final Map<String, String> lastErrors = new LinkedHashMap<>();
@@ -46,19 +48,20 @@ final class Attempts {
   private boolean mayHaveHappened;
   private long sentNanos;
 
-  private Attempts(ClientOptions options, boolean isChange) {
+  private Attempts(ClientOptions options, LongSupplier deadlineClock, boolean isChange) {
+    this.deadlineClock = deadlineClock;
     this.options = options;
     this.isChange = isChange;
-    this.deadlineNanos = System.nanoTime() + options.deadline().toNanos();
+    this.deadlineNanos = deadlineClock.getAsLong() + options.deadline().toNanos();
   }
 
   /// For a call that changes nothing, or that is harmless to repeat.
-  static Attempts ofRead(ClientOptions options) {
-    return new Attempts(options, false);
+  static Attempts ofRead(ClientOptions options, LongSupplier deadlineClock) {
+    return new Attempts(options, deadlineClock, false);
   }
 
-  static Attempts ofChange(ClientOptions options) {
-    return new Attempts(options, true);
+  static Attempts ofChange(ClientOptions options, LongSupplier deadlineClock) {
+    return new Attempts(options, deadlineClock, true);
   }
 
   /// Begins the attempts under a new request id. The outcome under any earlier id must be known.
@@ -84,7 +87,7 @@ final class Attempts {
 
   /// Restarts the deadline, because the call has made progress.
   void progressed() {
-    deadlineNanos = System.nanoTime() + options.deadline().toNanos();
+    deadlineNanos = deadlineClock.getAsLong() + options.deadline().toNanos();
     failures = 0;
     lastErrors.clear();
   }
@@ -274,6 +277,6 @@ final class Attempts {
   }
 
   private long remainingNanos() {
-    return deadlineNanos - System.nanoTime();
+    return deadlineNanos - deadlineClock.getAsLong();
   }
 }

@@ -8,6 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,10 +19,22 @@ final class Calls {
 
   private final Nodes nodes;
   private final ClientOptions options;
+  private final LongSupplier deadlineClock;
 
   Calls(Nodes nodes, ClientOptions options) {
+    this(nodes, options, System::nanoTime);
+  }
+
+  /// @param deadlineClock the monotonic clock, in nanoseconds, by which the deadline of a call
+  ///   passes
+  Calls(Nodes nodes, ClientOptions options, LongSupplier deadlineClock) {
     this.nodes = nodes;
     this.options = options;
+    this.deadlineClock = deadlineClock;
+  }
+
+  Attempts attemptsOfRead() {
+    return Attempts.ofRead(options, deadlineClock);
   }
 
   Nodes nodes() {
@@ -39,7 +52,7 @@ final class Calls {
   /// change is retried under a new id. If the caller has chosen the id, it gets the exception
   /// instead.
   <Q extends Message, R extends Message> R change(MethodDescriptor<Q, R> method, Q request) {
-    Attempts attempts = Attempts.ofChange(options);
+    Attempts attempts = Attempts.ofChange(options, deadlineClock);
     boolean renewable = Headers.requestId(request).isEmpty();
     while (true) {
       Q identified = Headers.identified(request);
@@ -56,7 +69,7 @@ final class Calls {
   }
 
   <Q extends Message, R extends Message> R read(MethodDescriptor<Q, R> method, Q request) {
-    return attempt(method, request, Attempts.ofRead(options), nodes::current);
+    return attempt(method, request, attemptsOfRead(), nodes::current);
   }
 
   private <Q extends Message, R extends Message> R attempt(

@@ -26,7 +26,7 @@ final class MomentStream<Q, R> implements AutoCloseable {
   }
 
   static <Q, R> MomentStream<Q, R> open(Calls calls, MethodDescriptor<Q, R> method, Q request) {
-    Attempts attempts = Attempts.ofRead(calls.options());
+    Attempts attempts = calls.attemptsOfRead();
     while (true) {
       Node node = calls.nodes().current();
       BlockingClientCall<Q, R> call = node.stream(method, request);

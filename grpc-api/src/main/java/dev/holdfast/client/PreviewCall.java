@@ -24,7 +24,7 @@ record PreviewCall(
     Calls calls, Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
 
   DiffPlanResponse run() {
-    Attempts attempts = Attempts.ofRead(calls.options());
+    Attempts attempts = calls.attemptsOfRead();
     while (true) {
       Node node = calls.nodes().leaderOrCurrent();
       try {

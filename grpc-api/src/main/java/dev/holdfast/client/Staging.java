@@ -40,7 +40,7 @@ final class Staging {
   }
 
   StagedPlan run() {
-    Attempts attempts = Attempts.ofRead(calls.options());
+    Attempts attempts = calls.attemptsOfRead();
     int firstIndex = 0;
     while (true) {
       Node node = calls.nodes().leaderOrCurrent();

@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.holdfast.contract.Failure;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class AttemptsTest {
 
   private static final Failure MISMATCH = new Failure.TlsMismatch("no certificate");
 
-  private final Attempts attempts = Attempts.ofRead(ClientOptions.DEFAULT);
+  private final AtomicLong nanos = new AtomicLong();
+  private final Attempts attempts = Attempts.ofRead(ClientOptions.DEFAULT, nanos::get);
 
   @Test
   void endsWhenTlsFailsAtAllNodes() {
@@ -25,11 +27,10 @@ class AttemptsTest {
 
   @Test
   void keepsTheReasonOfANodeWhoseLastAttemptWasCutShort() {
-    Attempts change = Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
+    Attempts change =
+        Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)), nanos::get);
     change.failed("a:1", new Failure.Unavailable("no leader is known", Duration.ZERO));
-    while (change.timeout().toNanos() > 1) {
-      Thread.onSpinWait();
-    }
+    nanos.set(Duration.ofSeconds(1).toNanos());
 
     assertThatExceptionOfType(OutcomeUnknownException.class)
         .isThrownBy(
@@ -39,7 +40,8 @@ class AttemptsTest {
 
   @Test
   void startsNoAttemptOfAChangeJustBeforeTheDeadline() {
-    Attempts change = Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
+    Attempts change =
+        Attempts.ofChange(ClientOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)), nanos::get);
     Failure back = new Failure.Unavailable("no leader is known", Duration.ofMillis(800));
 
     assertThatExceptionOfType(UnreachableException.class)

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AuditEntry;
 import dev.holdfast.v1.StreamAuditRequest;
 import dev.holdfast.v1.StreamAuditResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Test;
 /// Goal: a follower of the audit log gets every entry once and in order, over any number of nodes,
 /// or an error.
 class AuditTest {
-
-  private static final Duration LONG = Duration.ofSeconds(20);
 
   private final FakeCluster cluster = FakeCluster.ledBy(0);
   private final HoldfastClient client = cluster.client();
@@ -66,9 +64,9 @@ class AuditTest {
 
     try (Watch<StreamAuditResponse> watch =
         client.audit().follow(StreamAuditRequest.newBuilder().setAfterSequence(4).build())) {
-      assertThat(watch.next(LONG)).contains(entries(5, 7));
-      assertThat(watch.next(LONG)).contains(entries(8, 8));
-      assertThat(watch.next(LONG)).contains(entries(9, 10));
+      assertThat(watch.next(TestTimeouts.WAIT)).contains(entries(5, 7));
+      assertThat(watch.next(TestTimeouts.WAIT)).contains(entries(8, 8));
+      assertThat(watch.next(TestTimeouts.WAIT)).contains(entries(9, 10));
       assertThat(watch.revision()).isEqualTo(10);
     }
     assertThat(requests)
@@ -87,9 +85,9 @@ class AuditTest {
 
     try (Watch<StreamAuditResponse> watch =
         client.audit().follow(StreamAuditRequest.getDefaultInstance())) {
-      assertThat(watch.next(LONG)).isPresent();
+      assertThat(watch.next(TestTimeouts.WAIT)).isPresent();
       assertThatExceptionOfType(AuditGoneException.class)
-          .isThrownBy(() -> watch.next(LONG))
+          .isThrownBy(() -> watch.next(TestTimeouts.WAIT))
           .satisfies(gone -> assertThat(gone.oldestSequence()).isEqualTo(400))
           .withMessageContaining("only those from 400 on; start after 399");
       assertThat(watch.isClosed()).isTrue();

@@ -195,13 +195,14 @@ class ChangeTest {
   void endsAsUnknownWhenNoAnswerComesBack() {
     cluster.nodes.forEach(node -> node.onPut = (_, _) -> {});
 
-    try (HoldfastClient impatient = impatientClient()) {
-      assertThatExceptionOfType(OutcomeUnknownException.class)
-          .isThrownBy(() -> impatient.recordSets().put(identified("lost")))
-          .satisfies(unknown -> assertThat(unknown.requestId()).isEqualTo("lost"))
-          .withMessageContaining("may have been made")
-          .withMessageContaining("request id lost is safe");
-    }
+    RecordSetClient impatient =
+        cluster.clientWithDeadlineWhen(FakeCluster.SHORT_ATTEMPTS, _ -> cluster.tries.size() >= 2);
+
+    assertThatExceptionOfType(OutcomeUnknownException.class)
+        .isThrownBy(() -> impatient.put(identified("lost")))
+        .satisfies(unknown -> assertThat(unknown.requestId()).isEqualTo("lost"))
+        .withMessageContaining("may have been made")
+        .withMessageContaining("request id lost is safe");
   }
 
   @Test
@@ -215,10 +216,10 @@ class ChangeTest {
                         ? new Failure.OutcomeUnknown("x", true, "lost").toException()
                         : new Failure.Unavailable("No leader.", Duration.ZERO).toException()));
 
-    try (HoldfastClient impatient = impatientClient()) {
-      assertThatExceptionOfType(OutcomeUnknownException.class)
-          .isThrownBy(() -> impatient.recordSets().put(PUT));
-    }
+    RecordSetClient impatient =
+        cluster.clientWithDeadlineWhen(FakeCluster.OPTIONS, _ -> cluster.tries.size() >= 3);
+
+    assertThatExceptionOfType(OutcomeUnknownException.class).isThrownBy(() -> impatient.put(PUT));
   }
 
   @Test
@@ -235,24 +236,19 @@ class ChangeTest {
 
   @Test
   void endsAsUnreachableWhenNoNodeAcceptedIt() {
-    List<String> addresses = cluster.addresses();
-    // The first call of a JVM loads many classes, which can take longer than an attempt may.
-    client.recordSets().put(PUT);
     cluster.close();
-    ClientOptions options = FakeCluster.OPTIONS.withDeadline(Duration.ofMillis(700));
+    ClientOptions options = FakeCluster.OPTIONS.withDeadline(Duration.ofMillis(60_700));
 
-    try (HoldfastClient alone = HoldfastClient.connect(addresses, options)) {
-      assertThatExceptionOfType(UnreachableException.class)
-          .isThrownBy(() -> alone.recordSets().put(PUT))
-          .withMessageMatching(
-              "No answer within 700 ms\\.( At 127.0.0.1:\\d+: Connection refused.*?\\.)+");
-    }
+    RecordSetClient alone = cluster.clientWithDeadlineWhen(options, node -> node == 2);
+
+    assertThatExceptionOfType(UnreachableException.class)
+        .isThrownBy(() -> alone.put(PUT))
+        .withMessageMatching(
+            "No answer within 60700 ms\\.( At 127.0.0.1:\\d+: Connection refused.*?\\.)+");
   }
 
   @Test
   void reportsTheAnswerOfALiveNodeEvenIfAnotherWasTriedLast() {
-    // The first call of a JVM loads many classes, which can take longer than an attempt may.
-    client.recordSets().put(PUT);
     cluster.nodes.get(0).close();
     cluster.nodes.get(2).close();
     cluster.nodes.get(1).onStatus =
@@ -262,14 +258,14 @@ class ChangeTest {
             caller.onError(
                 new Failure.Unavailable("It knows no leader", Duration.ofMillis(1)).toException());
 
-    // Attempts keep their long timeout: one that timed out would leave the outcome unknown.
-    try (HoldfastClient impatient =
-        cluster.client(options -> options.withDeadline(Duration.ofSeconds(2)))) {
-      assertThatExceptionOfType(UnreachableException.class)
-          .isThrownBy(() -> impatient.recordSets().put(PUT))
-          .withMessageContaining("At %s: It knows no leader.", cluster.addresses().get(1))
-          .withMessageContaining("At %s: Connection refused", cluster.addresses().get(2));
-    }
+    RecordSetClient impatient =
+        cluster.clientWithDeadlineWhen(
+            FakeCluster.OPTIONS, node -> node == 0 && !cluster.tries.isEmpty());
+
+    assertThatExceptionOfType(UnreachableException.class)
+        .isThrownBy(() -> impatient.put(PUT))
+        .withMessageContaining("At %s: It knows no leader.", cluster.addresses().get(1))
+        .withMessageContaining("At %s: Connection refused", cluster.addresses().get(2));
   }
 
   @Test
@@ -333,14 +329,6 @@ class ChangeTest {
     assertThatExceptionOfType(HoldfastException.class)
         .isThrownBy(() -> client.recordSets().put(PUT));
     assertThat(Thread.interrupted()).isTrue();
-  }
-
-  private HoldfastClient impatientClient() {
-    return HoldfastClient.connect(
-        cluster.addresses(),
-        FakeCluster.OPTIONS
-            .withDeadline(Duration.ofSeconds(1))
-            .withTryTimeout(Duration.ofMillis(100)));
   }
 
   private static PutRecordSetsRequest identified(String requestId) {

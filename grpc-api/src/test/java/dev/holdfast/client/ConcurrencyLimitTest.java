@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.contract.Failure;
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ class ConcurrencyLimitTest {
                 }
               });
       await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(TestTimeouts.WAIT)
           .until(() -> caller.getState() == Thread.State.TIMED_WAITING);
       callers.add(caller);
     }

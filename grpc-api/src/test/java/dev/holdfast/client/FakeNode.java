@@ -1,6 +1,7 @@
 package dev.holdfast.client;
 
 import dev.holdfast.contract.CallMetadata;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.AuditServiceGrpc;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.ExportZoneRequest;
@@ -133,7 +134,7 @@ final class FakeNode implements AutoCloseable {
   @Override
   public void close() {
     try {
-      server.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
+      server.shutdownNow().awaitTermination(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }

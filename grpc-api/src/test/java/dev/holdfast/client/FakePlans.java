@@ -15,23 +15,23 @@ import dev.holdfast.v1.StageRecordSetsRequest;
 import dev.holdfast.v1.StageRecordSetsResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /// The only plan of a [FakeCluster]. It ignores repeated chunks and refuses gaps.
 final class FakePlans {
 
-  final List<String> events = new ArrayList<>();
+  final List<String> events = new CopyOnWriteArrayList<>();
 
   /// The number of chunks after which the stream breaks once; never if 0.
   final AtomicInteger breakAfter = new AtomicInteger();
 
-  /// How long the store takes for a chunk.
-  volatile Duration pace = Duration.ZERO;
+  /// The store takes no chunk until this future is complete.
+  volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
   /// The number of endpoints that the store leaves out of its count.
   volatile int miscounted;
@@ -134,7 +134,7 @@ final class FakePlans {
             return;
           }
           named = true;
-          LockSupport.parkNanos(plans.pace.toNanos());
+          plans.gate.join();
           try {
             plans.stage(chunk);
           } catch (RuntimeException refused) {

@@ -98,14 +98,18 @@ class ReadTest {
     cluster.nodes.get(0).onRead =
         (_, caller) ->
             caller.onError(new Failure.TooLate("Revision 9 was not reached.").toException());
-    cluster.nodes.stream().skip(1).forEach(node -> node.onRead = (_, _) -> {});
-    ClientOptions options = FakeCluster.OPTIONS.withDeadline(Duration.ofMillis(500));
+    cluster.nodes.stream()
+        .skip(1)
+        .forEach(node ->
+            node.onRead =
+                (_, caller) -> caller.onError(Status.DEADLINE_EXCEEDED.asRuntimeException()));
 
-    try (HoldfastClient impatient = HoldfastClient.connect(cluster.addresses(), options)) {
-      assertThatExceptionOfType(UnreachableException.class)
-          .isThrownBy(() -> impatient.recordSets().find("api.example."))
-          .withMessageContaining("Revision 9 was not reached.");
-    }
+    RecordSetClient impatient =
+        cluster.clientWithDeadlineWhen(FakeCluster.OPTIONS, _ -> cluster.tries.size() >= 3);
+
+    assertThatExceptionOfType(UnreachableException.class)
+        .isThrownBy(() -> impatient.find("api.example."))
+        .withMessageContaining("At %s: Revision 9 was not reached.", cluster.addresses().getLast());
   }
 
   @Test
@@ -156,7 +160,8 @@ class ReadTest {
   void reportsTheStatusOrTheFailureOfEachNode() {
     cluster.nodes.get(1).close();
 
-    try (HoldfastClient one = HoldfastClient.connect(cluster.addresses().subList(0, 1))) {
+    try (HoldfastClient one =
+        HoldfastClient.connect(cluster.addresses().subList(0, 1), FakeCluster.OPTIONS)) {
       List<NodeReport> reports = one.cluster().reports(StatusRequest.getDefaultInstance());
 
       assertThat(reports).extracting(NodeReport::address).isEqualTo(cluster.addresses());
@@ -177,7 +182,8 @@ class ReadTest {
           caller.onError(new Failure.Unavailable("Busy.", Duration.ZERO).toException());
         };
 
-    try (HoldfastClient one = HoldfastClient.connect(cluster.addresses().subList(0, 1))) {
+    try (HoldfastClient one =
+        HoldfastClient.connect(cluster.addresses().subList(0, 1), FakeCluster.OPTIONS)) {
       assertThat(one.cluster().reports(StatusRequest.getDefaultInstance())).hasSize(3);
     }
   }

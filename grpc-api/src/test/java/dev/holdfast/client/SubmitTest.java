@@ -9,6 +9,9 @@ import dev.holdfast.v1.RecordSet;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,7 @@ class SubmitTest {
   @AfterEach
   void stop() {
     client.close();
+    plans.gate.complete(null);
     nodes.close();
     cluster.close();
   }
@@ -86,35 +90,32 @@ class SubmitTest {
 
   @Test
   void continuesPastTheDeadlineWhileChunksAreAccepted() {
-    List<PlannedEndpoint> endpoints = Collections.nCopies(112, large());
-    Duration deadline = Duration.ofSeconds(2);
-    plans.pace = Duration.ofMillis(60);
+    // Each endpoint takes one second on the clock of the deadline.
+    AtomicLong nanos = new AtomicLong();
+    PlannedEndpoint large = large();
+    Iterable<PlannedEndpoint> endpoints =
+        () ->
+            Collections.nCopies(112, large).stream()
+                .peek(_ -> nanos.addAndGet(Duration.ofSeconds(1).toNanos()))
+                .iterator();
 
-    long before = System.nanoTime();
     StagedPlan staged =
-        new Staging(
-                new Calls(
-                    nodes, FakeCluster.OPTIONS.withDeadline(deadline).withTryTimeout(deadline)),
-                17,
-                endpoints,
-                Chunks.OCTETS)
+        new Staging(new Calls(nodes, FakeCluster.OPTIONS, nanos::get), 17, endpoints, Chunks.OCTETS)
             .run();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(deadline);
+    assertThat(Duration.ofNanos(nanos.get())).isGreaterThan(FakeCluster.OPTIONS.deadline());
     assertThat(staged.endpointCount()).isEqualTo(112);
     assertThat(plans.events).hasSize(1);
   }
 
   @Test
   void givesUpWhenNoMoreChunksAreAccepted() {
-    plans.pace = Duration.ofSeconds(4);
+    plans.gate = new CompletableFuture<>();
+    // Each stream takes a whole deadline on this clock.
+    LongSupplier clock = () -> plans.events.size() * FakeCluster.OPTIONS.deadline().toNanos();
     Staging staging =
         new Staging(
-            new Calls(
-                nodes,
-                FakeCluster.OPTIONS
-                    .withDeadline(Duration.ofSeconds(1))
-                    .withTryTimeout(Duration.ofMillis(400))),
+            new Calls(nodes, FakeCluster.SHORT_ATTEMPTS, clock),
             17,
             Collections.nCopies(112, large()),
             Chunks.OCTETS);

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.holdfast.contract.Failure;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.PlanEvent;
 import dev.holdfast.v1.WatchPlansRequest;
@@ -27,8 +28,6 @@ import org.slf4j.LoggerFactory;
 
 /// Goal: a watch delivers every change once and in order, over any number of connections.
 class WatchTest {
-
-  private static final Duration LONG = Duration.ofSeconds(20);
 
   private final FakeCluster cluster = FakeCluster.ledBy(0);
   private final HoldfastClient client = cluster.client();
@@ -74,7 +73,7 @@ class WatchTest {
       throws InterruptedException {
     List<WatchRecordSetsResponse> events = new ArrayList<>();
     while (events.size() < count) {
-      events.add(watch.next(LONG).orElseThrow());
+      events.add(watch.next(TestTimeouts.WAIT).orElseThrow());
     }
     return events;
   }
@@ -274,7 +273,7 @@ class WatchTest {
     try (Watch<WatchRecordSetsResponse> watch = watch()) {
       take(watch, 1);
       assertThatExceptionOfType(HistoryGoneException.class)
-          .isThrownBy(() -> watch.next(LONG))
+          .isThrownBy(() -> watch.next(TestTimeouts.WAIT))
           .satisfies(gone -> assertThat(gone.oldestRevision()).isEqualTo(100));
       assertThat(watch.isClosed()).isTrue();
     }
