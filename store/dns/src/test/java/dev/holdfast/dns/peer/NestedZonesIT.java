@@ -22,6 +22,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
@@ -30,7 +31,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +173,7 @@ class NestedZonesIT {
                 DnsServerListener.NONE)) {
       for (DomainName apex : List.of(OUTER, INNER)) {
         await()
-            .atMost(Duration.ofMinutes(1))
+            .atMost(TestTimeouts.WAIT)
             .ignoreExceptions()
             .until(() -> ask(peer.address(), apex + " SOA").getRcode() == 0);
       }

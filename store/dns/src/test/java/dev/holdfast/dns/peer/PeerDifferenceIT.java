@@ -15,6 +15,7 @@ import dev.holdfast.dns.zonefile.ZoneFile;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
 import dev.holdfast.dns.zonefile.ZoneFileWriter;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.io.InputStream;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -123,7 +123,7 @@ class PeerDifferenceIT {
   private static void awaitAnswer(ZoneFileServer peer, ZoneFile zone) throws IOException {
     try {
       await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(TestTimeouts.WAIT)
           .ignoreExceptions()
           .until(() ->
               DnsClient.overTcp(peer.address(), Messages.query(zone.apex() + " SOA")).getRcode()

@@ -30,6 +30,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Zones;
@@ -259,7 +260,7 @@ class SignedNestedZonesIT {
                 DnsServerListener.NONE)) {
       for (DomainName apex : List.of(OUTER, INNER)) {
         await(peer.printed())
-            .atMost(Duration.ofMinutes(1))
+            .atMost(TestTimeouts.WAIT)
             .ignoreExceptions()
             .until(() -> ask(peer.address(), apex + " SOA").getRcode() == 0);
       }

@@ -11,6 +11,7 @@ import dev.holdfast.dns.server.DnsServerListener;
 import dev.holdfast.dns.server.DnsServerOptions;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.dns.zonefile.ZoneFileReader;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.testing.dns.ZoneFileServer;
 import dev.holdfast.zone.Zones;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -203,7 +203,7 @@ class ValidatedAnswersIT {
 
   private static void awaitAnswer(InetSocketAddress server) {
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(TestTimeouts.WAIT)
         .ignoreExceptions()
         .until(() ->
             DnsClient.overTcp(server, Messages.query(ZONE + ". SOA")).getRcode() == Rcode.NOERROR);

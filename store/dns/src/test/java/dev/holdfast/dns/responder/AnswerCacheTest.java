@@ -1,6 +1,7 @@
 package dev.holdfast.dns.responder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.dns.lookup.Rcode;
 import dev.holdfast.dns.signer.Signer;
@@ -10,8 +11,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,7 @@ class AnswerCacheTest {
 
   private final AtomicReference<Zones> zones = new AtomicReference<>(Zones.NONE.with(first()));
   private final AtomicInteger published = new AtomicInteger();
+  private final AtomicInteger answered = new AtomicInteger();
   private final AnswerCache cache = new AnswerCache(zones::get, 1 << 20);
 
   private static Zone first() {
@@ -48,16 +52,32 @@ class AnswerCacheTest {
 
   @Test
   void neverAnswersFromZonesOlderThanTheQuery() {
-    List<CompletableFuture<Integer>> answering = new ArrayList<>();
+    List<CompletableFuture<Void>> answering = new ArrayList<>();
     for (int i = 0; i < THREADS; i++) {
-      answering.add(CompletableFuture.supplyAsync(this::answerUntilTheLastVersion));
+      answering.add(
+          CompletableFuture.runAsync(this::answerUntilTheLastVersion, Thread.ofPlatform()::start));
     }
-    for (int version = 1; version <= VERSIONS; version++) {
-      publish(version);
+    try {
+      for (int version = 1; version < VERSIONS; version++) {
+        publish(version);
+        if (version % 1_000 == 0) {
+          awaitAnswer(answering);
+        }
+      }
+    } finally {
+      publish(VERSIONS);
     }
-    for (CompletableFuture<Integer> answered : answering) {
-      assertThat(answered.join()).isPositive();
-    }
+    answering.forEach(CompletableFuture::join);
+  }
+
+  /// Makes sure that answers fall between the versions. A thread that has failed ends the wait.
+  private void awaitAnswer(List<CompletableFuture<Void>> answering) {
+    int before = answered.get();
+    await("an answer")
+        .atMost(TestTimeouts.WAIT)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() ->
+            answered.get() > before || answering.stream().anyMatch(CompletableFuture::isDone));
   }
 
   @Test
@@ -131,7 +151,7 @@ class AnswerCacheTest {
     published.set(version);
   }
 
-  private int answerUntilTheLastVersion() {
+  private void answerUntilTheLastVersion() {
     CachedResponder responder =
         new CachedResponder(
             cache,
@@ -142,19 +162,23 @@ class AnswerCacheTest {
             RateLimit.none());
     byte[] response = new byte[Transport.UDP_PAYLOAD_OCTETS];
     List<byte[]> requests = QUESTIONS.stream().map(q -> Messages.query(q).toWire()).toList();
-    int answered = 0;
-    int before;
-    do {
-      byte[] request = requests.get(answered % requests.size());
-      before = published.get();
-      int length = responder.respond(request, request.length, Messages.LOOPBACK, response);
+    for (int query = 0; published.get() < VERSIONS; query++) {
       // An answer may be left to the uncompiled path while the zones change.
-      if (length > 0) {
-        assertThat(version(response, length)).isGreaterThanOrEqualTo(before);
+      if (isAnswered(responder, requests.get(query % requests.size()), response)) {
+        answered.incrementAndGet();
       }
-      answered++;
-    } while (before < VERSIONS);
-    return answered;
+    }
+    assertThat(requests).allMatch(request -> isAnswered(responder, request, response));
+  }
+
+  /// Fails if the answer is older than the query.
+  private boolean isAnswered(CachedResponder responder, byte[] request, byte[] response) {
+    int before = published.get();
+    int length = responder.respond(request, request.length, Messages.LOOPBACK, response);
+    if (length > 0) {
+      assertThat(version(response, length)).isGreaterThanOrEqualTo(before);
+    }
+    return length > 0;
   }
 
   /// The address at the end of the response, as a number.

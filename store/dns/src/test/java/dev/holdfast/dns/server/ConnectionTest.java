@@ -8,6 +8,7 @@ import dev.holdfast.dns.responder.AnswerPolicy;
 import dev.holdfast.dns.responder.Messages;
 import dev.holdfast.dns.server.DnsClient.Connection;
 import dev.holdfast.dns.zonefile.TestZones;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zones;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -97,7 +98,7 @@ class ConnectionTest {
       }
       AtomicLong before = new AtomicLong();
       await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(TestTimeouts.WAIT)
           .pollInterval(Duration.ofMillis(500))
           .until(() -> counts.count("TCP NOERROR"), now -> now > 0 && before.getAndSet(now) == now);
 
@@ -125,7 +126,7 @@ class ConnectionTest {
             connection.send(query(id, "huge.example. AAAA"));
           }
           if (random.nextBoolean()) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> counts.count("TCP NOERROR") > before);
+            await().atMost(TestTimeouts.WAIT).until(() -> counts.count("TCP NOERROR") > before);
           }
           for (int id = 0; id < queries; id++) {
             assertThat(connection.receiveId()).isEqualTo(id);
@@ -214,7 +215,7 @@ class ConnectionTest {
           assertThat(third.isClosedByServer()).isTrue();
         }
       }
-      await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> answers(server));
+      await().atMost(TestTimeouts.WAIT).ignoreExceptions().until(() -> answers(server));
       assertThat(counts.count("connection refused")).isPositive();
     }
   }
@@ -257,7 +258,7 @@ class ConnectionTest {
         first.send(query(4, "www.example. A"));
         assertThat(first.receive().getHeader().getID()).isEqualTo(4);
       }
-      await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> answers(server));
+      await().atMost(TestTimeouts.WAIT).ignoreExceptions().until(() -> answers(server));
     }
   }
 

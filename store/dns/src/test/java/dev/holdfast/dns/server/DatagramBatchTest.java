@@ -2,6 +2,7 @@ package dev.holdfast.dns.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testing.TestTimeouts;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.LinuxSocket;
 import io.netty.channel.socket.SocketProtocolFamily;
@@ -36,7 +37,7 @@ class DatagramBatchTest {
             new DatagramSocket(new InetSocketAddress(InetAddress.ofLiteral(called), 0))) {
       server.bind(new InetSocketAddress(address, 0));
       client.connect(InetAddress.ofLiteral(called), server.localAddress().getPort());
-      client.setSoTimeout(10_000);
+      client.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
       for (byte i = 0; i < DatagramBatch.SIZE; i++) {
         client.send(new DatagramPacket(new byte[] {i}, 1));
       }

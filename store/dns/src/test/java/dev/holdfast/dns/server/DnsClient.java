@@ -1,6 +1,7 @@
 package dev.holdfast.dns.server;
 
 import dev.holdfast.dns.responder.Messages;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.xbill.DNS.Message;
 /// A DNS client on plain sockets.
 public final class DnsClient {
 
-  static final int TIMEOUT_MILLIS = 20_000;
+  static final int TIMEOUT_MILLIS = (int) TestTimeouts.WAIT.toMillis();
 
   private DnsClient() {}
 

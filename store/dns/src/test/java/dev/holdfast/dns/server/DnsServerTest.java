@@ -10,6 +10,7 @@ import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -149,7 +149,7 @@ class DnsServerTest {
       assertThat(DnsClient.overUdp(server, new byte[12])).hasSize(12);
       assertThat(DnsClient.overUdp(server, query("www.example.org. A")).getRcode())
           .isEqualTo(Rcode.REFUSED);
-      await().atMost(Duration.ofMinutes(1)).until(() -> counts.count("UDP ignored") >= 2);
+      await().atMost(TestTimeouts.WAIT).until(() -> counts.count("UDP ignored") >= 2);
       assertThat(counts.count("UDP FORMERR")).isEqualTo(1);
       assertThat(counts.count("UDP REFUSED")).isEqualTo(1);
       assertThat(counts.count("UDP A")).isEqualTo(1);
@@ -178,7 +178,7 @@ class DnsServerTest {
         socket.connect(server);
         byte[] request = query("www.example. A").toWire();
         socket.send(new DatagramPacket(request, request.length));
-        await().atMost(Duration.ofMinutes(1)).until(() -> counts.count("UDP failed") == 1);
+        await().atMost(TestTimeouts.WAIT).until(() -> counts.count("UDP failed") == 1);
       }
 
       zones.set(zonesWith("192.0.2.82"));
@@ -213,7 +213,7 @@ class DnsServerTest {
         socket.connect(server);
         byte[] request = query("www.example. A").toWire();
         socket.send(new DatagramPacket(request, request.length));
-        await().atMost(Duration.ofMinutes(1)).until(() -> counts.count("UDP failed") == 1);
+        await().atMost(TestTimeouts.WAIT).until(() -> counts.count("UDP failed") == 1);
       }
       broken.set(false);
 

@@ -10,6 +10,7 @@ import dev.holdfast.dns.responder.Reply;
 import dev.holdfast.dns.signer.Signer;
 import dev.holdfast.dns.tsig.TsigKeys;
 import dev.holdfast.dns.update.UpdateText;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zones;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +42,7 @@ class LateResponseTest {
     response.getHeader().setOpcode(Opcode.UPDATE);
     response.getHeader().setFlag(Flags.QR);
     return otherAnswer
-        .orTimeout(10, TimeUnit.SECONDS)
+        .orTimeout(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)
         .thenApplyAsync(_ -> new Reply.Message(response.toWire(), Rcode.NOERROR, false), threads);
   }
 

@@ -15,12 +15,12 @@ import dev.holdfast.signing.ParentView;
 import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.testing.dns.Unbound;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ class SignedHereIT {
     try (Unbound unbound =
         Unbound.before(server.address(), SampleZone.APEX, anchor, folder.resolve("unbound"))) {
       await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(TestTimeouts.WAIT)
           .ignoreExceptions()
           .until(() -> ask(unbound, "example. SOA") != null);
       for (String question : SampleZone.QUESTIONS) {

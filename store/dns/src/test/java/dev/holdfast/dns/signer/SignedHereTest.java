@@ -9,6 +9,7 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -167,12 +168,12 @@ class SignedHereTest {
       for (int i = 0; i < processors; i++) {
         queue.submit(zone.name(), false, blocking, () -> false);
       }
-      await().atMost(Duration.ofMinutes(1)).until(() -> threads.getQueueLength() == processors);
+      await().atMost(TestTimeouts.WAIT).until(() -> threads.getQueueLength() == processors);
       for (int i = 0; i < SigningQueue.MOST_WAITING; i++) {
         queue.submit(zone.name(), false, () -> true, () -> false);
       }
       try (DatagramSocket socket = new DatagramSocket(0, server.address().getAddress())) {
-        socket.setSoTimeout(60_000);
+        socket.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
         for (String question : List.of("www.example. A", "nothing.example. A")) {
           Message query = SigningServer.query(question);
           query.addRecord(new OPTRecord(1232, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dns.subnet.Varied;
 import dev.holdfast.dns.zonefile.TestZones;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +59,7 @@ class SignedVariantsTest {
     for (String name : List.of("www", "www", "www", "split")) {
       for (String subnet : firstAddress.keySet()) {
         SimpleResolver client = new SimpleResolver(server.address());
-        client.setTimeout(Duration.ofMinutes(1));
+        client.setTimeout(TestTimeouts.WAIT);
         client.setEDNS(0, 1232, ExtendedFlags.DO, List.of(Varied.option(subnet)));
         Message response = client.send(SigningServer.query(name + ".example. A"));
         for (RRset set : response.getSectionRRsets(Section.ANSWER)) {

@@ -12,6 +12,7 @@ import dev.holdfast.signing.Signing;
 import dev.holdfast.signing.SigningKey;
 import dev.holdfast.signing.SigningPolicy;
 import dev.holdfast.signing.Stage;
+import dev.holdfast.testing.TestTimeouts;
 import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.Zones;
 import java.net.InetAddress;
@@ -46,7 +47,7 @@ class SecondaryNotifierTest {
                 new SecondaryClient(List.of(InetAddress.getLoopbackAddress()), TsigKeys.NONE))
             .start();
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(TestTimeouts.WAIT)
         .until(() -> notifier.secondaries().stream().anyMatch(it -> it.serial().isPresent()));
   }
 
@@ -76,7 +77,7 @@ class SecondaryNotifierTest {
   void sendsTheSerialOfAChange() {
     zones.set(atSerial(2));
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> !secondary.notifies().isEmpty());
+    await().atMost(TestTimeouts.WAIT).until(() -> !secondary.notifies().isEmpty());
     assertThat(serial(secondary.notifies().getFirst())).isEqualTo(2);
   }
 
@@ -84,11 +85,11 @@ class SecondaryNotifierTest {
   void repeatsNotifyUntilTheSecondaryIsCurrent() {
     zones.set(atSerial(2));
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> secondary.notifies().size() > 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> secondary.notifies().size() > 1);
     assertThat(notifier.secondaries().getFirst().behind()).isPositive();
     secondary.setSerial(2);
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(TestTimeouts.WAIT)
         .until(() -> notifier.secondaries().getFirst().behind().isZero());
   }
 
@@ -108,7 +109,7 @@ class SecondaryNotifierTest {
 
     Secondary copy =
         await()
-            .atMost(Duration.ofMinutes(1))
+            .atMost(TestTimeouts.WAIT)
             .until(() -> notifier.secondaries().getFirst(), Secondary::foreign);
     assertThat(copy.behind()).isPositive();
   }
