@@ -64,6 +64,18 @@ class NodeReadinessTest {
     assertThat(answersAfter(Duration.ofSeconds(1))).isTrue();
   }
 
+  @Test
+  void theLossOfALeaderRestartsTheWait() {
+    receiveAZone();
+    replica.follow("n2");
+    assertThat(answersAfter(WAIT.multipliedBy(2))).isFalse();
+
+    replica.loseTheLeader(Duration.ofDays(1));
+
+    assertThat(answersAfter(WAIT.minusNanos(1))).isFalse();
+    assertThat(answersAfter(Duration.ofNanos(1))).isTrue();
+  }
+
   /// Another node is in a crash loop: each time it is up there is a leader for a moment.
   @Test
   void dnsAnswersInTimeDespiteFrequentLeaderChanges() {

@@ -80,24 +80,6 @@ class StartingTest {
   }
 
   @Test
-  void theLossOfALeaderRestartsTheWait() {
-    Duration wait = Duration.ofSeconds(3);
-    MemoryReplica replica = behind();
-    replica.follow("n2");
-    try (RunningNode node = RunningNode.start(withStartWait(wait), ignored -> replica)) {
-      await().atMost(Duration.ofMinutes(1)).pollDelay(wait).until(() -> true);
-      replica.loseTheLeader(Duration.ofDays(1));
-      long lost = System.nanoTime();
-
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> node.dig().ask("api.example.", "A").rcode().equals("NOERROR"));
-
-      assertThat(Duration.ofNanos(System.nanoTime() - lost)).isGreaterThan(wait.dividedBy(2));
-    }
-  }
-
-  @Test
   void dnsAnswersFromDiskIfNoLeaderAppearsInTime() {
     MemoryReplica replica = behind();
     replica.loseTheLeader(Duration.ofDays(1));
