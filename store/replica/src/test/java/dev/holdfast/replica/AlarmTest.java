@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.membership.MembershipChange;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ class AlarmTest {
 
   @Test
   void aFullDiskOfOneFollowerStopsOnlyRequestsThatGrowTheState() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     Request remembered = Story.keyed("before", Story.put(Story.endpoint(0), 1));
     cluster.submit(remembered);
@@ -91,7 +92,7 @@ class AlarmTest {
 
   @Test
   void refusesGrowthOverTheQuotaUntilCleanUp() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"));
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.stop("n1");
     cluster.start("n1", config -> config.with(SMALL_STATE));
     cluster.submit(Story.createZone(Story.ZONE));
@@ -112,7 +113,7 @@ class AlarmTest {
 
   @Test
   void theAlarmOfALearnerRefusesNothingUntilItIsPromoted() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"));
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.join("n2", config -> config.with(NO_DISK));
     cluster.change(new MembershipChange.Add(cluster.member("n2")));
@@ -123,7 +124,7 @@ class AlarmTest {
 
     cluster.change(new MembershipChange.Promote("n2"));
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertRefused(Story.put(Story.endpoint(0), 2), "free-space-alarm"));
     failOver();
   }
@@ -159,7 +160,7 @@ class AlarmTest {
 
   private void awaitAlarm(Alarm.Kind kind, String node) {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(cluster.node(cluster.leader()).checkup().alarms())
                 .anySatisfy(alarm -> {
@@ -170,7 +171,7 @@ class AlarmTest {
 
   private void awaitNoAlarm() {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> cluster.node(cluster.leader()).checkup().alarms().isEmpty());
   }
 

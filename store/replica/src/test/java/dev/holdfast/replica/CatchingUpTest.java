@@ -12,12 +12,11 @@ import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,10 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// of the log it has.
 class CatchingUpTest {
 
-  private static final ReplicaConfig.Timing NO_ELECTION =
-      new ReplicaConfig.Timing(
-          Duration.ofMinutes(5), Duration.ofMinutes(6), Duration.ofSeconds(10));
-
   @TempDir Path folder;
   private Cluster cluster;
   private RatisReplica node;
@@ -50,9 +45,8 @@ class CatchingUpTest {
   /// address of n2.
   @BeforeEach
   void start() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
-    node = cluster.start("n1", config -> config.with(NO_ELECTION));
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    node = cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
     offered = SnapshotFolder.open(folder.resolve("offered"), "test");
     int port = cluster.config("n2").address().getPort();
     others =
@@ -86,7 +80,7 @@ class CatchingUpTest {
   private void awaitFetched() {
     Path fetched = offered.newest().orElseThrow().file().getFileName();
     Path here = cluster.folder("n1").resolve("snapshots").resolve(fetched);
-    await().atMost(Cluster.TIMEOUT).until(() -> Files.exists(here));
+    await().atMost(TestTimeouts.WAIT).until(() -> Files.exists(here));
   }
 
   @Test
@@ -113,7 +107,7 @@ class CatchingUpTest {
     SimulatedLeader second = leader("n3", 2);
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> second.logBeginsWith(50) == InstallSnapshotResult.SNAPSHOT_INSTALLED);
 
     assertFollows(second, 1, 100, 101);
@@ -143,7 +137,7 @@ class CatchingUpTest {
     Cluster.awaitApplied(node, 5);
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> leader.logBeginsWith(1) == InstallSnapshotResult.ALREADY_INSTALLED);
 
     assertFollows(leader, 1, 7, 9);
@@ -157,7 +151,7 @@ class CatchingUpTest {
     offer(1, 5);
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> leader.logBeginsWith(6) == InstallSnapshotResult.ALREADY_INSTALLED);
 
     assertThat(node.applied().index()).isEqualTo(5);

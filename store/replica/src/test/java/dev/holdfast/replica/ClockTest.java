@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.replica.clock.StoreClock;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,8 +36,7 @@ class ClockTest {
 
   @Test
   void aLeaderWhoseClockJumpsAheadIsReplacedAndStoreTimeStaysRight() {
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, java.util.List.of())) {
-      Cluster.NODES.forEach(node -> cluster.memberNeverStarted(node));
+    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
       Cluster.NODES.forEach(node -> cluster.start(node, clock(node)));
       cluster.submit(put(1));
       String first = cluster.leader();
@@ -46,7 +47,7 @@ class ClockTest {
       assertThat(cluster.node(cluster.leader()).applied().state().clock())
           .isBefore(Instant.now().plus(StoreClock.TOLERANCE).plusSeconds(1));
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .untilAsserted(() -> assertThat(cluster.leader()).isNotEqualTo(first));
       assertThat(cluster.node(first).clock().warning().orElseThrow()).contains("ahead of");
       cluster.submit(put(3));
@@ -57,8 +58,7 @@ class ClockTest {
 
   @Test
   void storeTimeAdvancesAfterAClockWasAhead() {
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, java.util.List.of())) {
-      cluster.memberNeverStarted("n1");
+    try (Cluster cluster = Cluster.unstarted(folder, List.of("n1"))) {
       InstantSource clock = clock("n1");
       cluster.start("n1", clock);
       offsets.get("n1").set(DAY);
@@ -71,7 +71,7 @@ class ClockTest {
       Instant then = cluster.node("n1").applied().state().clock();
       cluster.submit(put(3));
 
-      assertThat(then).isAfter(ahead).isBefore(ahead.plus(Cluster.TIMEOUT));
+      assertThat(then).isAfter(ahead).isBefore(ahead.plus(TestTimeouts.WAIT));
       assertThat(cluster.node("n1").applied().state().clock()).isAfter(then);
     }
   }

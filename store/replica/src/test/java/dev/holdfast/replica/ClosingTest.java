@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -33,7 +32,7 @@ class ClosingTest {
   @Timeout(60)
   void aNodeStopsDespiteIncomingConnections() {
     AtomicBoolean ended = new AtomicBoolean();
-    Cluster cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"));
+    Cluster cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     int port = cluster.config("n1").address().getPort();
     try (ExecutorService callers = Executors.newCachedThreadPool()) {

@@ -11,6 +11,7 @@ import dev.holdfast.replica.membership.Member;
 import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.testing.FreePorts;
+import dev.holdfast.testing.TestTimeouts;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,20 +35,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 
-/// Real replicas in this process, on loopback and with real logs in the test's folder. Three unless
-/// a test chooses otherwise.
+/// Real replicas in this process, on loopback and with real logs in the test's folder. One unless a
+/// test stops a node or is about replication.
 public final class Cluster implements AutoCloseable {
 
   public static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  /// The timeout for everything that a test waits for, on a busy machine.
-  public static final Duration TIMEOUT = Duration.ofMinutes(1);
-
-  /// A leader steps down if it hears nothing for the longer timeout. On a busy machine, one pause
-  /// of this JVM can last a second.
   static final ReplicaConfig.Timing TIMING =
       new ReplicaConfig.Timing(
-          Duration.ofMillis(1500), Duration.ofSeconds(3), Duration.ofSeconds(10));
+          TestTimeouts.ELECTION_MIN, TestTimeouts.ELECTION_MAX, TestTimeouts.WAIT);
+
+  /// For a node that must not stand for election, and sends no regular heartbeat if it leads.
+  public static final ReplicaConfig.Timing NO_ELECTION =
+      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), TestTimeouts.WAIT);
 
   /// Small limits, so that a test reaches them soon.
   public static final ReplicaConfig.Retention SMALL =
@@ -75,10 +75,19 @@ public final class Cluster implements AutoCloseable {
   }
 
   public static Cluster start(Path folder, ReplicaConfig.Retention retention) {
+    return start(folder, retention, List.of("n1"));
+  }
+
+  public static Cluster startThree(Path folder, ReplicaConfig.Retention retention) {
     return start(folder, retention, NODES);
   }
 
-  public static Cluster start(Path folder, ReplicaConfig.Retention retention, List<String> nodes) {
+  /// A cluster whose members the test starts itself.
+  public static Cluster unstarted(Path folder, List<String> nodes) {
+    return new Cluster(folder, LARGE, nodes);
+  }
+
+  private static Cluster start(Path folder, ReplicaConfig.Retention retention, List<String> nodes) {
     Cluster cluster = new Cluster(folder, retention, nodes);
     nodes.forEach(cluster::start);
     return cluster;
@@ -173,22 +182,13 @@ public final class Cluster implements AutoCloseable {
     return folder.resolve(node);
   }
 
-  /// The node that leads; waits for one.
+  /// The node that leads; elects one if necessary.
   public String leader() {
-    return leaderNow()
-        .or(() -> patiently().until(this::leaderNow, Optional::isPresent))
-        .orElseThrow();
-  }
-
-  private Optional<String> leaderNow() {
-    return running.entrySet().stream()
-        .filter(it -> it.getValue().standing().role() == NodeStanding.Role.LEADER)
-        .map(Map.Entry::getKey)
-        .findFirst();
+    return Leaders.among(all()).standing().node();
   }
 
   private static ConditionFactory patiently() {
-    return await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20));
+    return await().atMost(TestTimeouts.WAIT).pollInterval(Duration.ofMillis(20));
   }
 
   List<String> followers() {
@@ -245,7 +245,10 @@ public final class Cluster implements AutoCloseable {
   }
 
   public static Applied awaitApplied(RatisReplica replica, long index) {
-    return replica.awaitApplied(index).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    return replica
+        .awaitApplied(index)
+        .orTimeout(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   /// The distinct state hashes of all running nodes; one if they agree.

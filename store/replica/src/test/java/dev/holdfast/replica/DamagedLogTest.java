@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,11 +36,12 @@ class DamagedLogTest {
   @BeforeAll
   static void writeLog() throws IOException {
     Path running = kept.resolve("running");
-    try (Cluster cluster = Cluster.start(running, Cluster.LARGE, List.of("n1"))) {
+    try (Cluster cluster = Cluster.start(running, Cluster.LARGE)) {
       config = cluster.config("n1");
+      cluster.leader();
       // The leader raises the format with an entry of its own, which must not be the last one.
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> cluster.node("n1").formats().inUse() == Formats.NEWEST);
       cluster.submit(Story.createZone(Story.ZONE));
       for (int i = 0; i < WRITES; i++) {
@@ -67,9 +69,7 @@ class DamagedLogTest {
   /// The value that a node answers which starts from this log.
   private int answerAfterStart() {
     replica = RatisReplica.start(at(folder.resolve("n1")));
-    await()
-        .atMost(Cluster.TIMEOUT)
-        .until(() -> replica.standing().role() == NodeStanding.Role.LEADER);
+    Leaders.among(List.of(replica));
     long confirmed = replica.confirm().join();
     return Story.valueAt(Cluster.awaitApplied(replica, confirmed).state(), Story.endpoint(0));
   }

@@ -8,6 +8,7 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.checkup.Alarm;
 import dev.holdfast.replica.checkup.Checkup;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -31,7 +32,7 @@ class DivergenceTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.submit(Story.put(Story.endpoint(0), VALUE));
     cluster.settle();
@@ -48,7 +49,7 @@ class DivergenceTest {
     long index = cluster.submit(Story.put(Story.endpoint(1), 1)).index();
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(cluster.all())
                 .allSatisfy(replica -> {
@@ -86,7 +87,7 @@ class DivergenceTest {
 
   @Test
   void aFullRecountFindsABitFlipInMemory() throws Exception {
-    await().atMost(Cluster.TIMEOUT).until(() -> cluster.node(odd).checkup().comparedIndex() >= 0);
+    await().atMost(TestTimeouts.WAIT).until(() -> cluster.node(odd).checkup().comparedIndex() >= 0);
     RecordSets contents = cluster.node(odd).applied().state().zones().contents(Story.endpoint(0));
     byte[] block = octetsOf(contents);
     // The last byte of the address, before the number of weights.
@@ -105,7 +106,7 @@ class DivergenceTest {
     cluster.start(odd);
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(cluster.all())
                 .allSatisfy(replica ->
@@ -124,13 +125,13 @@ class DivergenceTest {
     awaitOutOfService();
     cluster.stop(odd);
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertThat(cluster.node(third).checkup().alarms()).isEmpty());
   }
 
   private void awaitOutOfService() {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(cluster.halts)
                 .anyMatch(halt -> halt.startsWith(odd + ": it takes itself out of service")));

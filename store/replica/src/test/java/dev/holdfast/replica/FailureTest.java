@@ -9,6 +9,7 @@ import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -33,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class FailureTest {
 
-  private static final List<String> ALONE = List.of("n1");
-
   @TempDir Path folder;
   private Cluster cluster;
 
@@ -47,7 +46,7 @@ class FailureTest {
 
   @Test
   void anEntryThatCannotBeAppliedIsNeverSkippedAndLeavesTheStateReadable() {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.stop("n1");
     Instant endOfTime = Instant.MAX.minusSeconds(60);
@@ -55,18 +54,18 @@ class FailureTest {
     cluster.leader();
     Request broken = Story.keyed("broken", Story.put(Story.endpoint(1), 1));
 
-    assertThat(replica.submit(broken)).failsWithin(Cluster.TIMEOUT);
+    assertThat(replica.submit(broken)).failsWithin(TestTimeouts.WAIT);
 
     FailedEntry failed =
         await()
-            .atMost(Cluster.TIMEOUT)
+            .atMost(TestTimeouts.WAIT)
             .until(replica::failedEntry, Optional::isPresent)
             .orElseThrow();
     assertThat(failed.command()).isEqualTo("PutRecordSets");
     assertThat(failed.caller()).isEqualTo(broken.caller());
     assertThat(replica.standing().leader()).isEmpty();
     assertThat(replica.submit(broken))
-        .failsWithin(Cluster.TIMEOUT)
+        .failsWithin(TestTimeouts.WAIT)
         .withThrowableOfType(ExecutionException.class)
         .withMessageContaining(failed.toString());
 
@@ -82,50 +81,64 @@ class FailureTest {
 
   @Test
   void theLeaderReportsAMemberThatIsOneEntryBehindAndMakesNoProgress() throws Exception {
-    cluster = Cluster.start(folder, Cluster.LARGE);
-    String stuck = "n3";
-    Duration never = Duration.ofHours(1);
-    cluster.stop(stuck);
-    cluster.start(
-        stuck,
-        it -> it.with(new ReplicaConfig.Timing(never, never.multipliedBy(2), Cluster.TIMEOUT)));
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
+    String stuck = cluster.followers().getFirst();
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
     CompletableFuture<Void> released = new CompletableFuture<>();
     try (AutoCloseable _ = cluster.node(stuck).listen(_ -> released.join())) {
       cluster.submit(Story.put(Story.endpoint(1), 1));
 
-      await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().equals(Set.of(stuck)));
+      await().atMost(TestTimeouts.WAIT).until(() -> stalledMembers().equals(Set.of(stuck)));
     } finally {
       released.complete(null);
     }
-    await().atMost(Cluster.TIMEOUT).until(() -> stalledMembers().isEmpty());
+    await().atMost(TestTimeouts.WAIT).until(() -> stalledMembers().isEmpty());
   }
 
   /// An entry that ends the leader's process must not reach the followers' state machines.
   @Test
   void followersApplyAnEntryOnlyAfterTheLeaderHas() throws Exception {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
     RatisReplica leader = cluster.node(cluster.leader());
     RatisReplica follower = cluster.node(cluster.followers().getFirst());
-    long term = leader.standing().term();
     long revision = leader.applied().state().revision();
     CompletableFuture<Void> released = new CompletableFuture<>();
-    try (AutoCloseable _ = leader.listen(_ -> released.join())) {
+    CompletableFuture<Void> applying = new CompletableFuture<>();
+    try (AutoCloseable _ =
+        leader.listen(step -> {
+          if (step.after().revision() > revision) {
+            applying.complete(null);
+            released.join();
+          }
+        })) {
       leader.submit(Story.request(Story.put(Story.endpoint(1), 1)));
 
-      // Several heartbeats arrive in this time. A new leader would apply the entry by right.
-      await()
-          .during(Duration.ofSeconds(1))
-          .atMost(Cluster.TIMEOUT)
-          .until(() ->
-              follower.applied().state().revision() == revision
-                  || follower.standing().term() > term);
+      assertThat(applying).succeedsWithin(TestTimeouts.WAIT);
+      // The first reply can belong to a message from before the commit.
+      awaitReplies(leader);
+      awaitReplies(leader);
+
+      assertThat(follower.standing().committedIndex())
+          .isLessThan(leader.standing().committedIndex());
+      assertThat(follower.applied().state().revision()).isEqualTo(revision);
     } finally {
       released.complete(null);
     }
+  }
+
+  /// Waits until each follower has answered one more message of `leader`.
+  private static void awaitReplies(RatisReplica leader) {
+    long begun = System.nanoTime();
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> {
+          Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+          return leader.members().progress().stream()
+              .allMatch(it -> it.sinceHeard().compareTo(waited) < 0);
+        });
   }
 
   private Set<String> stalledMembers() {
@@ -134,7 +147,7 @@ class FailureTest {
 
   @Test
   void aServerThatClosesItselfStopsTheNode() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
 
     cluster.node("n1").division().close();
@@ -144,7 +157,7 @@ class FailureTest {
 
   @Test
   void aLogThatCannotBeWrittenStopsTheNode() {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
 
     cluster
@@ -162,7 +175,7 @@ class FailureTest {
   /// reported as the cause.
   @Test
   void aDeletedDataFolderStopsTheNode() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
 
     Folders.delete(cluster.folder("n1"));
@@ -175,7 +188,7 @@ class FailureTest {
 
   @Test
   void aNormalStopIsNoFailure() {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
 
     cluster.stop("n1");
@@ -185,7 +198,7 @@ class FailureTest {
 
   @Test
   void aStoppingNodeFailsWaitingCallsWithTheReason() {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     cluster.leader();
     var waiting = cluster.node("n1").awaitApplied(1_000_000);
 
@@ -201,14 +214,14 @@ class FailureTest {
   void startsFromAnOlderSnapshotIfTheNewestIsDamaged() throws IOException {
     ReplicaConfig.Retention keepLog =
         new ReplicaConfig.Retention(20, 1 << 20, 3, 16 << 20, 1 << 20, 1 << 20);
-    cluster = Cluster.start(folder, keepLog, ALONE);
+    cluster = Cluster.start(folder, keepLog);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int taken = 1; taken <= 2; taken++) {
       int snapshots = taken;
       for (int i = 0; i < 30; i++) {
         cluster.submit(Story.put(Story.endpoint(i), taken));
       }
-      await().atMost(Cluster.TIMEOUT).until(() -> snapshots().size() >= snapshots);
+      await().atMost(TestTimeouts.WAIT).until(() -> snapshots().size() >= snapshots);
     }
     var before = StateHash.of(cluster.node("n1").applied().state());
     cluster.stop("n1");
@@ -226,7 +239,7 @@ class FailureTest {
   void aDamagedCompleteLogFileIsRefused() throws IOException {
     ReplicaConfig.Retention smallFiles =
         new ReplicaConfig.Retention(10_000, 1 << 30, 3, 16 << 20, 8 << 10, 1 << 20);
-    cluster = Cluster.start(folder, smallFiles, ALONE);
+    cluster = Cluster.start(folder, smallFiles);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int i = 0; i < 200; i++) {
       cluster.submit(Story.put(Story.endpoint(i), i));
@@ -251,13 +264,13 @@ class FailureTest {
 
   @Test
   void refusesToStartWithoutAReadableSnapshotOrAFullLog() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL, ALONE);
+    cluster = Cluster.start(folder, Cluster.SMALL);
     cluster.submit(Story.createZone(Story.ZONE));
     for (int i = 0; i < 150; i++) {
       cluster.submit(Story.put(Story.endpoint(i), i));
     }
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> cluster.node("n1").division().getRaftLog().getStartIndex() > 0);
     cluster.stop("n1");
     for (Path snapshot : snapshots()) {
@@ -275,7 +288,7 @@ class FailureTest {
 
   @Test
   void reportsAPortThatIsInUse() {
-    cluster = Cluster.start(folder, Cluster.LARGE, ALONE);
+    cluster = Cluster.start(folder, Cluster.LARGE);
     ReplicaConfig taken =
         ReplicaConfig.of(
                 "other", "m1", Map.of("m1", cluster.config("n1").address()), folder.resolve("m1"))
@@ -318,7 +331,7 @@ class FailureTest {
 
   private void awaitHalt(String reason) {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertThat(cluster.halts).anyMatch(halt -> halt.startsWith(reason)));
   }
 

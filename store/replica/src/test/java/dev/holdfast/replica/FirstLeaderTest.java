@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,17 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class FirstLeaderTest {
 
-  private static final ReplicaConfig.Timing NO_ELECTION =
-      new ReplicaConfig.Timing(
-          Duration.ofMinutes(5), Duration.ofMinutes(6), Duration.ofSeconds(10));
-
   @TempDir Path folder;
   private Cluster cluster;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
   }
 
   @AfterEach
@@ -40,13 +35,13 @@ class FirstLeaderTest {
   }
 
   private RatisReplica startNode(String node) {
-    return cluster.start(node, config -> config.with(NO_ELECTION));
+    return cluster.start(node, config -> config.with(Cluster.NO_ELECTION));
   }
 
   private static void loseFirstLeader(RatisReplica second) throws IOException {
     SimulatedLeader first = new SimulatedLeader("n1", 1, second.division());
     assertThat(first.append(0, 0, 0, 0)).isEqualTo(AppendResult.SUCCESS);
-    await().atMost(Cluster.TIMEOUT).until(() -> second.standing().committedIndex() == 0);
+    await().atMost(TestTimeouts.WAIT).until(() -> second.standing().committedIndex() == 0);
     first.handOver(0);
   }
 
@@ -70,10 +65,10 @@ class FirstLeaderTest {
 
     loseFirstLeader(second);
 
-    await().atMost(Cluster.TIMEOUT).until(() -> second.standing().term() == 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> second.standing().term() == 2);
     await()
         .during(Duration.ofSeconds(2))
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> second.standing().role() != NodeStanding.Role.LEADER);
   }
 }

@@ -59,7 +59,7 @@ final class FormatFiveStory {
     sign(INNER, SigningPolicy.DEFAULT, others);
     change(new KeyChange.SetSigning(INNER, SigningPolicy.DEFAULT, Optional.of(others)));
     Command unsign = new Command.ChangeKeys(new KeyChange.UnsignZone(INNER, false));
-    if (story.has(Feature.DS_CHECKS)) {
+    if (story.has(Feature.SIGNER_MIGRATION)) {
       story.refused(unsign, "keys-in-use");
     } else {
       story.submit(unsign);

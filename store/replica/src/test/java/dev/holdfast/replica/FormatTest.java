@@ -1,7 +1,6 @@
 package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
@@ -187,13 +186,12 @@ class FormatTest {
                 "n1",
                 Map.of("n1", address),
                 kept.moved(folder, FormatWriter.ADDRESS, address).folder())
+            .with(Cluster.TIMING)
             .with(Cluster.SMALL);
     try (RatisReplica node = RatisReplica.start(config)) {
       assertIsRecordedState(node.applied().state());
 
-      await()
-          .atMost(Cluster.TIMEOUT)
-          .until(() -> node.standing().role() == NodeStanding.Role.LEADER);
+      Leaders.among(List.of(node));
       Request next = Request.of("teller", new Command.Unfreeze(new Command.Held.WholeStore()));
       assertThat(node.submit(next).join().reply().revision())
           .isEqualTo(replayed(Long.MAX_VALUE).revision() + 1);

@@ -15,7 +15,6 @@ import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
-import dev.holdfast.testing.Elections;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,7 +59,7 @@ final class FormatWriter {
               throw new IllegalStateException(reason, cause.orElse(null));
             },
             InstantSource.fixed(FormatLog.START))) {
-      Elections.expireTimeout(replica.division());
+      Leaders.among(List.of(replica));
       // The node writes the first entry itself.
       await().atMost(TestTimeouts.WAIT).until(() -> replica.formats().inUse() == Formats.NEWEST);
       for (LogEntry entry : entries.subList(1, entries.size() - 1)) {

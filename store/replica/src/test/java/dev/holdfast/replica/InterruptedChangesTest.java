@@ -10,6 +10,7 @@ import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.Voters;
 import dev.holdfast.replica.storage.StorageException;
 import dev.holdfast.testing.TestSize;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,8 +52,14 @@ class InterruptedChangesTest {
   private static final Pattern VERSION = Pattern.compile("version=(\\d+)");
   private static final int ENTRIES = 8;
 
+  /// These cases are about the elections that the nodes begin by themselves, so they need timeouts
+  /// that expire. They accept a change of the leader at any moment.
+  private static final ReplicaConfig.Timing TIMING =
+      new ReplicaConfig.Timing(
+          Duration.ofMillis(1500), Duration.ofSeconds(3), Duration.ofSeconds(10));
+
   /// Several election timeouts.
-  private static final Duration PAUSE = Cluster.TIMING.electionMax().multipliedBy(3);
+  private static final Duration PAUSE = TIMING.electionMax().multipliedBy(3);
 
   private enum Order {
     PROMOTE_FIRST,
@@ -139,8 +146,9 @@ class InterruptedChangesTest {
       String name = "case" + tests.size();
       Future<?> run =
           runs.submit(() -> {
-            try (Cluster cluster =
-                Cluster.start(folder, Cluster.LARGE, List.of(name + "a", name + "b", name + "c"))) {
+            List<String> nodes = List.of(name + "a", name + "b", name + "c");
+            try (Cluster cluster = Cluster.unstarted(folder, nodes)) {
+              nodes.forEach(node -> cluster.start(node, config -> config.with(TIMING)));
               new Run(each, cluster, name + "d").run();
             }
           });
@@ -206,7 +214,7 @@ class InterruptedChangesTest {
     void run() {
       waitFor("a write", () -> cluster.submit(Story.createZone(Story.ZONE)) != null);
       var written = cluster.hashes();
-      cluster.join(newcomer);
+      cluster.join(newcomer, config -> config.with(TIMING));
       if (given.old() == Old.DEAD) {
         cluster.stop(old);
       }
@@ -321,7 +329,9 @@ class InterruptedChangesTest {
     private void start(String node) {
       limits.remove(node);
       try {
-        cluster.start(node, config -> config.mayInitialise(false).joining(node.equals(newcomer)));
+        cluster.start(
+            node,
+            config -> config.with(TIMING).mayInitialise(false).joining(node.equals(newcomer)));
       } catch (StorageException refused) {
         assertThat(refused).hasMessageContaining("node '%s' was removed", old);
       }
@@ -339,7 +349,7 @@ class InterruptedChangesTest {
 
     private void waitFor(String what, Callable<Boolean> condition) {
       await("%s in %s".formatted(what, given))
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .pollInterval(Duration.ofMillis(50))
           .dontCatchUncaughtExceptions()
           .ignoreExceptionsMatching(

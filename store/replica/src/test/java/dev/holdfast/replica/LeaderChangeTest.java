@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +31,7 @@ class LeaderChangeTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     // Raft counts no vote of a node that has nothing in its log yet.
     cluster.settle();
@@ -45,21 +47,22 @@ class LeaderChangeTest {
   void aNewLeaderKeepsEveryAcknowledgedWrite() {
     Map<Integer, String> fates = new ConcurrentHashMap<>();
     String first = cluster.leader();
-    for (int i = 0; i < 2000; i++) {
+    for (int i = 0; i <= 1500; i++) {
       int value = i;
       cluster
           .node(first)
           .submit(Story.request(Story.put(Story.endpoint(i), i)))
           .whenComplete(
               (_, e) -> fates.put(value, e == null ? "done" : e.getClass().getSimpleName()));
-      if (i == 1500) {
-        CompletableFuture.runAsync(() -> cluster.stop(first)).join();
-        break;
-      }
     }
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> fates.containsValue("done"));
+    cluster.stop(first);
     String second = cluster.leader();
     assertThat(second).isNotEqualTo(first);
-    await().atMost(Cluster.TIMEOUT).until(() -> fates.size() == 1501);
+    await().atMost(TestTimeouts.WAIT).until(() -> fates.size() == 1501);
     assertThat(fates.values())
         .contains("done")
         .isSubsetOf(
@@ -116,17 +119,17 @@ class LeaderChangeTest {
     CompletableFuture<Committed> write =
         alone.submit(Story.request(Story.put(Story.endpoint(1), 6)));
 
-    assertThatThrownBy(() -> read.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> read.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS))
         .cause()
         .isInstanceOf(NotLeaderException.class)
         .hasMessageStartingWith("this node could not prove that it leads: ");
-    assertThatThrownBy(() -> write.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> write.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS))
         .cause()
         .as("on a slow machine the leader may have given up before it was asked to write")
         .isInstanceOfAny(OutcomeUnknownException.class, NotLeaderException.class);
     assertThat(Story.valueAt(alone.applied().state(), Story.endpoint(1))).isEqualTo(known);
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> alone.standing().role() != NodeStanding.Role.LEADER);
     assertThat(alone.standing().sinceLeader()).isPositive();
   }

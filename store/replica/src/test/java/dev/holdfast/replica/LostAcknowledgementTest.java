@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.membership.Member;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,7 +14,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,39 +27,31 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class LostAcknowledgementTest {
 
-  /// Stays the leader while replies are lost, also on a busy machine.
-  private static final ReplicaConfig.Timing PATIENT =
-      new ReplicaConfig.Timing(Duration.ofMillis(400), Duration.ofSeconds(10), Cluster.TIMEOUT);
-
-  private static final ReplicaConfig.Timing NEVER_A_CANDIDATE =
-      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Cluster.TIMEOUT);
-
   private static final String LABEL = "unacknowledged";
 
   @TempDir private Path folder;
 
   @Test
   void theEntryIsCommittedWithoutAFurtherChangeOrAnElection() throws Exception {
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, List.of())) {
-      cluster.memberNeverStarted("n1");
-      cluster.memberNeverStarted("n2");
-      cluster.start("n2", config -> config.with(NEVER_A_CANDIDATE));
+    try (Cluster cluster = Cluster.unstarted(folder, List.of("n1", "n2"))) {
+      cluster.start("n2", config -> config.with(Cluster.NO_ELECTION));
       try (Relay relay = new Relay(cluster.config("n2").address().getPort())) {
         List<Member> members = List.of(cluster.member("n1"), Member.at("n2", relay.address()));
-        Replica leader = cluster.start("n1", config -> config.with(PATIENT).with(members));
+        Replica leader = cluster.start("n1", config -> config.with(members));
+        cluster.leader();
         // The leader raises the format by itself, and that entry would commit those before it.
-        await().atMost(Cluster.TIMEOUT).until(() -> leader.standing().committedIndex() > 0);
+        await().atMost(TestTimeouts.WAIT).until(() -> leader.standing().committedIndex() > 0);
         long before = cluster.settle();
         long term = leader.standing().term();
 
         relay.dropReplies();
         CompletableFuture<Committed> change =
             leader.submit(Story.request(Story.createZone(DomainName.of(LABEL + ".example."))));
-        await().atMost(Cluster.TIMEOUT).until(() -> hasLogged(cluster.folder("n2")));
+        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.folder("n2")));
         assertThat(change).isNotDone();
         relay.breakConnections();
 
-        assertThat(change).succeedsWithin(Cluster.TIMEOUT);
+        assertThat(change).succeedsWithin(TestTimeouts.WAIT);
         assertThat(leader.standing().committedIndex()).isEqualTo(before + 1);
         assertThat(leader.standing().term()).isEqualTo(term);
         assertThat(cluster.halts).isEmpty();
@@ -69,30 +61,30 @@ class LostAcknowledgementTest {
 
   @Test
   void aFollowerCanTakeTheLeadAfterAnotherOneHasCommittedTheEntry() throws Exception {
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, List.of())) {
-      Cluster.NODES.forEach(cluster::memberNeverStarted);
-      cluster.start("n2", config -> config.with(NEVER_A_CANDIDATE));
-      cluster.start("n3", config -> config.with(NEVER_A_CANDIDATE));
+    try (Cluster cluster = Cluster.unstarted(folder, Cluster.NODES)) {
+      cluster.start("n2", config -> config.with(Cluster.NO_ELECTION));
+      cluster.start("n3", config -> config.with(Cluster.NO_ELECTION));
       try (Relay relay = new Relay(cluster.config("n2").address().getPort())) {
         List<Member> members =
             List.of(cluster.member("n1"), Member.at("n2", relay.address()), cluster.member("n3"));
-        Replica leader = cluster.start("n1", config -> config.with(PATIENT).with(members));
-        await().atMost(Cluster.TIMEOUT).until(() -> leader.standing().committedIndex() > 0);
+        Replica leader = cluster.start("n1", config -> config.with(members));
+        cluster.leader();
+        await().atMost(TestTimeouts.WAIT).until(() -> leader.standing().committedIndex() > 0);
         cluster.settle();
 
         relay.dropReplies();
         long index = cluster.submit(Story.createZone(DomainName.of(LABEL + ".example."))).index();
-        await().atMost(Cluster.TIMEOUT).until(() -> hasLogged(cluster.folder("n2")));
+        await().atMost(TestTimeouts.WAIT).until(() -> hasLogged(cluster.folder("n2")));
         relay.breakConnections();
         Cluster.awaitApplied(cluster.node("n2"), index);
 
         await()
-            .atMost(Cluster.TIMEOUT)
+            .atMost(TestTimeouts.WAIT)
             .until(() ->
                 leader.members().progress().stream()
                     .allMatch(it -> it.heard() && it.matchIndex() == index));
-        assertThat(leader.members().transfer(Optional.of("n2"), Cluster.TIMEOUT))
-            .succeedsWithin(Cluster.TIMEOUT)
+        assertThat(leader.members().transfer(Optional.of("n2"), TestTimeouts.WAIT))
+            .succeedsWithin(TestTimeouts.WAIT)
             .isEqualTo("n2");
         assertThat(cluster.halts).isEmpty();
       }

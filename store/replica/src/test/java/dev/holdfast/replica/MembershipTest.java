@@ -9,11 +9,11 @@ import dev.holdfast.replica.membership.MembershipChange;
 import dev.holdfast.replica.membership.MembershipRefusedException;
 import dev.holdfast.replica.membership.Progress;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -31,14 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class MembershipTest {
 
-  private static final Duration ENOUGH = Duration.ofSeconds(10);
-
   @TempDir Path folder;
   private Cluster cluster;
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     cluster.submit(Story.createZone(Story.ZONE));
   }
 
@@ -77,7 +75,8 @@ class MembershipTest {
     assertThat(cluster.hashes()).as("the learner holds what the others hold").hasSize(1);
     assertThat(cluster.node("n4").standing().role()).isEqualTo(NodeStanding.Role.LEARNER);
     assertThat(cluster.change(new MembershipChange.Add(cluster.member("n4")))).isEqualTo(learning);
-    assertRefused("not-a-voter", () -> leading().transfer(Optional.of("n4"), ENOUGH).join());
+    assertRefused(
+        "not-a-voter", () -> leading().transfer(Optional.of("n4"), TestTimeouts.WAIT).join());
     assertRefused(
         "configuration-changed",
         () -> leading().change(new MembershipChange.Promote("n4"), Optional.of(1L)).join());
@@ -94,7 +93,7 @@ class MembershipTest {
     assertThat(without.voters().keySet()).hasSize(3).contains("n4").doesNotContain(old);
     assertThat(without.removed()).containsExactly(old);
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() ->
             assertThat(cluster.halts)
                 .contains(
@@ -155,9 +154,10 @@ class MembershipTest {
       String before = cluster.leader();
       String wanted = cluster.followers().get(round % 2);
 
-      assertThat(leading().transfer(Optional.of(wanted), ENOUGH).join()).isEqualTo(wanted);
+      assertThat(leading().transfer(Optional.of(wanted), TestTimeouts.WAIT).join())
+          .isEqualTo(wanted);
 
-      await().atMost(Cluster.TIMEOUT).until(() -> cluster.leader().equals(wanted));
+      await().atMost(TestTimeouts.WAIT).until(() -> cluster.leader().equals(wanted));
       assertThat(before).isNotEqualTo(wanted);
     }
     put(0, 1);
@@ -286,7 +286,7 @@ class MembershipTest {
       leader.change(removal, Optional.empty());
       assertThat(leader.configuration().removed()).containsExactly(removal.id());
 
-      assertThat(leader.change(removal, Optional.empty())).failsWithin(ENOUGH);
+      assertThat(leader.change(removal, Optional.empty())).failsWithin(TestTimeouts.ELECTION_MAX);
     }
 
     assertThat(cluster.change(removal).voters()).hasSize(2);
@@ -299,7 +299,7 @@ class MembershipTest {
     cluster.stop(lost);
     put(0, 3);
     String next = cluster.followers().getFirst();
-    leading().transfer(Optional.of(next), ENOUGH).join();
+    leading().transfer(Optional.of(next), TestTimeouts.WAIT).join();
     put(3, 6);
 
     assertThat(cluster.node(next).members().progress())
@@ -315,7 +315,7 @@ class MembershipTest {
     String other = cluster.followers().getLast();
     cluster.stop(lost);
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() ->
             leading().progress().stream()
                 .anyMatch(it ->

@@ -15,6 +15,7 @@ import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.replica.codec.CodecException;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,7 +47,7 @@ class MixedVersionTest {
   @Test
   void newCommandsWaitForTheUpgradeOfAllMembers() {
     System.setProperty(NEWEST_FORMAT, "1");
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE)) {
+    try (Cluster cluster = Cluster.startThree(folder, Cluster.LARGE)) {
       cluster.submit(Story.createZone(Story.ZONE));
       System.clearProperty(NEWEST_FORMAT);
       upgrade(cluster, "n1");
@@ -61,9 +62,11 @@ class MixedVersionTest {
       awaitRefusal(cluster, "cannot ask n3");
       cluster.start("n3");
 
-      await().atMost(Cluster.TIMEOUT).until(() -> outcome(cluster) instanceof Outcome.RoleGranted);
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .until(() -> outcome(cluster) instanceof Outcome.RoleGranted);
       assertThat(cluster.hashes()).hasSize(1);
-      await().atMost(Cluster.TIMEOUT).until(() -> inUse(cluster).equals(NEWEST));
+      await().atMost(TestTimeouts.WAIT).until(() -> inUse(cluster).equals(NEWEST));
       assertThat(cluster.halts).isEmpty();
     }
   }
@@ -71,14 +74,14 @@ class MixedVersionTest {
   /// A restarted leader loses the versions of the other members, but keeps the format in use.
   @Test
   void theFormatInUseStaysWhileAMemberIsAway() {
-    try (Cluster cluster = Cluster.start(folder, Cluster.SMALL)) {
+    try (Cluster cluster = Cluster.startThree(folder, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
-      await().atMost(Cluster.TIMEOUT).until(() -> inUse(cluster).equals(NEWEST));
+      await().atMost(TestTimeouts.WAIT).until(() -> inUse(cluster).equals(NEWEST));
       for (int i = 0; i < 50; i++) {
         cluster.submit(Story.put(Story.endpoint(0), i));
       }
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> cluster.all().stream().allMatch(it -> it.snapshots().taken() > 0));
       cluster.stop("n3");
       upgrade(cluster, "n2");
@@ -134,7 +137,7 @@ class MixedVersionTest {
 
   private static void awaitRefusal(Cluster cluster, String because) {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> {
           Outcome outcome = outcome(cluster);
           assertThat(outcome).isInstanceOf(Outcome.Refused.class);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.storage.FailingDisk;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.Elections;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -50,11 +52,11 @@ class NodeFilesTest {
 
   @Test
   void theManualListsTheFilesOfANodesFolder() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(30);
     Path data = cluster.folder("n1");
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() ->
             Files.exists(data.resolve("seen-members"))
                 && Files.exists(data.resolve("acquaintances"))
@@ -93,11 +95,10 @@ class NodeFilesTest {
   @ValueSource(strings = {"holdfast-node", "raft-meta", "start", "members"})
   void aNodeWhoseWriteFailedStartsAgain(String file) throws IOException {
     boolean first = file.equals("holdfast-node");
-    cluster = Cluster.start(folder, Cluster.LARGE, first ? List.of() : List.of("n1"));
+    cluster = Cluster.unstarted(folder, List.of("n1"));
     Optional<Applied> before = Optional.empty();
-    if (first) {
-      cluster.memberNeverStarted("n1");
-    } else {
+    if (!first) {
+      cluster.start("n1");
       write(5);
       before = Optional.of(cluster.node("n1").applied());
       cluster.stop("n1");
@@ -105,7 +106,7 @@ class NodeFilesTest {
 
     try (FailingDisk disk = FailingDisk.fullAt("WRITE", file)) {
       startOnAFullDisk();
-      await().atMost(Cluster.TIMEOUT).until(() -> disk.failures() > 0);
+      await().atMost(TestTimeouts.WAIT).until(() -> disk.failures() > 0);
       cluster.close();
     }
     cluster.start("n1");
@@ -118,7 +119,8 @@ class NodeFilesTest {
 
   private void startOnAFullDisk() {
     try {
-      cluster.start("n1");
+      // An election writes the term and the members.
+      Elections.expireTimeout(cluster.start("n1").division());
     } catch (StorageException refused) {
       assertThat(refused).hasMessageContaining("No space left on device");
     }

@@ -9,6 +9,7 @@ import dev.holdfast.replica.status.MemberStatusClient;
 import dev.holdfast.replica.storage.KnownNodeIds;
 import dev.holdfast.replica.storage.SeenFolderStates;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -31,7 +32,7 @@ class OldCopyTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
     cluster.settle();
     node = cluster.followers().getFirst();
@@ -97,7 +98,7 @@ class OldCopyTest {
     cluster.start(Cluster.NODES.stream().filter(it -> !it.equals(node)).findFirst().orElseThrow());
 
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> cluster.halts.stream().anyMatch(it -> it.contains("is an old copy")));
     cluster.halts.clear();
     cluster.stop(node);
@@ -140,7 +141,7 @@ class OldCopyTest {
                 seen,
                 MemberClocks.alone(node, InstantSource.system()))) {
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() ->
               caller.ask(others, 0).values().stream()
                       .filter(answer -> answer.getSeen().getIndex() >= index)

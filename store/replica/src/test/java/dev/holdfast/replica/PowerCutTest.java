@@ -12,9 +12,7 @@ import dev.holdfast.replica.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
@@ -32,9 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class PowerCutTest {
 
-  private static final ReplicaConfig.Timing NO_ELECTION =
-      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Cluster.TIMEOUT);
-
   private static final int PAGE = 4096;
   private static final int SECTOR = 512;
   private static final int LAST = 121;
@@ -48,8 +43,7 @@ class PowerCutTest {
 
   @BeforeEach
   void write() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
     leader = new SimulatedLeader("n2", 1, start().division());
     assertThat(leader.append(0, 0, 1, -1)).isEqualTo(AppendResult.SUCCESS);
     try (Stream<Path> files = Files.walk(folder)) {
@@ -67,7 +61,7 @@ class PowerCutTest {
   }
 
   private RatisReplica start() {
-    return cluster.start("n1", config -> config.with(NO_ELECTION));
+    return cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
   }
 
   private void stopBeforeTheSyncReturns() throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.FailingDisk;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -48,10 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class RatisPatchesTest {
 
-  /// Neither an election nor a regular heartbeat happens during a test.
-  private static final ReplicaConfig.Timing NO_TIMEOUTS =
-      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Cluster.TIMEOUT);
-
   /// Ratis runs injected code with this name when it begins to process a leader's message.
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
 
@@ -60,8 +57,7 @@ class RatisPatchesTest {
 
   @BeforeEach
   void prepare() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
   }
 
   @AfterEach
@@ -70,7 +66,7 @@ class RatisPatchesTest {
   }
 
   private RatisReplica start(String node) {
-    return cluster.start(node, config -> config.with(NO_TIMEOUTS));
+    return cluster.start(node, config -> config.with(Cluster.NO_ELECTION));
   }
 
   private int port(String node) {
@@ -118,15 +114,15 @@ class RatisPatchesTest {
       RaftServerProtocolServiceGrpc.newStub(channel)
           .appendEntries(new IgnoredReplies())
           .onNext(new SimulatedLeader("n2", 1, node.division()).entries(0, 0, 0, -1));
-      assertThat(arrived).succeedsWithin(Cluster.TIMEOUT);
+      assertThat(arrived).succeedsWithin(TestTimeouts.WAIT);
 
       Future<RequestVoteReplyProto> vote =
           RaftServerProtocolServiceGrpc.newFutureStub(channel)
               .requestVote(new SimulatedLeader("n3", 2, node.division()).voteForAnEmptyLog());
-      await().during(Duration.ofSeconds(1)).atMost(Cluster.TIMEOUT).until(() -> !vote.isDone());
+      await().during(Duration.ofSeconds(1)).atMost(TestTimeouts.WAIT).until(() -> !vote.isDone());
       released.complete(null);
 
-      RequestVoteReplyProto reply = vote.get(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      RequestVoteReplyProto reply = vote.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
       assertThat(reply.getLastEntry().getTerm()).isEqualTo(1);
       assertThat(reply.getServerReply().getSuccess()).isFalse();
     } finally {
@@ -195,15 +191,12 @@ class RatisPatchesTest {
         .contains(logFolder("n1").toString());
   }
 
-  /// Regular heartbeats are 5 s apart. If the follower had to wait for one after each change, the
-  /// 30 changes would take much longer than the test waits.
+  /// Regular heartbeats are 3 s apart. If the follower had to wait for one after each change, the
+  /// 50 changes would take much longer than the test waits.
   @Test
   void aFollowerLearnsOfACommitWithoutARegularHeartbeat() throws IOException {
-    var timing =
-        new ReplicaConfig.Timing(Duration.ofSeconds(10), Duration.ofSeconds(11), Cluster.TIMEOUT);
-    for (String node : List.of("n2", "n3")) {
-      cluster.start(node, config -> config.with(timing));
-    }
+    cluster.start("n2");
+    cluster.start("n3");
     for (RatisReplica node : cluster.all()) {
       new SimulatedLeader("n1", 1, node.division()).append(0, 0, 0, -1);
     }
@@ -212,9 +205,9 @@ class RatisPatchesTest {
     RatisReplica follower = cluster.node(cluster.followers().getFirst());
 
     assertTimeoutPreemptively(
-        Cluster.TIMEOUT,
+        TestTimeouts.WAIT,
         () -> {
-          for (int i = 0; i < 30; i++) {
+          for (int i = 0; i < 50; i++) {
             follower.awaitApplied(cluster.submit(Story.put(Story.endpoint(1), i)).index()).get();
           }
         });
@@ -265,7 +258,7 @@ class RatisPatchesTest {
   /// first byte.
   private static boolean isServed(Socket socket) throws IOException {
     String preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0";
-    socket.setSoTimeout((int) Cluster.TIMEOUT.toMillis());
+    socket.setSoTimeout((int) TestTimeouts.WAIT.toMillis());
     try {
       socket.getOutputStream().write(preface.getBytes(StandardCharsets.US_ASCII));
       return socket.getInputStream().read() >= 0;
@@ -293,7 +286,7 @@ class RatisPatchesTest {
 
     start("n1");
 
-    await().atMost(Cluster.TIMEOUT).until(() -> before.containsAll(pauseMonitors()));
+    await().atMost(TestTimeouts.WAIT).until(() -> before.containsAll(pauseMonitors()));
   }
 
   private static List<Thread> pauseMonitors() {

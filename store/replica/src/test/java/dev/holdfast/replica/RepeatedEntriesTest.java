@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,10 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// it uses the newest members in its log. The test plays the leaders, over real connections.
 class RepeatedEntriesTest {
 
-  private static final ReplicaConfig.Timing NO_ELECTION =
-      new ReplicaConfig.Timing(
-          Duration.ofMinutes(5), Duration.ofMinutes(6), Duration.ofSeconds(10));
-
   @TempDir Path folder;
   private Cluster cluster;
   private RatisReplica node;
@@ -45,9 +42,8 @@ class RepeatedEntriesTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
-    node = cluster.start("n1", config -> config.with(NO_ELECTION));
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
+    node = cluster.start("n1", config -> config.with(Cluster.NO_ELECTION));
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", cluster.config("n1").address().getPort())
             .usePlaintext()
@@ -104,19 +100,21 @@ class RepeatedEntriesTest {
 
     synchronized (disk()) {
       connect().onNext(entries);
-      await().atMost(Cluster.TIMEOUT).until(() -> node.division().getRaftLog().getNextIndex() == 1);
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .until(() -> node.division().getRaftLog().getNextIndex() == 1);
       StreamObserver<AppendEntriesRequestProto> second = connect();
       second.onNext(entries);
       // A heartbeat: once it is answered, the node has processed the entry before it.
       second.onNext(leader.entries(0, 0, -1, -1));
-      await().atMost(Cluster.TIMEOUT).until(() -> !replies.isEmpty());
+      await().atMost(TestTimeouts.WAIT).until(() -> !replies.isEmpty());
       await()
           .during(Duration.ofSeconds(1))
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> acknowledged().isEmpty());
     }
 
-    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> acknowledged().size() == 2);
     assertThat(acknowledged())
         .extracting(AppendEntriesReplyProto::getResult)
         .containsOnly(AppendResult.SUCCESS);
@@ -133,7 +131,7 @@ class RepeatedEntriesTest {
     replies.removeIf(AppendEntriesReplyProto::getIsHearbeat);
     connection.onNext(heartbeat);
     return await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(
             () -> replies.stream().filter(AppendEntriesReplyProto::getIsHearbeat).findFirst(),
             Optional::isPresent)
@@ -159,13 +157,13 @@ class RepeatedEntriesTest {
       assertThat(log().getLastCommittedIndex()).isZero();
       await()
           .during(Duration.ofMillis(500))
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> acknowledged().isEmpty());
     } finally {
       diskReturns.complete(null);
     }
 
-    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> acknowledged().size() == 2);
     assertThat(acknowledged())
         .extracting(AppendEntriesReplyProto::getResult)
         .containsOnly(AppendResult.SUCCESS);
@@ -175,7 +173,7 @@ class RepeatedEntriesTest {
   @Test
   @Tag("thorough")
   void aNewLeaderDoesNotCountItsOwnDiskWhileATruncationIsQueued() throws Exception {
-    RatisReplica voter = cluster.start("n3", config -> config.with(NO_ELECTION));
+    RatisReplica voter = cluster.start("n3", config -> config.with(Cluster.NO_ELECTION));
     new SimulatedLeader("n2", 1, voter.division()).append(0, 0, 0, -1);
     SimulatedLeader old = new SimulatedLeader("n2", 1, node.division());
     SimulatedLeader next = new SimulatedLeader("n2", 2, node.division());
@@ -190,13 +188,13 @@ class RepeatedEntriesTest {
       next.handOver(1);
 
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() ->
               node.members().progress().stream()
                   .anyMatch(it -> it.id().equals("n3") && it.heard()));
       await()
           .during(Duration.ofSeconds(2))
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> log().getLastCommittedIndex() < 1);
     } finally {
       diskReturns.complete(null);
@@ -218,7 +216,7 @@ class RepeatedEntriesTest {
             until.join();
           });
     }
-    assertThat(held).succeedsWithin(Cluster.TIMEOUT);
+    assertThat(held).succeedsWithin(TestTimeouts.WAIT);
   }
 
   /// The first leader of a new cluster was lost when it alone had entry 0. While entries are in
@@ -251,7 +249,7 @@ class RepeatedEntriesTest {
                     .addEntries(old.entries(0, 0, 0, -1).getEntries(0))
                     .build());
 
-    await().atMost(Cluster.TIMEOUT).until(() -> acknowledged().size() == 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> acknowledged().size() == 1);
     assertThat(log().getLastCommittedIndex()).isZero();
   }
 
@@ -301,7 +299,7 @@ class RepeatedEntriesTest {
                     sender.entries(term, entry, entry, -1).getEntries(0))
                 .build());
 
-    await().atMost(Cluster.TIMEOUT).until(() -> !answers.isEmpty());
+    await().atMost(TestTimeouts.WAIT).until(() -> !answers.isEmpty());
     assertThat(entryOfTheMembers()).isEqualTo(expected);
   }
 }

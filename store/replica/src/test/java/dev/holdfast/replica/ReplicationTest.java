@@ -2,11 +2,14 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +31,13 @@ class ReplicationTest {
 
   @BeforeAll
   static void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     cluster.submit(Story.createZone(Story.ZONE));
+    // The entry that raises the format must not fall between the steps of a test.
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> cluster.all().stream().allMatch(it -> it.formats().inUse() == Formats.NEWEST));
+    cluster.settle();
   }
 
   @AfterAll
@@ -75,15 +83,27 @@ class ReplicationTest {
 
     assertThat(leading.role()).isEqualTo(NodeStanding.Role.LEADER);
     assertThat(leading.leader()).contains(leader);
-    assertThat(leading.sinceLeader()).isLessThan(Duration.ofSeconds(5));
     for (String follower : cluster.followers()) {
       NodeStanding following = cluster.node(follower).standing();
       assertThat(following.node()).isEqualTo(follower);
       assertThat(following.role()).isEqualTo(NodeStanding.Role.FOLLOWER);
       assertThat(following.term()).isEqualTo(leading.term());
       assertThat(following.leader()).contains(leader);
-      assertThat(following.sinceLeader()).isLessThan(Duration.ofSeconds(5));
     }
+  }
+
+  @Test
+  void aWriteRenewsEveryNodesContactWithTheLeader() {
+    long beforeTheWrite = System.nanoTime();
+    cluster.submit(Story.put(Story.endpoint(1), 43));
+
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> {
+          Duration sinceTheWrite = Duration.ofNanos(System.nanoTime() - beforeTheWrite);
+          assertThat(cluster.all())
+              .allSatisfy(it -> assertThat(it.standing().sinceLeader()).isLessThan(sinceTheWrite));
+        });
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class RestartTest {
 
   @Test
   void aNodeThatMissedSomeEntriesCatchesUpFromTheLog() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     write(0, 30);
     String away = cluster.followers().getFirst();
     cluster.stop(away);
@@ -52,7 +53,7 @@ class RestartTest {
 
   @Test
   void allNodesRestartWithTheirState() {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 100);
     Set<Digest> before = cluster.hashes();
     awaitSnapshots();
@@ -70,7 +71,7 @@ class RestartTest {
 
   @Test
   void aNodeThatIsFarBehindFetchesASnapshot() {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 10);
     cluster.settle();
     String away = cluster.followers().getFirst();
@@ -96,7 +97,7 @@ class RestartTest {
   /// log.
   @Test
   void aNodeStartsWithASnapshotNewerThanItsLog() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 10);
     cluster.settle();
     String away = cluster.followers().getFirst();
@@ -120,7 +121,7 @@ class RestartTest {
 
   @Test
   void aNodeThatStartsAloneHasItsLastState() {
-    cluster = Cluster.start(folder, Cluster.LARGE);
+    cluster = Cluster.startThree(folder, Cluster.LARGE);
     write(0, 50);
     cluster.settle();
     String one = cluster.followers().getFirst();
@@ -138,7 +139,7 @@ class RestartTest {
   /// As a full disk left the file under earlier releases, at all nodes that were voting.
   @Test
   void nodesStartWithAnEmptyVoteFile() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 30);
     Set<Digest> before = cluster.hashes();
     cluster.close();
@@ -162,7 +163,7 @@ class RestartTest {
   /// The copy holds the votes of the other node.
   @Test
   void aCopyOfAnotherNodesFolderIsRefused() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 10);
     String lost = cluster.followers().getFirst();
     String leader = cluster.leader();
@@ -184,10 +185,10 @@ class RestartTest {
   /// An operator may have left `initialise` or `join` in the node's configuration.
   @Test
   void refusesToInitialiseANodeThatOthersHaveSeen() throws IOException {
-    cluster = Cluster.start(folder, Cluster.SMALL);
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
     write(0, 10);
     String lost = cluster.followers().getFirst();
-    await().atMost(Cluster.TIMEOUT).until(() -> isKnownToAllOthers(lost));
+    await().atMost(TestTimeouts.WAIT).until(() -> isKnownToAllOthers(lost));
     cluster.stop(lost);
     deleteAll(cluster.folder(lost));
 
@@ -231,14 +232,16 @@ class RestartTest {
 
   private void awaitSnapshots() {
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> Cluster.NODES.stream().noneMatch(node -> snapshots(node).isEmpty()));
   }
 
   /// Waits until the logs of all running nodes begin after `index`, so that a node behind it needs
   /// a snapshot.
   private void awaitLogWithout(long index) {
-    await().atMost(Cluster.TIMEOUT).until(() -> running().allMatch(node -> logBegin(node) > index));
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> running().allMatch(node -> logBegin(node) > index));
   }
 
   private Stream<RatisReplica> running() {

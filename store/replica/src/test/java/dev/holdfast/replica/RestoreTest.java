@@ -2,7 +2,6 @@ package dev.holdfast.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Formats;
@@ -22,12 +21,10 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +53,7 @@ class RestoreTest {
   @BeforeAll
   static void saveBackup() throws IOException {
     Path file = saved.resolve("a.backup");
-    try (Cluster cluster = Cluster.start(saved.resolve("nodes"), Cluster.SMALL, List.of("n1"))) {
+    try (Cluster cluster = Cluster.start(saved.resolve("nodes"), Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
       for (int i = 0; i < 30; i++) {
         cluster.submit(Story.put(Story.endpoint(i), i));
@@ -108,9 +105,7 @@ class RestoreTest {
 
   private ReplicaConfig config(String node) {
     return ReplicaConfig.of("after", node, peers, folder.resolve(node))
-        .with(
-            new ReplicaConfig.Timing(
-                Duration.ofMillis(400), Duration.ofMillis(800), Duration.ofSeconds(10)))
+        .with(Cluster.TIMING)
         .with(Cluster.SMALL);
   }
 
@@ -121,14 +116,7 @@ class RestoreTest {
   }
 
   private RatisReplica leader() {
-    await().atMost(Cluster.TIMEOUT).until(() -> leading().isPresent());
-    return leading().orElseThrow();
-  }
-
-  private Optional<RatisReplica> leading() {
-    return running.values().stream()
-        .filter(node -> node.standing().role() == NodeStanding.Role.LEADER)
-        .findFirst();
+    return Leaders.among(running.values());
   }
 
   private List<Digest> hashesAt(long index) {

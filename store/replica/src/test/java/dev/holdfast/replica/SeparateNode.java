@@ -7,13 +7,12 @@ import dev.holdfast.replica.node.RatisReplica;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A node in a process of its own, which a test can kill or pause. Its election timeouts are short.
+/// A node in a process of its own, which a test can kill or pause. It takes the lead.
 public final class SeparateNode implements AutoCloseable {
 
   private final ChildProcess process;
@@ -40,13 +39,13 @@ public final class SeparateNode implements AutoCloseable {
       String[] parts = member.split("[=:]");
       peers.put(parts[0], InetSocketAddress.createUnresolved(parts[1], Integer.parseInt(parts[2])));
     }
-    RatisReplica.start(
-        ReplicaConfig.of(arguments[0], arguments[1], peers, Path.of(arguments[2]))
-            .mayInitialise(true)
-            .with(Cluster.LARGE)
-            .with(
-                new ReplicaConfig.Timing(
-                    Duration.ofMillis(400), Duration.ofMillis(800), Duration.ofSeconds(10))));
+    RatisReplica replica =
+        RatisReplica.start(
+            ReplicaConfig.of(arguments[0], arguments[1], peers, Path.of(arguments[2]))
+                .mayInitialise(true)
+                .with(Cluster.LARGE)
+                .with(Cluster.TIMING));
+    Thread.startVirtualThread(() -> Leaders.among(List.of(replica)));
     while (System.in.read() >= 0) {
       // Ignore the input.
     }

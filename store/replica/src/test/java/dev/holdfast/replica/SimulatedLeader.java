@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ record SimulatedLeader(String id, long term, RaftServer.Division follower) {
     return follower
         .getRaftServer()
         .appendEntriesAsync(entries(previous, first, last, committed))
-        .orTimeout(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .orTimeout(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)
         .join()
         .getResult();
   }

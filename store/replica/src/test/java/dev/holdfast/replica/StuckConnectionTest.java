@@ -3,12 +3,13 @@ package dev.holdfast.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.Elections;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -24,9 +25,6 @@ class StuckConnectionTest {
   /// Of a starting node to each member. Raft's is the last one, made for the first election.
   private static final int CONNECTIONS = 4;
 
-  private static final ReplicaConfig.Timing NEVER_A_CANDIDATE =
-      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Duration.ofSeconds(10));
-
   private final List<Socket> stuck = new CopyOnWriteArrayList<>();
 
   @TempDir private Path folder;
@@ -40,7 +38,7 @@ class StuckConnectionTest {
 
   @Test
   void aMajorityElectsALeaderAndConfirmsReadsOverNewConnections() throws Exception {
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE)) {
+    try (Cluster cluster = Cluster.startThree(folder, Cluster.LARGE)) {
       cluster.settle();
       String candidate = cluster.leader();
       String voter = cluster.followers().getFirst();
@@ -51,17 +49,17 @@ class StuckConnectionTest {
         silent.setReuseAddress(true);
         silent.bind(new InetSocketAddress("127.0.0.1", cluster.config(voter).address().getPort()));
         Thread.startVirtualThread(() -> acceptAll(silent));
-        cluster.start(candidate);
-        await().atMost(Cluster.TIMEOUT).until(() -> countUsed() >= CONNECTIONS);
+        Elections.expireTimeout(cluster.start(candidate).division());
+        await().atMost(TestTimeouts.WAIT).until(() -> countUsed() >= CONNECTIONS);
       }
-      cluster.start(voter, config -> config.with(NEVER_A_CANDIDATE));
+      cluster.start(voter, config -> config.with(Cluster.NO_ELECTION));
 
       await()
-          .atMost(Cluster.TIMEOUT.multipliedBy(2))
+          .atMost(TestTimeouts.WAIT.multipliedBy(2))
           .until(() -> cluster.node(candidate).standing().role() == NodeStanding.Role.LEADER);
       long index = cluster.settle();
       await()
-          .atMost(Cluster.TIMEOUT)
+          .atMost(TestTimeouts.WAIT)
           .until(() -> cluster.node(candidate).checkup().comparedIndex() >= index);
       assertThat(cluster.halts).isEmpty();
     }

@@ -27,12 +27,16 @@ final class RaftPortThreads {
 
   private static final int WORKERS = 2;
 
-  private final String node;
+  private final Duration grace;
   private final EventLoopGroup acceptor;
   private final EventLoopGroup workers;
 
   RaftPortThreads(String node) {
-    this.node = node;
+    this(node, GRACE);
+  }
+
+  RaftPortThreads(String node, Duration grace) {
+    this.grace = grace;
     this.acceptor = NettyUtils.newEventLoopGroup(node + "-port-acceptor", 1, true);
     this.workers = NettyUtils.newEventLoopGroup(node + "-port", WORKERS, true);
   }
@@ -51,11 +55,11 @@ final class RaftPortThreads {
     // The time counts from here, because gRPC needs the threads to close the listener.
     listener
         .closeFuture()
-        .addListener(_ -> acceptor.schedule(this::end, GRACE.toMillis(), TimeUnit.MILLISECONDS));
+        .addListener(_ -> acceptor.schedule(this::end, grace.toMillis(), TimeUnit.MILLISECONDS));
     return listener;
   }
 
-  /// Closes the port, and after [#GRACE] the connections that are still open.
+  /// Closes the port, and after the grace period the connections that are still open.
   ///
   /// @param port stops listening, and waits until all connections have ended
   void close(Closeable port) throws IOException {

@@ -6,6 +6,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.storage.AppliedMark;
 import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ class DurableIndexTest {
       durable.begin();
       mark.close();
       durable.follow(new Applied(4, State.EMPTY));
-      assertThat(halted.await(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(halted.await(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(durable.applied()).isEqualTo(START);
     }
   }

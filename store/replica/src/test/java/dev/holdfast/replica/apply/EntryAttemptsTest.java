@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.FailedEntry;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.storage.AttemptFile;
 import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ class EntryAttemptsTest {
   @Test
   void doesNotVoteDuringASlowEntryOrBeforeItHasRetriedOne() throws IOException {
     EntryAttempts slow = startAndBegin();
-    await().atMost(Cluster.TIMEOUT).until(() -> !slow.mayVote());
+    await().atMost(TestTimeouts.WAIT).until(() -> !slow.mayVote());
     slow.succeeded();
     assertThat(slow.mayVote()).isTrue();
 

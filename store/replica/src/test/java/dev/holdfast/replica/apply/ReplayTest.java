@@ -6,6 +6,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Applied;
 import dev.holdfast.replica.ratis.Replay;
 import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.testing.TestTimeouts;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ class ReplayTest {
       assertThat(isDoneWithin(replay, 200)).as("at 39, news: %b", news).isFalse();
 
       behind.publish(40, State.EMPTY, List.of());
-      replay.get(10, TimeUnit.SECONDS);
+      replay.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 

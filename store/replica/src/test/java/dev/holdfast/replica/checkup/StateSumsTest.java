@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.codec.StateSum;
-import java.time.Duration;
+import dev.holdfast.testing.TestTimeouts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /// Every recent index has the sum of its state, once it has been computed.
 class StateSumsTest {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
   private StateSums sums;
@@ -33,7 +31,7 @@ class StateSumsTest {
   }
 
   private void awaitCounted(long index) {
-    await().atMost(TIMEOUT).until(() -> sums.last() >= index && sums.recounted() >= 0);
+    await().atMost(TestTimeouts.WAIT).until(() -> sums.last() >= index && sums.recounted() >= 0);
   }
 
   @Test
@@ -74,7 +72,7 @@ class StateSumsTest {
     sums.begin(10_000, fetched);
 
     await()
-        .atMost(TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .untilAsserted(() -> assertThat(sums.at(10_000)).contains(StateSum.of(fetched)));
     assertThat(sums.at(states.size() - 1)).isEmpty();
     assertThat(sums.miscounts()).isZero();
@@ -94,7 +92,9 @@ class StateSumsTest {
 
     sums.recount();
 
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(sums.at(2)).contains(StateSum.of(held)));
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .untilAsserted(() -> assertThat(sums.at(2)).contains(StateSum.of(held)));
     assertThat(sums.miscounts()).isEqualTo(1);
   }
 }

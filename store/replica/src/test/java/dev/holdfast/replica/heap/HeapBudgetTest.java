@@ -10,6 +10,7 @@ import dev.holdfast.protocol.state.Request;
 import dev.holdfast.record.Digest;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
+import dev.holdfast.testing.TestTimeouts;
 import java.lang.StackWalker.StackFrame;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ class HeapBudgetTest {
     measuring.acquire();
     try {
       assertThat(supplyAsync(() -> admit(slow, new Command.OpenPlan(), 100, false)))
-          .succeedsWithin(Duration.ofSeconds(10))
+          .succeedsWithin(TestTimeouts.WAIT)
           .isInstanceOf(HeapBudget.Room.Taken.class);
     } finally {
       goOn.release();

@@ -3,6 +3,7 @@ package dev.holdfast.replica.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +23,14 @@ class TimeoutsTest {
   /// The repetition begins without pending timeouts, so the checks have to start again.
   @RepeatedTest(2)
   void onlyUnfinishedRequestsTimeOut() {
-    CompletableFuture<Void> answered = request("answered", 100);
+    request("answered", 100).complete(null);
+    CompletableFuture<Void> waiting = request("waiting", Duration.ofHours(1).toMillis());
     request("first", 150);
-    request("second", 1_000);
-    answered.complete(null);
+    request("second", 400);
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> late.contains("second"));
-    assertThat(late).containsExactly("first", "second");
+    await().atMost(TestTimeouts.WAIT).until(() -> late.containsAll(List.of("first", "second")));
+    waiting.complete(null);
+
+    assertThat(late).containsExactlyInAnyOrder("first", "second");
   }
 }

@@ -18,6 +18,7 @@ import dev.holdfast.replica.codec.CodecException;
 import dev.holdfast.replica.codec.EncodedRequest;
 import dev.holdfast.replica.codec.LogEntry;
 import dev.holdfast.replica.ratis.Proposal;
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -108,7 +109,7 @@ class LogBatcherTest {
     do {
       chunks.add(submit(ENCODED_CHUNK, Priority.of(CHUNK.command())));
     } while (!chunks.getLast().isCompletedExceptionally());
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY);
     // The queue has room again for those that have gone into the log.
     do {
       chunks.add(submit(ENCODED_CHUNK, Priority.of(CHUNK.command())));
@@ -132,7 +133,7 @@ class LogBatcherTest {
 
     List<CompletableFuture<Committed>> taken = urgent.stream().map(this::submit).toList();
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> sentMeanwhile().size() == urgent.size());
+    await().atMost(TestTimeouts.WAIT).until(() -> sentMeanwhile().size() == urgent.size());
     assertThat(sentMeanwhile()).isEqualTo(urgent);
     log.stream().skip(CHUNKS_UNDER_WAY).forEach(Sent::applied);
     assertThat(taken).allSatisfy(it -> assertThat(it.join()).isNotNull());
@@ -150,13 +151,13 @@ class LogBatcherTest {
     for (int i = 1; i <= ENTRIES_UNDER_WAY; i++) {
       submit(UNFREEZE);
       int entries = i;
-      await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == entries);
+      await().atMost(TestTimeouts.WAIT).until(() -> log.size() == entries);
     }
     List.of(put, FREEZE, put, ROLL_BACK).forEach(this::submit);
 
     log.getFirst().applied();
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == ENTRIES_UNDER_WAY + 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == ENTRIES_UNDER_WAY + 1);
     assertThat(log.getLast().first(4)).containsExactly(FREEZE, ROLL_BACK, put, put);
   }
 
@@ -166,15 +167,15 @@ class LogBatcherTest {
     for (int i = 1; i <= BULK_ENTRIES_UNDER_WAY; i++) {
       submit(put);
       int entries = i;
-      await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == entries);
+      await().atMost(TestTimeouts.WAIT).until(() -> log.size() == entries);
     }
     List.of(put, put, put).forEach(this::submit);
     submit(FREEZE);
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == BULK_ENTRIES_UNDER_WAY + 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == BULK_ENTRIES_UNDER_WAY + 1);
 
     log.getFirst().applied();
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == BULK_ENTRIES_UNDER_WAY + 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == BULK_ENTRIES_UNDER_WAY + 2);
     assertThat(log.stream().map(sent -> sent.requests().size())).containsExactly(1, 1, 1, 3);
     assertThat(log.get(BULK_ENTRIES_UNDER_WAY).first(1)).containsExactly(FREEZE);
   }
@@ -185,7 +186,7 @@ class LogBatcherTest {
 
     log.getFirst().applied();
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY + 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY + 1);
     assertThat(log.getLast().requests().equals(List.of(CHUNK))).isTrue();
   }
 
@@ -216,7 +217,7 @@ class LogBatcherTest {
     }
 
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(TestTimeouts.WAIT)
         .until(() -> {
           log.stream().skip(CHUNKS_UNDER_WAY).forEach(Sent::applied);
           return sentMeanwhile().size() == grants.size();
@@ -240,17 +241,17 @@ class LogBatcherTest {
   void smallRequestsTakeTurnsWithPartsOfPlans() {
     List<Command> parts = IntStream.range(0, 4).mapToObj(LogBatcherTest::part).toList();
     parts.forEach(this::submit);
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY);
     submit(put(0));
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY + 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY + 1);
 
     log.get(0).applied();
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY + 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY + 2);
     submit(put(1));
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY + 3);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY + 3);
     log.get(1).applied();
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == CHUNKS_UNDER_WAY + 4);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == CHUNKS_UNDER_WAY + 4);
     assertThat(log.stream().flatMap(sent -> sent.first(2).stream()))
         .containsExactly(parts.get(0), parts.get(1), put(0), parts.get(2), put(1), parts.get(3));
   }
@@ -268,24 +269,24 @@ class LogBatcherTest {
   @Test
   void aSecondEntryIsNoSmallerThanTheOneInFlight() {
     submit(put(0));
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == 1);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == 1);
     submit(put(1));
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == 2);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == 2);
     for (int i = 2; i < 6; i++) {
       submit(put(i));
     }
     log.get(0).applied();
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == 3);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == 3);
     log.get(1).applied();
 
     // Four are under way now.
     submit(put(6));
     submit(put(7));
     submit(put(8));
-    await().during(Duration.ofMillis(200)).until(() -> log.size() == 3);
+    await().atMost(TestTimeouts.WAIT).during(Duration.ofMillis(200)).until(() -> log.size() == 3);
 
     submit(put(9));
-    await().atMost(Duration.ofMinutes(1)).until(() -> log.size() == 4);
+    await().atMost(TestTimeouts.WAIT).until(() -> log.size() == 4);
     assertThat(log.stream().map(sent -> sent.requests().size())).containsExactly(1, 1, 4, 4);
   }
 

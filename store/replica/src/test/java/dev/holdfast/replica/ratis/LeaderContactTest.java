@@ -3,6 +3,7 @@ package dev.holdfast.replica.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.testing.TestTimeouts;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.CandidateInfoProto;
@@ -23,7 +24,7 @@ class LeaderContactTest {
         new LeaderContact(
             RoleInfoProto::getDefaultInstance, _ -> true, Duration.ofDays(1).negated());
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> contact.since().isPositive());
+    await().atMost(TestTimeouts.WAIT).until(() -> contact.since().isPositive());
   }
 
   /// Ratis no longer has the time of the last contact when an election begins.
@@ -39,7 +40,7 @@ class LeaderContactTest {
             .build());
 
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(TestTimeouts.WAIT)
         .until(() -> contact.since().compareTo(Duration.ofMillis(300)) > 0);
     assertThat(contact.since()).isLessThan(Duration.ofHours(1));
   }

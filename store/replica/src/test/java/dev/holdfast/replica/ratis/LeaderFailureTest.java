@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.replica.Cluster;
-import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.SeparateNode;
 import dev.holdfast.replica.Story;
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,25 +25,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class LeaderFailureTest {
 
-  /// Too long for an election by timeout during a test.
-  private static final ReplicaConfig.Timing PATIENT =
-      new ReplicaConfig.Timing(
-          Cluster.TIMEOUT.multipliedBy(4), Cluster.TIMEOUT.multipliedBy(8), Cluster.TIMEOUT);
-
   @TempDir Path folder;
   private Cluster cluster;
   private SeparateNode leader;
 
-  /// Only n1 has short timeouts, so it becomes the leader.
+  /// Only n1 stands for election, so it becomes the leader.
   @BeforeEach
   void start() throws IOException {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    Cluster.NODES.forEach(cluster::memberNeverStarted);
+    cluster = Cluster.unstarted(folder, Cluster.NODES);
     leader = SeparateNode.start(cluster.config("n1"));
     for (String node : List.of("n2", "n3")) {
-      cluster.start(node, config -> config.with(PATIENT));
+      cluster.start(node, config -> config.with(Cluster.NO_ELECTION));
     }
-    await().atMost(Cluster.TIMEOUT).until(this::bothFollowIt);
+    await().atMost(TestTimeouts.WAIT).until(this::bothFollowIt);
   }
 
   @AfterEach
@@ -78,6 +72,6 @@ class LeaderFailureTest {
           .onCancel();
     }
 
-    await().during(Duration.ofSeconds(3)).atMost(Cluster.TIMEOUT).until(this::bothFollowIt);
+    await().during(Duration.ofSeconds(3)).atMost(TestTimeouts.WAIT).until(this::bothFollowIt);
   }
 }

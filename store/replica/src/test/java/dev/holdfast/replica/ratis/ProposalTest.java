@@ -46,7 +46,7 @@ class ProposalTest {
   @Test
   void theLeaderAppliesTheRequestWithoutDecodingIt() {
     Command.PutRecordSets put = (Command.PutRecordSets) Story.put(Story.endpoint(1), 42);
-    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"))) {
+    try (Cluster cluster = Cluster.start(folder, Cluster.LARGE)) {
       cluster.submit(Story.createZone(Story.ZONE));
       Committed committed = cluster.submit(put);
 

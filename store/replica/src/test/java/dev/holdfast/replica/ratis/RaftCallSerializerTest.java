@@ -3,7 +3,7 @@ package dev.holdfast.replica.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
+import dev.holdfast.testing.TestTimeouts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -39,9 +39,9 @@ class RaftCallSerializerTest {
               }
             });
     Thread leader = Thread.ofPlatform().start(() -> entries.onMessage("entry"));
-    await().atMost(Duration.ofMinutes(1)).until(() -> through.contains("before entry"));
+    await().atMost(TestTimeouts.WAIT).until(() -> through.contains("before entry"));
     Thread candidate = Thread.ofPlatform().start(vote::onHalfClose);
-    await().atMost(Duration.ofMinutes(1)).until(() -> candidate.getState() == Thread.State.WAITING);
+    await().atMost(TestTimeouts.WAIT).until(() -> candidate.getState() == Thread.State.WAITING);
 
     heldUp.countDown();
     leader.join();

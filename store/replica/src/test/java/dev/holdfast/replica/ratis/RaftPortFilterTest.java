@@ -10,7 +10,6 @@ import dev.holdfast.replica.codec.TermFormat.TermRequest;
 import dev.holdfast.replica.read.TermService;
 import dev.holdfast.replica.snapshot.SnapshotService;
 import java.nio.file.Path;
-import java.util.List;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
 import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -33,7 +32,7 @@ class RaftPortFilterTest {
 
   @BeforeAll
   static void start() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of("n1"));
+    cluster = Cluster.start(folder, Cluster.LARGE);
     channel =
         NettyChannelBuilder.forTarget(RaftSettings.text(cluster.config("n1").address()))
             .usePlaintext()

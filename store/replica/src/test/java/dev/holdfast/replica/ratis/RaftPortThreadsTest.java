@@ -7,6 +7,7 @@ import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.codec.TermFormat.TermReply;
 import dev.holdfast.replica.codec.TermFormat.TermRequest;
 import dev.holdfast.replica.read.TermService;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +31,13 @@ class RaftPortThreadsTest {
   private final InetSocketAddress address =
       new InetSocketAddress("127.0.0.1", Cluster.freeAddress().getPort());
   private final CountDownLatch called = new CountDownLatch(1);
+  private final ManagedChannel caller =
+      NettyChannelBuilder.forAddress(address).usePlaintext().build();
+
+  @AfterEach
+  void disconnect() {
+    caller.shutdownNow();
+  }
 
   /// A server that never answers, and so never ends by itself while a caller waits.
   private Server silent(RaftPortThreads portThreads) throws IOException {
@@ -53,40 +62,41 @@ class RaftPortThreadsTest {
   void closesOpenConnections() throws Exception {
     RaftPortThreads portThreads = new RaftPortThreads("n1");
     Server server = silent(portThreads);
-    ManagedChannel caller = NettyChannelBuilder.forAddress(address).usePlaintext().build();
-    try {
-      Future<TermReply> answer =
-          ClientCalls.futureUnaryCall(
-              caller.newCall(TermService.ASK, CallOptions.DEFAULT),
-              TermRequest.getDefaultInstance());
-      called.await();
+    Future<TermReply> answer = callAndStayConnected();
 
-      portThreads.close(() -> {
-        server.shutdown();
-        awaitEnd(server);
-      });
+    portThreads.close(() -> {
+      server.shutdown();
+      awaitEnd(server);
+    });
 
-      assertThat(server.isTerminated()).isTrue();
-      await().atMost(Duration.ofMinutes(1)).until(answer::isDone);
-    } finally {
-      caller.shutdownNow();
-    }
+    assertThat(server.isTerminated()).isTrue();
+    await().atMost(TestTimeouts.WAIT).until(answer::isDone);
   }
 
-  /// Ratis closes its log before the port, which can take long on a busy machine.
+  /// Ratis closes its log before the port, which can take longer than the grace period. That period
+  /// is zero here, so the port would take no call if the period began too early.
   @Test
-  @Timeout(30)
+  @Timeout(60)
   void closesAfterASlowBeginning() throws Exception {
-    RaftPortThreads portThreads = new RaftPortThreads("n1");
+    RaftPortThreads portThreads = new RaftPortThreads("n1", Duration.ZERO);
     Server server = silent(portThreads);
 
     portThreads.close(() -> {
-      await().pollDelay(Duration.ofSeconds(3)).atMost(Duration.ofMinutes(1)).until(() -> true);
+      callAndStayConnected();
       server.shutdownNow();
       awaitEnd(server);
     });
 
     assertThat(server.isTerminated()).isTrue();
+  }
+
+  private Future<TermReply> callAndStayConnected() {
+    Future<TermReply> answer =
+        ClientCalls.futureUnaryCall(
+            caller.newCall(TermService.ASK, CallOptions.DEFAULT), TermRequest.getDefaultInstance());
+    await().atMost(TestTimeouts.WAIT).until(() -> called.getCount() == 0 || answer.isDone());
+    assertThat(answer).isNotDone();
+    return answer;
   }
 
   private static void awaitEnd(Server server) {

@@ -3,12 +3,10 @@ package dev.holdfast.replica.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.replica.Cluster;
-import dev.holdfast.replica.ReplicaConfig;
 import dev.holdfast.replica.membership.Configuration;
 import dev.holdfast.replica.membership.Member;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,17 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class TransitionVotesTest {
 
-  private static final ReplicaConfig.Timing NO_TIMEOUTS =
-      new ReplicaConfig.Timing(Duration.ofHours(1), Duration.ofHours(2), Cluster.TIMEOUT);
-
   @TempDir Path folder;
   private Cluster cluster;
   private RaftServer.Division node;
 
   @BeforeEach
   void prepare() {
-    cluster = Cluster.start(folder, Cluster.LARGE, List.of());
-    List.of("a", "b", "c", "d").forEach(cluster::memberNeverStarted);
+    cluster = Cluster.unstarted(folder, List.of("a", "b", "c", "d"));
   }
 
   @AfterEach
@@ -117,12 +111,12 @@ class TransitionVotesTest {
   private void startNewcomer() {
     node =
         cluster
-            .start("d", it -> it.with(NO_TIMEOUTS).mayInitialise(false).joining(true))
+            .start("d", it -> it.with(Cluster.NO_ELECTION).mayInitialise(false).joining(true))
             .division();
   }
 
   private void startVoter() {
-    node = cluster.start("d", it -> it.with(NO_TIMEOUTS)).division();
+    node = cluster.start("d", it -> it.with(Cluster.NO_ELECTION)).division();
   }
 
   private Configuration members(String voters, String learners) {

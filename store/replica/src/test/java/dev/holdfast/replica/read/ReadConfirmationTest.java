@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.replica.NotLeaderException;
 import dev.holdfast.replica.ratis.Voters;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +23,6 @@ class ReadConfirmationTest {
 
   private static final long TERM = 7;
   private static final long INDEX = 42;
-  private static final Duration LONG = Duration.ofSeconds(30);
 
   /// n1 wants to prove that it leads.
   private static final class Self implements ReadConfirmation.Claimant {
@@ -58,13 +58,13 @@ class ReadConfirmationTest {
   /// The next unanswered question to a voter; waits for it.
   private synchronized CompletableFuture<Long> question(String voter) throws InterruptedException {
     while (asked.getOrDefault(voter, new ArrayDeque<>()).isEmpty()) {
-      wait(LONG.toMillis());
+      wait(TestTimeouts.WAIT.toMillis());
     }
     return asked.get(voter).remove();
   }
 
   private CompletableFuture<Long> begin(Voters voters) {
-    return begin(voters, LONG);
+    return begin(voters, TestTimeouts.WAIT);
   }
 
   private CompletableFuture<Long> begin(Voters voters, Duration timeout) {
@@ -76,7 +76,7 @@ class ReadConfirmationTest {
   }
 
   private static void assertLost(CompletableFuture<Long> round, String why) {
-    assertThatThrownBy(() -> round.get(LONG.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> round.get(TestTimeouts.WAIT.toSeconds(), TimeUnit.SECONDS))
         .cause()
         .isInstanceOf(NotLeaderException.class)
         .hasMessage("this node could not prove that it leads: " + why);
@@ -89,7 +89,7 @@ class ReadConfirmationTest {
 
     question("n3").complete(TERM);
 
-    assertThat(round).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(INDEX);
+    assertThat(round).succeedsWithin(TestTimeouts.WAIT).isEqualTo(INDEX);
   }
 
   @Test
@@ -100,7 +100,7 @@ class ReadConfirmationTest {
     assertThat(round).isNotDone();
     question("n4").complete(TERM);
 
-    assertThat(round).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(INDEX);
+    assertThat(round).succeedsWithin(TestTimeouts.WAIT).isEqualTo(INDEX);
   }
 
   @Test
@@ -138,7 +138,7 @@ class ReadConfirmationTest {
     question("n2").completeExceptionally(new IOException("connection refused"));
     question("n3").complete(TERM);
 
-    assertThat(round).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(INDEX);
+    assertThat(round).succeedsWithin(TestTimeouts.WAIT).isEqualTo(INDEX);
   }
 
   @Test
@@ -170,7 +170,7 @@ class ReadConfirmationTest {
     assertThat(round).as("a majority of the new voters only").isNotDone();
     question("n2").complete(TERM);
 
-    assertThat(round).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(INDEX);
+    assertThat(round).succeedsWithin(TestTimeouts.WAIT).isEqualTo(INDEX);
   }
 
   @Test
@@ -181,6 +181,6 @@ class ReadConfirmationTest {
     assertThat(round).isNotDone();
     question("n3").complete(TERM);
 
-    assertThat(round).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(INDEX);
+    assertThat(round).succeedsWithin(TestTimeouts.WAIT).isEqualTo(INDEX);
   }
 }

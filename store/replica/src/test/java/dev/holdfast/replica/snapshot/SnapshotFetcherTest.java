@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.replica.Cluster;
 import dev.holdfast.replica.port.NodeChannels;
 import dev.holdfast.replica.storage.LogPosition;
 import dev.holdfast.replica.storage.Snapshot;
 import dev.holdfast.replica.storage.SnapshotFolder;
 import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.WritePace;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class SnapshotFetcherTest {
       // The first call can miss its deadline on a busy machine. A node then asks again too.
       Snapshot fetched =
           await()
-              .atMost(Cluster.TIMEOUT)
+              .atMost(TestTimeouts.WAIT)
               .ignoreException(CompletionException.class)
               .until(
                   () -> fetcher.fetch("127.0.0.1:" + leader.getPort(), 0).join(),

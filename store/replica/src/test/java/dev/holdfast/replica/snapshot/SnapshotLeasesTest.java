@@ -9,8 +9,8 @@ import dev.holdfast.replica.codec.SnapshotFormat.Piece;
 import dev.holdfast.replica.codec.SnapshotFormat.PieceRequest;
 import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;
+import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -29,7 +29,7 @@ class SnapshotLeasesTest {
 
   @Test
   void keepsASnapshotAndItsLogWhileTheyAreFetched() {
-    try (Cluster cluster = Cluster.start(folder, Cluster.SMALL, List.of("n1"))) {
+    try (Cluster cluster = Cluster.start(folder, Cluster.SMALL)) {
       cluster.submit(Story.createZone(Story.ZONE));
       writeUntilTaken(cluster, 1);
       ManagedChannel channel =
@@ -56,7 +56,7 @@ class SnapshotLeasesTest {
   private static void writeUntilTaken(Cluster cluster, int snapshots) {
     RatisReplica node = cluster.node("n1");
     await()
-        .atMost(Cluster.TIMEOUT)
+        .atMost(TestTimeouts.WAIT)
         .until(() -> {
           cluster.submit(Story.put(Story.endpoint(0), 1));
           return node.snapshots().taken() >= snapshots;

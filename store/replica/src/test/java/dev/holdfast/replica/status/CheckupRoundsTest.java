@@ -12,6 +12,7 @@ import dev.holdfast.replica.clock.MemberClocks;
 import dev.holdfast.replica.heap.HeapBudget;
 import dev.holdfast.replica.storage.KnownNodeIds;
 import dev.holdfast.replica.storage.SeenFolderStates;
+import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// answers come sooner.
 class CheckupRoundsTest {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final ReplicaConfig.Safeguards OFTEN =
       new ReplicaConfig.Safeguards(Duration.ofMillis(1), Duration.ofMinutes(10), 0, Long.MAX_VALUE);
 
@@ -66,12 +66,12 @@ class CheckupRoundsTest {
                 reason -> {
                   throw new AssertionError(reason);
                 })) {
-      await().atMost(TIMEOUT).until(() -> looks.get() > 10);
+      await().atMost(TestTimeouts.WAIT).until(() -> looks.get() > 10);
       assertThat(sums.recounted()).isNegative();
       assertThat(rounds.last().sum()).isEmpty();
 
       led.set(true);
-      await().atMost(TIMEOUT).until(() -> sums.recounted() == 7);
+      await().atMost(TestTimeouts.WAIT).until(() -> sums.recounted() == 7);
     }
   }
 }
