@@ -1,5 +1,8 @@
 package dev.holdfast.replica;
 
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -220,6 +223,7 @@ class MembershipTest {
 
   @Test
   void aNodeThatIsLostDuringItsPromotionCanBeRemovedAndOtherLearnersContinue() {
+shortenTheWaitForNewcomers();
     cluster.join("n5");
     cluster.change(new MembershipChange.Add(cluster.member("n5")));
     beginPromotion("n4");
@@ -258,7 +262,15 @@ class MembershipTest {
     assertThat(isAskedToStop("n4", follower)).isTrue();
   }
 
-  private void beginPromotion(String node) {
+  /// A leader would wait eight election timeouts. It reads this setting when it takes the lead.
+private void shortenTheWaitForNewcomers() {
+String next = cluster.followers().getFirst();
+RaftServerConfigKeys.setStagingTimeout(cluster.node(next).division().getRaftServer().getProperties(), TimeDuration.valueOf(TestTimeouts.ELECTION_MAX.toSeconds(), TimeUnit.SECONDS));
+cluster.settle();
+leading().transfer(Optional.of(next), TestTimeouts.WAIT).join();
+}
+
+private void beginPromotion(String node) {
     cluster.join(node);
     Configuration learning = cluster.change(new MembershipChange.Add(cluster.member(node)));
     cluster.node(cluster.leader()).raftMembers().step(learning.promoting(node)).join();

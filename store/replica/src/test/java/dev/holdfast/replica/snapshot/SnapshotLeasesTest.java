@@ -1,5 +1,6 @@
 package dev.holdfast.replica.snapshot;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,11 +41,15 @@ class SnapshotLeasesTest {
         PieceRequest newest = PieceRequest.newBuilder().setCluster("test").build();
         Piece first = fetch(channel, newest);
 
-        writeUntilTaken(cluster, 8);
+        
 
         PieceRequest same =
             newest.toBuilder().setTerm(first.getTerm()).setIndex(first.getIndex()).build();
-        assertThat(fetch(channel, same)).isEqualTo(first);
+        // Each fetch renews the lease. Without a lease, the node keeps only two snapshots.
+for (int taken = 4; taken <= 8; taken++) {
+writeUntilTaken(cluster, taken);
+assertThat(fetch(channel, same)).isEqualTo(first);
+}
         var log = cluster.node("n1").division().getRaftLog();
         assertThat(log.getStartIndex()).isLessThanOrEqualTo(first.getIndex());
       } finally {
@@ -57,8 +62,7 @@ class SnapshotLeasesTest {
     RatisReplica node = cluster.node("n1");
     await()
         .atMost(TestTimeouts.WAIT)
-        .until(() -> {
-          cluster.submit(Story.put(Story.endpoint(0), 1));
+        .pollInterval(Duration.ofMillis(20)).until(() -> { cluster.submit(Story.put(Story.endpoint(0), 1));
           return node.snapshots().taken() >= snapshots;
         });
   }
