@@ -1,8 +1,5 @@
 package dev.holdfast.replica;
 
-import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,8 +17,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.TimeDuration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -223,7 +223,7 @@ class MembershipTest {
 
   @Test
   void aNodeThatIsLostDuringItsPromotionCanBeRemovedAndOtherLearnersContinue() {
-shortenTheWaitForNewcomers();
+    shortenTheWaitForNewcomers();
     cluster.join("n5");
     cluster.change(new MembershipChange.Add(cluster.member("n5")));
     beginPromotion("n4");
@@ -263,14 +263,16 @@ shortenTheWaitForNewcomers();
   }
 
   /// A leader would wait eight election timeouts. It reads this setting when it takes the lead.
-private void shortenTheWaitForNewcomers() {
-String next = cluster.followers().getFirst();
-RaftServerConfigKeys.setStagingTimeout(cluster.node(next).division().getRaftServer().getProperties(), TimeDuration.valueOf(TestTimeouts.ELECTION_MAX.toSeconds(), TimeUnit.SECONDS));
-cluster.settle();
-leading().transfer(Optional.of(next), TestTimeouts.WAIT).join();
-}
+  private void shortenTheWaitForNewcomers() {
+    String next = cluster.followers().getFirst();
+    RaftServerConfigKeys.setStagingTimeout(
+        cluster.node(next).division().getRaftServer().getProperties(),
+        TimeDuration.valueOf(TestTimeouts.ELECTION_MAX.toSeconds(), TimeUnit.SECONDS));
+    cluster.settle();
+    leading().transfer(Optional.of(next), TestTimeouts.WAIT).join();
+  }
 
-private void beginPromotion(String node) {
+  private void beginPromotion(String node) {
     cluster.join(node);
     Configuration learning = cluster.change(new MembershipChange.Add(cluster.member(node)));
     cluster.node(cluster.leader()).raftMembers().step(learning.promoting(node)).join();

@@ -105,6 +105,13 @@ class RestartTest {
     cluster.stop(away);
     write(10, 150);
     awaitLogWithout(seen + 1);
+    // An idle node takes no further snapshot for fewer than five changes. The leader's log
+    // therefore
+    // keeps the last entry of this snapshot, as it does for a snapshot that was really fetched.
+    RatisReplica leader = cluster.node(cluster.leader());
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> leader.applied().index() - leader.snapshots().lastIndex() < 5);
     Path fetched =
         snapshots(cluster.leader()).stream()
             .filter(file -> !file.toString().endsWith(".part"))

@@ -23,8 +23,8 @@ class PartitionIT {
   /// More with `-Dpartition.rounds`; a round takes some 4 s.
   private static final int ROUNDS = Integer.getInteger("partition.rounds", 8);
 
-  /// The test is about these timeouts. They are far apart, so that the others often elect a new leader
-/// well before the old one gives up.
+  /// The test is about these timeouts. They are far apart, so that the others often elect a new
+  /// leader well before the old one gives up.
   private static final Duration ELECTION_MIN = Duration.ofMillis(500);
 
   private static final Duration ELECTION_MAX = Duration.ofMillis(1500);

@@ -1,6 +1,5 @@
 package dev.holdfast.replica.snapshot;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import dev.holdfast.replica.node.RatisReplica;
 import dev.holdfast.replica.ratis.RaftSettings;
 import dev.holdfast.testing.TestTimeouts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -41,15 +41,13 @@ class SnapshotLeasesTest {
         PieceRequest newest = PieceRequest.newBuilder().setCluster("test").build();
         Piece first = fetch(channel, newest);
 
-        
-
         PieceRequest same =
             newest.toBuilder().setTerm(first.getTerm()).setIndex(first.getIndex()).build();
         // Each fetch renews the lease. Without a lease, the node keeps only two snapshots.
-for (int taken = 4; taken <= 8; taken++) {
-writeUntilTaken(cluster, taken);
-assertThat(fetch(channel, same)).isEqualTo(first);
-}
+        for (int taken = 4; taken <= 8; taken++) {
+          writeUntilTaken(cluster, taken);
+          assertThat(fetch(channel, same)).isEqualTo(first);
+        }
         var log = cluster.node("n1").division().getRaftLog();
         assertThat(log.getStartIndex()).isLessThanOrEqualTo(first.getIndex());
       } finally {
@@ -62,7 +60,9 @@ assertThat(fetch(channel, same)).isEqualTo(first);
     RatisReplica node = cluster.node("n1");
     await()
         .atMost(TestTimeouts.WAIT)
-        .pollInterval(Duration.ofMillis(20)).until(() -> { cluster.submit(Story.put(Story.endpoint(0), 1));
+        .pollInterval(Duration.ofMillis(20))
+        .until(() -> {
+          cluster.submit(Story.put(Story.endpoint(0), 1));
           return node.snapshots().taken() >= snapshots;
         });
   }
