@@ -4,11 +4,10 @@ import static dev.holdfast.chaos.simulation.Mutation.PROTOCOL;
 import static dev.holdfast.chaos.simulation.Mutation.SIMULATION;
 import static dev.holdfast.chaos.simulation.Mutation.edit;
 
-import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
 import dev.holdfast.testing.mutation.Edit;
 import java.util.List;
 
-/// The bug that each script of [RareOrdersTest] must find. A mutation has the name of its script.
+/// The bug that each script of `RareOrdersTest` must find. A mutation has the name of its script.
 /// Some of the bugs are false alarms of a judge.
 final class ScriptedBugs {
 

@@ -106,8 +106,7 @@ class RestartTest {
     write(10, 150);
     awaitLogWithout(seen + 1);
     // An idle node takes no further snapshot for fewer than five changes. The leader's log
-    // therefore
-    // keeps the last entry of this snapshot, as it does for a snapshot that was really fetched.
+    // therefore keeps the last entry of this snapshot, as it does during a real fetch.
     RatisReplica leader = cluster.node(cluster.leader());
     await()
         .atMost(TestTimeouts.WAIT)
