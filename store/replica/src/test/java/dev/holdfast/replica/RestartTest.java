@@ -8,7 +8,11 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Digest;
 import dev.holdfast.replica.codec.StateHash;
 import dev.holdfast.replica.node.RatisReplica;
+import dev.holdfast.replica.storage.LogPosition;
+import dev.holdfast.replica.storage.SnapshotFolder;
+import dev.holdfast.replica.storage.SnapshotHeader;
 import dev.holdfast.replica.storage.StorageException;
+import dev.holdfast.replica.storage.WritePace;
 import dev.holdfast.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +20,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +55,45 @@ class RestartTest {
 
     assertThat(cluster.hashes()).hasSize(1);
     assertThat(snapshots(away)).isEmpty();
+  }
+
+  /// The leader cannot send its first entry, because it lacks the term of the entry before it.
+  @Test
+  void aNodeCatchesUpFromASnapshotThatEndsJustBeforeTheLeadersLog() throws IOException {
+    cluster = Cluster.startThree(folder, Cluster.SMALL);
+    write(0, 10);
+    cluster.settle();
+    RatisReplica leader = cluster.node(cluster.leader());
+    String away = cluster.followers().getFirst();
+    cluster.stop(away);
+    TreeMap<Long, State> states = new TreeMap<>();
+    for (int i = 10; i < 100; i++) {
+      write(i, i + 1);
+      Applied applied = leader.applied();
+      states.put(applied.index(), applied.state());
+    }
+    awaitFinalSnapshot(leader);
+    awaitLogWithout(states.firstKey() + 1);
+    Map.Entry<Long, State> before = states.lowerEntry(logBegin(leader));
+    LogPosition position = new LogPosition(leader.standing().term(), before.getKey());
+    SnapshotFolder.open(cluster.folder(away).resolve("snapshots"), "test")
+        .write(
+            new SnapshotHeader(
+                before.getValue().rules().format(), "test", position, new TreeMap<>()),
+            before.getValue(),
+            WritePace.hurried());
+
+    cluster.start(away);
+
+    cluster.settle();
+    assertThat(cluster.hashes()).hasSize(1);
+  }
+
+  /// An idle node takes no further snapshot for fewer than five changes.
+  private static void awaitFinalSnapshot(RatisReplica node) {
+    await()
+        .atMost(TestTimeouts.WAIT)
+        .until(() -> node.applied().index() - node.snapshots().lastIndex() < 5);
   }
 
   @Test
@@ -105,12 +150,7 @@ class RestartTest {
     cluster.stop(away);
     write(10, 150);
     awaitLogWithout(seen + 1);
-    // An idle node takes no further snapshot for fewer than five changes. The leader's log
-    // therefore keeps the last entry of this snapshot, as it does during a real fetch.
-    RatisReplica leader = cluster.node(cluster.leader());
-    await()
-        .atMost(TestTimeouts.WAIT)
-        .until(() -> leader.applied().index() - leader.snapshots().lastIndex() < 5);
+    awaitFinalSnapshot(cluster.node(cluster.leader()));
     Path fetched =
         snapshots(cluster.leader()).stream()
             .filter(file -> !file.toString().endsWith(".part"))

@@ -6,6 +6,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.Timestamp;
 
@@ -105,6 +106,21 @@ final class ResendingAppender extends GrpcLogAppender {
     AppendEntriesRequestProto request =
         super.newAppendEntriesRequest(callId, heartbeat || isTruncating());
     return request == null || !isRunning() ? null : CommitLimit.toMatchingEntries(request);
+  }
+
+  /// Ratis names the first entry of the log when it asks a follower to fetch a snapshot. A follower
+  /// whose snapshot ends just before that entry replies that it needs none. But the leader cannot
+  /// send the entry without the term of the one before it, which it has purged. So this names the
+  /// next entry, and the follower fetches a newer snapshot.
+  @Override
+  public TermIndex shouldNotifyToInstallSnapshot() {
+    TermIndex first = super.shouldNotifyToInstallSnapshot();
+    boolean isStuck =
+        first != null
+            && getFollower().getSnapshotIndex() > 0
+            && getFollower().getSnapshotIndex() == first.getIndex() - 1
+            && getPrevious(first.getIndex()) == null;
+    return isStuck ? TermIndex.valueOf(first.getTerm(), first.getIndex() + 1) : first;
   }
 
   @Override
