@@ -105,6 +105,10 @@ public final class HoldfastClient implements AutoCloseable {
     return new RetirementClient(calls);
   }
 
+  public SourceClient sources() {
+    return new SourceClient(calls);
+  }
+
   public PlannerClient planners() {
     return new PlannerClient(calls);
   }

@@ -39,6 +39,8 @@ final class NewerFields {
           field("SigningSettings.ignore_targets", 6),
           field("SigningSettings.nxdomain", 6),
           field("UnsignZoneRequest.ds_ttl", 6),
+          field("OpenPlanRequest.files", 8),
+          field("SealPlanRequest.offer", 8),
           field("DrainRequest.force", 7),
           field("ListBackendsRequest.zone", 7),
           field("PlannedEndpoint.definition", 7),

@@ -24,6 +24,8 @@ import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
 import dev.holdfast.v1.RollBackResponse;
 import dev.holdfast.v1.SealPlanRequest;
+import dev.holdfast.v1.SealPlanResponse;
+import dev.holdfast.v1.VersionOffer;
 import dev.holdfast.v1.WatchPlansRequest;
 import dev.holdfast.v1.WatchPlansResponse;
 import java.util.List;
@@ -119,15 +121,24 @@ public final class PlanClient {
 
   /// Seals exactly what was staged.
   public Plan seal(String reason, StagedPlan staged) {
-    SealPlanRequest request =
-        SealPlanRequest.newBuilder()
-            .setHeader(header(reason))
-            .setGeneration(staged.generation())
-            .setDigest(staged.digest())
-            .setEndpointCount(staged.endpointCount())
-            .setRecordSetCount(staged.recordSetCount())
-            .build();
-    return calls.change(PlanServiceGrpc.getSealPlanMethod(), request).getPlan();
+    return calls
+        .change(PlanServiceGrpc.getSealPlanMethod(), sealing(reason, staged).build())
+        .getPlan();
+  }
+
+  /// Seals the plan of a source, and moves the heads of its zones.
+  public SealPlanResponse seal(String reason, StagedPlan staged, VersionOffer offer) {
+    return calls.change(
+        PlanServiceGrpc.getSealPlanMethod(), sealing(reason, staged).setOffer(offer).build());
+  }
+
+  private static SealPlanRequest.Builder sealing(String reason, StagedPlan staged) {
+    return SealPlanRequest.newBuilder()
+        .setHeader(header(reason))
+        .setGeneration(staged.generation())
+        .setDigest(staged.digest())
+        .setEndpointCount(staged.endpointCount())
+        .setRecordSetCount(staged.recordSetCount());
   }
 
   /// The plan of this generation, without its contents, if it is known.

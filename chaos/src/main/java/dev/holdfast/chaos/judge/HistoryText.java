@@ -99,6 +99,7 @@ public final class HistoryText {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
+          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -33,9 +33,13 @@ public record Drift(Cause cause, String detail) {
 
   /// `text` as a report can hold it: in one line, and cut if it is too long.
   public static String line(String text) {
+    return line(text, TEXT_CHARACTERS);
+  }
+
+  public static String line(String text, int characters) {
     StringBuilder line = new StringBuilder();
     text.codePoints()
-        .limit(TEXT_CHARACTERS)
+        .limit(characters)
         .forEach(
             character -> line.appendCodePoint(Character.isISOControl(character) ? ' ' : character));
     return line.toString();

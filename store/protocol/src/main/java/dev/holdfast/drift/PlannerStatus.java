@@ -58,10 +58,14 @@ public record PlannerStatus(
 
   /// The files in which the planner would have `owner`, a name of the store's zone `apex`.
   public Optional<ZoneFiles> filesOf(DomainName owner, DomainName apex) {
+    return zoneOf(owner, apex).map(zones::get);
+  }
+
+  /// The zone after which the files of [#filesOf] are named.
+  public Optional<DomainName> zoneOf(DomainName owner, DomainName apex) {
     for (int labels = owner.labelCount(); labels >= apex.labelCount(); labels--) {
-      ZoneFiles files = zones.get(owner.ancestor(labels));
-      if (files != null) {
-        return Optional.of(files);
+      if (zones.containsKey(owner.ancestor(labels))) {
+        return Optional.of(owner.ancestor(labels));
       }
     }
     return Optional.empty();

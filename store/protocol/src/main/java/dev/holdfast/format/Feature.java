@@ -106,7 +106,11 @@ public enum Feature {
   GATE_CHECKS(7),
 
   /// The audit log leaves out the routine of enactors during a roll-out.
-  QUIET_ROLL_OUTS(7);
+  QUIET_ROLL_OUTS(7),
+
+  /// The store keeps the newest version of the plan files of each source, and retires the names
+  /// that it lacks.
+  SOURCES(8);
 
   private final int format;
 

@@ -4,6 +4,7 @@ import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.format.Feature;
 import dev.holdfast.format.Since;
+import dev.holdfast.source.SourceFiles;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,12 +18,14 @@ import java.util.regex.Pattern;
 ///   and leaves those in force
 /// @param statesDefinitions whether its maker knows definitions, so that a name without one is
 ///   static
+/// @param sourceFiles present if the plan moves the heads of a source
 public record PlanOrigin(
     Source source,
     String planner,
     FilesVersion files,
     boolean keepsHandEdits,
-    @Since(value = Feature.DEFINITIONS, dispensable = true) boolean statesDefinitions) {
+    @Since(value = Feature.DEFINITIONS, dispensable = true) boolean statesDefinitions,
+    @Since(Feature.SOURCES) Optional<SourceFiles> sourceFiles) {
 
   /// The origin of a plan that no planner made.
   public static final PlanOrigin OTHER =
@@ -39,6 +42,19 @@ public record PlanOrigin(
     HEALTH,
     /// A person or another program. Planners treat such a plan as a change by hand.
     OTHER
+  }
+
+  public PlanOrigin {
+    files = new FilesVersion(files.digest(), files.since(), sourceFiles.isPresent());
+  }
+
+  public PlanOrigin(
+      Source source,
+      String planner,
+      FilesVersion files,
+      boolean keepsHandEdits,
+      boolean statesDefinitions) {
+    this(source, planner, files, keepsHandEdits, statesDefinitions, Optional.empty());
   }
 
   public PlanOrigin(Source source, String planner, FilesVersion files, boolean keepsHandEdits) {
@@ -69,6 +85,11 @@ public record PlanOrigin(
   public static String reason(Source source, String folder, long digest) {
     return "%s in %s, version %016x"
         .formatted(source == Source.HEALTH ? "health checks" : "plan files", folder, digest);
+  }
+
+  /// Whether the plan states what plan files want, so that it is no change by hand.
+  public boolean followsFiles() {
+    return isPlanner() || sourceFiles.isPresent();
   }
 
   public boolean isPlanner() {

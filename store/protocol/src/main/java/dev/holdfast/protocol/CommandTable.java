@@ -14,8 +14,11 @@ import dev.holdfast.protocol.plans.RollBackTransition;
 import dev.holdfast.protocol.plans.TargetTransitions;
 import dev.holdfast.protocol.refresh.Refreshes;
 import dev.holdfast.protocol.reports.BackendTransitions;
-import dev.holdfast.protocol.reports.OrphanTransitions;
 import dev.holdfast.protocol.reports.PlannerTransitions;
+import dev.holdfast.protocol.sources.HeadMoves;
+import dev.holdfast.protocol.sources.OldOrphanReports;
+import dev.holdfast.protocol.sources.RetirementTransitions;
+import dev.holdfast.protocol.sources.SourceTransitions;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -26,6 +29,7 @@ import dev.holdfast.protocol.zones.DirectWrites;
 import dev.holdfast.protocol.zones.SigningTransitions;
 import dev.holdfast.protocol.zones.ZoneTransitions;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Offer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -57,8 +61,13 @@ final class CommandTable {
       case Command.ReportBackends report -> BackendTransitions.reportBackends(state, report);
       case Command.ReportPlanner report -> PlannerTransitions.reportPlanner(state, report);
       case Command.ForgetPlanner forget -> PlannerTransitions.forgetPlanner(state, forget);
-      case Command.ReportOrphans report -> OrphanTransitions.reportOrphans(state, report, change);
-      case Command.SetRetirement set -> OrphanTransitions.setRetirement(state, set, change);
+      case Command.ReportOrphans report -> OldOrphanReports.reportOrphans(state, report, change);
+      case Command.JoinSource join -> SourceTransitions.joinSource(state, join, change);
+      case Command.OfferVersions offer -> HeadMoves.offerVersions(state, offer, change);
+      case Command.AcceptVersions accept -> SourceTransitions.acceptVersions(state, accept, change);
+      case Command.ForgetSource forget -> SourceTransitions.forgetSource(state, forget);
+      case Command.Retire retire -> RetirementTransitions.retire(state, retire, change);
+      case Command.SetRetirement set -> RetirementTransitions.setRetirement(state, set, change);
       case Command.Freeze freeze -> FreezeTransitions.freeze(state, freeze, change);
       case Command.Unfreeze unfreeze -> FreezeTransitions.unfreeze(state, unfreeze);
       case Command.Drain drain -> DrainTransitions.drain(state, drain, change);
@@ -125,6 +134,24 @@ final class CommandTable {
       case Command.ReportPlanner report -> few("planner " + report.planner());
       case Command.ForgetPlanner forget -> few("planner " + forget.planner());
       case Command.ReportOrphans report -> few("planner " + report.planner());
+      case Command.JoinSource join ->
+          join.planner().isEmpty() ? few() : few("planner " + join.planner());
+      case Command.OfferVersions(var offer) ->
+          few(
+              "source " + offer.source(),
+              offer.checkout().text(offer.zones().stream().anyMatch(Offer.OfZone::isEdited)));
+      case Command.AcceptVersions accept ->
+          few(
+              accept.versions(),
+              it ->
+                  "source %s in zone %s at %s"
+                      .formatted(accept.source(), it.zone(), it.version().text()));
+      case Command.ForgetSource forget ->
+          few(
+              "source "
+                  + forget.source()
+                  + forget.zone().map(zone -> " in zone " + zone).orElse(""));
+      case Command.Retire retire -> few("zone " + retire.zone());
       case Command.SetRetirement set -> few(set.suffix());
       case Command.Freeze freeze -> held(freeze.held());
       case Command.Unfreeze unfreeze -> held(unfreeze.held());

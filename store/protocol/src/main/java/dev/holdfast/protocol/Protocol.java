@@ -2,8 +2,11 @@ package dev.holdfast.protocol;
 
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.format.Feature;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.refresh.Refreshes;
+import dev.holdfast.protocol.sources.HeadLiveness;
 import dev.holdfast.protocol.state.AuditEntry;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limits;
@@ -19,6 +22,7 @@ import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.Provenances;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.SourceFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +57,7 @@ public final class Protocol {
           state, Reply.first(state.revision(), Outcome.Refused.because(spent.get())), List.of());
     }
     Change change =
-        new Change(request.caller(), request.reason(), state.clock(), state.revision() + 1);
+        new Change(request.caller(), reason(state, request), state.clock(), state.revision() + 1);
     return conclude(
         state,
         request,
@@ -62,9 +66,31 @@ public final class Protocol {
             .orElseGet(() -> carryOut(state, request.command(), change)));
   }
 
+  /// The caller's reason. An enactment also names the commit of its plan, because histories and the
+  /// audit log outlive the plan.
+  private static String reason(State state, Request request) {
+    long generation = request.command().enactedPlan();
+    return generation == 0
+        ? request.reason()
+        : state
+            .plans()
+            .find(generation)
+            .flatMap(Plan::stated)
+            .flatMap(PlanOrigin::sourceFiles)
+            .filter(it -> it.checkout().isOrdered())
+            .map(SourceFiles::text)
+            .map(files ->
+                request.reason().isEmpty() || request.reason().equals(files)
+                    ? files
+                    : "%s (%s)".formatted(files, request.reason()))
+            .orElse(request.reason());
+  }
+
   private static Transition carryOut(State state, Command command, Change change) {
     Transition done = Refreshes.withAliases(state, CommandTable.carryOut(state, command, change));
-    State counted = PlanEffects.updated(state, done.state(), command);
+    State counted =
+        HeadLiveness.withDoubts(
+            state, PlanEffects.updated(state, done.state(), command), command, change);
     return counted == done.state() ? done : new Transition(counted, done.outcome(), done.events());
   }
 
@@ -119,7 +145,11 @@ public final class Protocol {
   /// @param after the state after the command, at its final revision
   private static State audited(State after, Request request, Outcome outcome, boolean changed) {
     List<DomainName> retired =
-        outcome instanceof Outcome.OrphansReported it ? it.retired() : List.of();
+        switch (outcome) {
+          case Outcome.Retired it -> it.names();
+          case Outcome.OrphansReported it -> it.retired();
+          case Outcome _ -> List.of();
+        };
     if (Routine.covers(after, request.command(), outcome, changed)) {
       return after;
     }
@@ -131,7 +161,7 @@ public final class Protocol {
             after.clock(),
             after.revision(),
             request.caller(),
-            request.reason(),
+            reason(after, request),
             command.getClass().getSimpleName(),
             retired.isEmpty()
                 ? CommandTable.subjects(request.command())

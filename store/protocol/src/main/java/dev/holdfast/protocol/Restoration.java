@@ -74,6 +74,10 @@ public final class Restoration {
         .with(targets())
         .with(BackendReports.NONE)
         .with(Planners.NONE)
+        .with(
+            saved
+                .sources()
+                .revised(it -> it.with(it.head().moved(by.revision(), 0), by).doubted(by)))
         .withOverrides(TreePMap.empty())
         .with(audit());
   }

@@ -19,25 +19,30 @@ import org.pcollections.TreePSet;
 /// @param apexes derived from `byName`. It stays the same object until a zone is created or
 ///   deleted, so that a caller can check cheaply that a name is still in the same zone
 /// @param aliases derived from what the zones hold
+/// @param hosts likewise
 /// @param deleted what has to outlive deleted zones
 public record Zones(
     SortedTable<DomainName, Zone> byName,
     TreePSet<DomainName> apexes,
     Aliases aliases,
+    Hosts hosts,
     DeletedZones deleted) {
 
   public static final Zones NONE =
-      new Zones(SortedTable.empty(), TreePSet.empty(), Aliases.NONE, DeletedZones.NONE);
+      new Zones(SortedTable.empty(), TreePSet.empty(), Aliases.NONE, Hosts.NONE, DeletedZones.NONE);
 
   /// Zones read from somewhere: the aliases in them are looked up.
   public static Zones of(SortedTable<DomainName, Zone> byName) {
     Zones zones =
-        new Zones(byName, TreePSet.from(byName.keySet()), Aliases.NONE, DeletedZones.NONE);
+        new Zones(
+            byName, TreePSet.from(byName.keySet()), Aliases.NONE, Hosts.NONE, DeletedZones.NONE);
     Aliases aliases = Aliases.NONE;
+    Hosts hosts = Hosts.NONE;
     for (Zone zone : byName.values()) {
       aliases = aliases.withAll(zone, zone.name(), zones);
+      hosts = hosts.counting(zone, 1);
     }
-    return new Zones(byName, zones.apexes, aliases, DeletedZones.NONE);
+    return new Zones(byName, zones.apexes, aliases, hosts, DeletedZones.NONE);
   }
 
   public Optional<Zone> find(DomainName apex) {
@@ -105,8 +110,10 @@ public record Zones(
   public Zones with(Collection<EndpointUpdate> changes) {
     SortedMap<DomainName, List<EndpointUpdate>> byZone = new TreeMap<>();
     Aliases moved = aliases;
+    Hosts counted = hosts;
     for (EndpointUpdate change : changes) {
       byZone.computeIfAbsent(change.zone().name(), _ -> new ArrayList<>()).add(change);
+      counted = counted.after(change);
       if (!change.owner().isOuterSide()) {
         moved =
             moved.moved(change.owner(), change.before().endpoint(), Optional.of(change.after()));
@@ -117,20 +124,20 @@ public record Zones(
       zone.getValue().sort(Comparator.comparing(EndpointUpdate::owner));
       written = written.plus(zone.getKey(), written.get(zone.getKey()).with(zone.getValue()));
     }
-    return new Zones(written, apexes, moved, deleted);
+    return new Zones(written, apexes, moved, counted, deleted);
   }
 
   /// These zones with `zone` added, or in place of one that holds the same contents.
   public Zones with(Zone zone) {
     SortedTable<DomainName, Zone> written = byName.plus(zone.name(), zone);
     if (written.size() == byName.size()) {
-      return new Zones(written, apexes, aliases, deleted);
+      return new Zones(written, apexes, aliases, hosts, deleted);
     }
     Aliases left =
         enclosing(zone.name())
             .map(around -> aliases.withoutAll(around, zone.name(), this))
             .orElse(aliases);
-    return new Zones(written, apexes.plus(zone.name()), left, deleted);
+    return new Zones(written, apexes.plus(zone.name()), left, hosts.counting(zone, 1), deleted);
   }
 
   /// These zones less the one of `apex`. Its names are those of the zone around it, if there is
@@ -139,18 +146,25 @@ public record Zones(
   /// @param last the last generation drawn
   public Zones without(DomainName apex, long last) {
     Aliases others = aliases.withoutAll(byName.get(apex), apex, this);
-    Zones left = new Zones(byName.minus(apex), apexes.minus(apex), others, deleted);
+    Zones left =
+        new Zones(
+            byName.minus(apex),
+            apexes.minus(apex),
+            others,
+            hosts.counting(byName.get(apex), -1),
+            deleted);
     return left.enclosing(apex)
         .map(around ->
             new Zones(
                 left.byName.plus(around.name(), around.without(apex, last)),
                 left.apexes,
                 others.withAll(around, apex, left),
+                left.hosts,
                 deleted))
         .orElse(left);
   }
 
   public Zones with(DeletedZones changed) {
-    return new Zones(byName, apexes, aliases, changed);
+    return new Zones(byName, apexes, aliases, hosts, changed);
   }
 }

@@ -3,7 +3,8 @@ package dev.holdfast.golden;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.reports.OrphanSurvey;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -52,12 +53,12 @@ final class ScriptRetirement {
     Change change = new Change("", "", state.clock(), state.revision() + 1);
     return fates(
         list.names().stream().map(Orphans.Name::owner).toList(),
-        OrphanSurvey.of(state, list, change).fates());
+        OldOrphanVotes.survey(state, list, change).fates());
   }
 
   static List<String> preview(State state, List<String> words) {
     Orphans.Report report = report(words);
-    return fates(report.names(), OrphanSurvey.preview(state, report));
+    return fates(report.names(), OldOrphanVotes.preview(state, report));
   }
 
   private static List<String> fates(

@@ -100,6 +100,12 @@ final class StepText {
           Outcome.RollOutPolicySet _,
           Outcome.RollOutMoved _ ->
           outcome.summary();
+      case Outcome.SourceJoined o ->
+          "source " + o.source() + (o.isCertain() ? "" : ", only for the order");
+      case Outcome.VersionsOffered o ->
+          "%d refused, %d chosen, %d marked".formatted(o.refused(), o.chosen(), o.marked());
+      case Outcome.VersionsAccepted _, Outcome.SourceForgotten _ -> outcome.summary();
+      case Outcome.Retired o -> "retired " + o.names();
       case Outcome.OrphansReported o ->
           "retired "
               + o.retired()

@@ -49,6 +49,7 @@ import dev.holdfast.server.metrics.SigningMeter;
 import dev.holdfast.server.metrics.StoreMeter;
 import dev.holdfast.server.overview.LostPlanners;
 import dev.holdfast.server.refresh.Refresher;
+import dev.holdfast.server.refresh.Retirer;
 import dev.holdfast.server.service.BackendHistory;
 import dev.holdfast.server.service.Services;
 import dev.holdfast.server.signing.KeyManager;
@@ -187,6 +188,7 @@ public final class Node implements AutoCloseable {
     StoreMeter.bind(replica, metrics.registry());
     Refresher refresher = closing.add(new Refresher(config.node(), replica));
     closing.add(replica.listen(refresher::notice));
+    closing.add(new Retirer(config.node(), replica));
     WaitingNames waiting = new WaitingNames();
     DriftMonitor drift = closing.add(DriftMonitor.of(config.node(), replica, waiting, refresher));
     DriftMeter.bind(drift, metrics);

@@ -229,7 +229,8 @@ class AuditTest {
                 empty.requests(),
                 empty.audit().with(broken),
                 empty.planners(),
-                empty.drains()));
+                empty.drains(),
+                empty.sources()));
     apply(1);
 
     List<AuditEntry> entries = entries(after(0));

@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.actor;
 
+import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.agents.planner.PlannerStore;
 import dev.holdfast.chaos.simulation.engine.CoverageGoal;
@@ -67,9 +68,9 @@ final class PlannerProgram implements Process.Program {
       this.checksFromMicros = me.nowMicros() + me.chance().skewed(0, FIRST_CHECKS_MICROS);
       this.planner =
           new Planner(
-              me.name(),
-              "plans",
+              new Planner.Identity(me.name(), "plans", ""),
               () -> sources.folder(me.name()),
+              FilesHistory.NONE,
               new SimulatedHealth(me.name(), client, this::check),
               new SimulatedPlannerStore(
                   me.name(), me.chance(), me.environment().story(), client, this::beforeCall),

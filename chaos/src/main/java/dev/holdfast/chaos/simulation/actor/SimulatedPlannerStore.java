@@ -2,18 +2,26 @@ package dev.holdfast.chaos.simulation.actor;
 
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.agents.planner.PlannerStore;
+import dev.holdfast.agents.planner.SourceStore;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.protocol.sources.PlannerHeads;
+import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.service.DefinitionFeed;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Standing;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The store of a planner, on top of the simulated store.
-public final class SimulatedPlannerStore implements PlannerStore {
+public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   private final String name;
   private final SeededRandom chance;
   private final EventLog story;
@@ -85,8 +93,64 @@ public final class SimulatedPlannerStore implements PlannerStore {
   }
 
   @Override
-  public boolean storesDefinitions() {
+  public boolean storesSources() {
     return true;
+  }
+
+  @Override
+  public SourceStore sources() {
+    return this;
+  }
+
+  private String key(String planner) {
+    return planner.isEmpty() ? "" : new Reporter(planner, name).key();
+  }
+
+  private Offer withKey(Offer offer) {
+    return new Offer(
+        offer.source(),
+        key(offer.planner()),
+        offer.base(),
+        offer.checkout(),
+        offer.ancestors(),
+        offer.zones());
+  }
+
+  @Override
+  public Membership join(String planner, String source, FilesSample files) {
+    var joined =
+        (Outcome.SourceJoined)
+            accepted(call(new Command.JoinSource(key(planner), source, files), ""));
+    return new Membership(joined.source(), joined.isCertain());
+  }
+
+  @Override
+  public PlannerHeads heads(String planner, String source, long after) {
+    return planner.isEmpty()
+        ? PlannerHeads.ofSource(read(), name, source, after)
+        : PlannerHeads.read(read(), key(planner), after);
+  }
+
+  @Override
+  public List<Standing> judge(Offer offer) {
+    State state = read().at(client.now());
+    return offer.zones().stream()
+        .map(zone -> VersionOrder.judge(state, name, withKey(offer), zone))
+        .toList();
+  }
+
+  @Override
+  public long offer(Offer offer) {
+    beforeCall.run();
+    Reply reply = client.call(new Command.OfferVersions(withKey(offer)), "");
+    return ((Outcome.VersionsOffered) accepted(reply.outcome())).refused() > 0
+        ? 0
+        : reply.revision();
+  }
+
+  @Override
+  public Set<DomainName> names(String source, DomainName zone) {
+    return read().sources().find(source, zone).map(it -> it.names().keySet()).orElse(Set.of());
   }
 
   @Override
@@ -103,12 +167,28 @@ public final class SimulatedPlannerStore implements PlannerStore {
   }
 
   @Override
-  public void seal(long generation, List<Command.Desired> desired, String reason) {
+  public long seal(long generation, List<Command.Desired> desired, String reason, Offer offer) {
     story.log(name, () -> "writes plan %d: %s".formatted(generation, desired));
     beforeCall.run();
-    if (!SubmitterProgram.submit(client, generation, desired, chance)) {
-      throw new NotAcceptedException("plan %d was refused".formatted(generation), false);
+    var staged =
+        (Outcome.RecordSetsStaged)
+            accepted(call(new Command.StageRecordSets(generation, 0, desired), ""));
+    Reply reply =
+        client.call(
+            new Command.SealPlan(
+                generation,
+                staged.digest(),
+                staged.endpoints(),
+                staged.recordSets(),
+                Optional.of(withKey(offer))),
+            "");
+    if (reply.outcome().refusals().stream()
+        .anyMatch(
+            it -> it.rule().equals(Rule.STALE_FILES) || it.rule().equals(Rule.OTHER_SOURCE))) {
+      throw new OvertakenException("plan %d is overtaken".formatted(generation));
     }
+    accepted(reply.outcome());
+    return reply.revision();
   }
 
   @Override

@@ -160,6 +160,7 @@ public final class AsWantedOrListed implements CommandListener {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
+          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -52,6 +52,7 @@ final class LimitsHold implements Promise {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
+          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -2,9 +2,9 @@ package dev.holdfast.chaos.simulation.protections;
 
 import dev.holdfast.agents.enactor.EnactorOptions;
 import dev.holdfast.agents.enactor.EnactorPass;
+import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planner.OrphanReport;
 import dev.holdfast.agents.planner.Planner;
 import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
 import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
@@ -14,6 +14,7 @@ import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.collection.SortedTable;
+import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -199,7 +200,7 @@ final class Agents {
     private final String name;
     private final Checks checks;
     private final Planner planner;
-    private final OrphanReport orphans;
+
     private RetirementJudge.Folder found = RetirementJudge.Folder.GONE;
     private PlanFiles own = new PlanFiles(new TreeMap<>());
     private FolderContents folder = FolderContents.NONE;
@@ -210,13 +211,12 @@ final class Agents {
       StoreCalls calls = store.calls(name, beforeWrite, this::wrote);
       this.planner =
           new Planner(
-              name,
-              "plans",
+              new Planner.Identity(name, "plans", ""),
               () -> folder,
+              FilesHistory.NONE,
               new SimulatedHealth(name, calls, checks::run),
               new SimulatedPlannerStore(name, chance, unlogged, calls, () -> {}),
               world::now);
-      this.orphans = planner.orphans(new OrphanCalls(name, calls));
     }
 
     private void wrote(Outcome outcome) {
@@ -259,7 +259,19 @@ final class Agents {
     }
 
     void searchOrphans() {
-      unlessBusy(name, () -> store.retirements().searching(name, own, store.view(), orphans::step));
+      unlessBusy(
+          name,
+          () ->
+              store
+                  .retirements()
+                  .searching(
+                      name,
+                      own,
+                      store.view(),
+                      () ->
+                          RetirementTransitions.due(store.state(), world.now())
+                              .forEach(
+                                  it -> store.calls(name, beforeWrite, _ -> {}).call(it, ""))));
     }
 
     void check() {

@@ -59,7 +59,8 @@ record StateBuilder(SpecState seen, InitialState setting) {
         start.requests(),
         start.audit(),
         start.planners(),
-        start.drains());
+        start.drains(),
+        start.sources());
   }
 
   private Zone zone() {

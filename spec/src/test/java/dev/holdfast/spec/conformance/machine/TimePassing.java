@@ -71,6 +71,7 @@ final class TimePassing {
         state.requests(),
         state.audit(),
         state.planners(),
-        state.drains());
+        state.drains(),
+        state.sources());
   }
 }

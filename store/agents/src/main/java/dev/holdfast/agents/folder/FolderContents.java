@@ -3,6 +3,7 @@ package dev.holdfast.agents.folder;
 import dev.holdfast.agents.planfile.PlannedContents;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
 import java.util.Optional;
 
 /// What the plan files say.
@@ -21,5 +22,15 @@ public record FolderContents(
 
   /// @param isRead whether `contents` has contents of this zone
   /// @param problem why its newest files are not in force, in one line
-  public record Zone(boolean isRead, Optional<String> problem) {}
+  /// @param checkout that the zone's `contents` were read from. While it is not known, nothing is
+  ///   planned for the zone
+  /// @param isEdited whether those files differ from their commit
+  public record Zone(
+      boolean isRead, Optional<String> problem, Optional<Checkout> checkout, boolean isEdited) {
+
+    /// A zone whose files have no order.
+    public Zone(boolean isRead, Optional<String> problem) {
+      this(isRead, problem, Optional.of(Checkout.NONE), false);
+    }
+  }
 }

@@ -25,6 +25,7 @@ import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.Offer;
 import dev.holdfast.v1.Consistency;
 import dev.holdfast.v1.DefinedName;
 import dev.holdfast.v1.DriftCause;
@@ -75,7 +76,7 @@ public final class ClusterStore implements PlannerStore {
   private final HoldfastClient client;
   private final StoreWatch watch;
 
-  private volatile boolean storesDefinitions;
+  private volatile boolean storesSources;
 
   /// By generation, how far the open plans of other planners were when they last grew.
   private final Map<Long, Progress> progress = new HashMap<>();
@@ -144,8 +145,8 @@ public final class ClusterStore implements PlannerStore {
                       .setWithDefinitions(true)
                       .build());
       // A format is never lowered, but a node may be behind.
-      if (response.getStoresDefinitions()) {
-        storesDefinitions = true;
+      if (response.getStoresSources()) {
+        storesSources = true;
       }
       return response;
     } catch (BrokenException failure) {
@@ -159,7 +160,7 @@ public final class ClusterStore implements PlannerStore {
   }
 
   private static EndpointStatus status(DomainName owner, dev.holdfast.v1.EndpointStatus status) {
-    FilesVersion files = files(status.getFilesVersion());
+    FilesVersion files = files(status.getFilesVersion(), status.getPlannedBySource());
     Provenance provenance =
         status.hasFilesVersion() ? new Provenance.Planned(files) : Provenance.UNKNOWN;
     if (status.hasByHand()) {
@@ -189,7 +190,9 @@ public final class ClusterStore implements PlannerStore {
         status.getStaged(),
         PoolMessages.pools(status.getRestorablePoolsList()),
         DefinitionMessages.definition(status.getDefinition()),
-        status.getCountsPlans());
+        status.getCountsPlans(),
+        status.getSource(),
+        VersionMessages.instant(status.getEditedAt()));
   }
 
   private static EndpointStatus.Waiting waiting(WaitingPlan plan) {
@@ -200,9 +203,10 @@ public final class ClusterStore implements PlannerStore {
         new PlanOrigin(
             isHealth ? PlanOrigin.Source.HEALTH : PlanOrigin.Source.FILES,
             plan.getPlanner(),
-            files(plan.getFilesVersion()),
+            files(plan.getFilesVersion(), plan.hasFiles()),
             plan.getKeepsHandEdits(),
-            plan.getStatesDefinitions()),
+            plan.getStatesDefinitions(),
+            Optional.of(plan.getFiles()).filter(_ -> plan.hasFiles()).map(VersionMessages::files)),
         EndpointMessages.contents(plan.getRecordSetsList()),
         PoolMessages.pools(plan.getPoolsList()),
         plan.getHeld(),
@@ -212,21 +216,21 @@ public final class ClusterStore implements PlannerStore {
             plan.getEndsHandEdit()));
   }
 
-  private static FilesVersion files(dev.holdfast.v1.FilesVersion version) {
-    return new FilesVersion(version.getDigest(), version.getSinceRevision());
+  private static FilesVersion files(dev.holdfast.v1.FilesVersion version, boolean hasSource) {
+    return new FilesVersion(version.getDigest(), version.getSinceRevision(), hasSource);
   }
 
   private static List<RecordType> types(List<String> types) {
     return types.isEmpty() ? List.of() : types.stream().map(TypeText::parse).toList();
   }
 
-  private static List<String> texts(List<DomainName> names) {
+  static List<String> texts(List<DomainName> names) {
     return names.stream().map(DomainName::toString).toList();
   }
 
   @Override
   public Opened open(PlanOrigin origin, String reason) {
-    OpenPlanRequest request =
+    OpenPlanRequest.Builder request =
         OpenPlanRequest.newBuilder()
             .setHeader(RequestHeader.newBuilder().setReason(reason))
             .setSource(
@@ -240,15 +244,15 @@ public final class ClusterStore implements PlannerStore {
                 dev.holdfast.v1.FilesVersion.newBuilder()
                     .setDigest(origin.files().digest())
                     .setSinceRevision(origin.files().since()))
-            .setStatesDefinitions(origin.statesDefinitions())
-            .build();
-    OpenPlanResponse opened = accepted(() -> client.plans().open(request));
+            .setStatesDefinitions(origin.statesDefinitions());
+    origin.sourceFiles().map(VersionMessages::message).ifPresent(request::setFiles);
+    OpenPlanResponse opened = accepted(() -> client.plans().open(request.build()));
     return new Opened(opened.getGeneration(), opened.getHeader().getRevision());
   }
 
   @Override
-  public boolean storesDefinitions() {
-    return storesDefinitions;
+  public boolean storesSources() {
+    return storesSources;
   }
 
   @Override
@@ -287,10 +291,28 @@ public final class ClusterStore implements PlannerStore {
   }
 
   @Override
-  public void seal(long generation, List<Command.Desired> endpoints, String reason) {
+  public SourceStore sources() {
+    return new ClusterSources(client);
+  }
+
+  @Override
+  public long seal(long generation, List<Command.Desired> endpoints, String reason, Offer offer) {
     Iterable<PlannedEndpoint> messages =
         () -> endpoints.stream().map(DefinitionMessages::planned).iterator();
-    accepted(() -> client.plans().seal(reason, client.plans().stage(generation, messages)));
+    return accepted(() -> {
+      try {
+        return client
+            .plans()
+            .seal(
+                reason, client.plans().stage(generation, messages), VersionMessages.message(offer))
+            .getHeader()
+            .getRevision();
+      } catch (RefusedException refusal) {
+        throw refusal.names(Rule.STALE_FILES) || refusal.names(Rule.OTHER_SOURCE)
+            ? new OvertakenException(refusal.getMessage())
+            : refusal;
+      }
+    });
   }
 
   @Override
@@ -299,7 +321,7 @@ public final class ClusterStore implements PlannerStore {
   }
 
   /// A refusal concerns only one plan, so it becomes another exception than a failure of the store.
-  private static <T> T accepted(Supplier<T> call) {
+  static <T> T accepted(Supplier<T> call) {
     try {
       return call.get();
     } catch (InvalidInputException | NotPermittedException ofNames) {

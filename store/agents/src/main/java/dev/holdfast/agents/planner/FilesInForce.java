@@ -12,12 +12,13 @@ import java.util.Optional;
 /// @param folder as it was read
 /// @param contents the same, with delegations to other zones of the store on the outer side of
 ///   their cuts
-/// @param releasedDigest the version as planners of earlier releases compute it, without pools
+/// @param version by which planners of earlier releases order their files
 record FilesInForce(
-    FolderContents folder, PlannedContents contents, FilesVersion version, long releasedDigest) {
+    FolderContents folder, PlannedContents contents, FilesVersion version, FilesDigest digest) {
 
   static final FilesInForce NONE =
-      new FilesInForce(FolderContents.NONE, PlannedContents.NONE, FilesVersion.UNKNOWN, 0);
+      new FilesInForce(
+          FolderContents.NONE, PlannedContents.NONE, FilesVersion.UNKNOWN, FilesDigest.NONE);
 
   boolean has(DomainName owner) {
     return contents.endpoints().containsKey(owner);
@@ -28,10 +29,6 @@ record FilesInForce(
   boolean reachesInto(DomainName apex, DomainName owner) {
     return !owner.isOuterSide()
         && Delegation.zoneOf(owner, contents).filter(apex::isBelow).isPresent();
-  }
-
-  boolean isOlderThan(FilesVersion other) {
-    return other.digest() != releasedDigest && other.isNewerThan(version);
   }
 
   /// The innermost zone with plan files that this name is in.

@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.planfile.Delegation;
@@ -13,7 +14,6 @@ import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,11 +46,17 @@ public final class Planner {
     FolderContents look() throws InterruptedException;
   }
 
+  /// @param name under which the planner reports; no other planner has it, and it is the same after
+  ///   a restart
+  /// @param folder the name of the folder with its files
+  /// @param source empty to let the store find it
+  public record Identity(String name, String folder, String source) {}
+
   /// Edits in a frozen zone make one waiting plan each. They must not use up the store's limit of
   /// sealed plans, which all zones share.
   static final int MOST_WAITING_PLANS = 100;
 
-  /// The versions of the files whose waiting plans are withdrawn, whichever planner made them.
+  /// How many versions of the files are recognised in the plans of earlier releases.
   private static final int EARLIER_VERSIONS = 1_000;
 
   /// Names that are compared although nothing has changed take at most one call in this time.
@@ -62,7 +68,7 @@ public final class Planner {
   private static final Duration POLLING_PAUSE = Duration.ofSeconds(10);
 
   private static final String OLD_FORMAT =
-      "This planner only checks backends, and proposes nothing until the cluster uses format 7. Upgrade all nodes, and keep a planner of the earlier release running until then.";
+      "This planner only checks backends, and proposes nothing until the cluster uses format 8. Upgrade all nodes, and keep a planner of the earlier release running until then.";
 
   private static final Logger log = LoggerFactory.getLogger(Planner.class);
 
@@ -75,6 +81,7 @@ public final class Planner {
   private final DriftReport report;
   private final Findings findings;
   private final CheckList checks;
+  private final FollowedHeads heads;
 
   /// The names that probably need a plan.
   private final Suspects needy = new Suspects();
@@ -88,7 +95,7 @@ public final class Planner {
   private final Set<Long> withdrawals = new TreeSet<>();
 
   private volatile FilesInForce files = FilesInForce.NONE;
-  private Optional<VersionFile> versionFile = Optional.empty();
+
   private boolean hasNewZone;
 
   private volatile boolean waitsForFormat;
@@ -101,7 +108,7 @@ public final class Planner {
   // Only the thread that follows the files uses the fields from here on.
   private final Delegations delegations = new Delegations();
   private final Deque<Long> earlierDigests = new ArrayDeque<>();
-  private FilesDigest digest = FilesDigest.NONE;
+
   private boolean hasFoundOwnPlans;
   private Map<DomainName, String> failedLookups = Map.of();
 
@@ -115,13 +122,10 @@ public final class Planner {
   /// The last name of the full comparison so far; empty between two of them.
   private Optional<DomainName> comparedUpTo = Optional.empty();
 
-  /// @param name under which it reports; no other planner has it, and it is the same after a
-  ///   restart
-  /// @param folderName for the reasons of its plans
   public Planner(
-      String name,
-      String folderName,
+      Identity identity,
       Folder folder,
+      FilesHistory history,
       PoolHealth health,
       PlannerStore store,
       InstantSource clock) {
@@ -129,23 +133,15 @@ public final class Planner {
     this.store = store;
     this.health = health;
     this.clock = clock;
-    this.known = new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>());
-    this.proposer = new Proposer(store, known, folderName, new Results());
+    String name = identity.name();
+    this.heads = new FollowedHeads(identity, history, store.sources(), clock, needy);
+    this.known =
+        new Reconciler.Known(name, new HashSet<>(), new HashMap<>(), new HashSet<>(), heads);
+    this.proposer = new Proposer(store, known, identity.folder(), new Results());
     this.report = new DriftReport(name, store, clock);
     this.findings = new Findings(clock, report);
     this.checks = new CheckList(name, store, health);
     this.lastFullComparison = clock.instant();
-  }
-
-  /// Keeps the version of the plan files in `file`. Call this before the first step.
-  void keepStateIn(Path file) {
-    versionFile = Optional.of(new VersionFile(file));
-  }
-
-  /// The part of this planner that finds the names which have left its files. It has steps of its
-  /// own.
-  public OrphanReport orphans(OrphanReport.Store calls) {
-    return new OrphanReport(known.planner(), () -> files, calls, clock);
   }
 
   /// Reports the results of checks, and reads which backends the store wants.
@@ -166,6 +162,7 @@ public final class Planner {
     }
     takeInChanges();
     withdraw();
+    heads.follow();
 
     if (leavesToPeer(needy.size(), Long.MAX_VALUE)) {
       return false;
@@ -184,19 +181,19 @@ public final class Planner {
 
       continueFullComparison();
     }
-    return hasPlanningWork() || changed.size() > 0;
+    return heads.sendOffers() || hasPlanningWork() || changed.size() > 0;
   }
 
   private boolean hasPlanningWork() {
     return hasNewZone || !withdrawals.isEmpty() || needy.size() > 0;
   }
 
-  /// A store without definitions would publish the dead backends of a plan too, so none is made.
+  /// A store without heads could not refuse outdated files, so no plan is made.
   private boolean mustWaitForFormat() {
-    if (!store.storesDefinitions()) {
+    if (!store.storesSources()) {
       var _ = store.revision();
     }
-    boolean waits = !store.storesDefinitions();
+    boolean waits = !store.storesSources();
     if (waits && !waitsForFormat) {
       log.warn(OLD_FORMAT);
     }
@@ -226,7 +223,7 @@ public final class Planner {
                 read.problem(),
                 health.trouble(),
                 watchTrouble(),
-                versionFile.flatMap(VersionFile::trouble),
+                heads.trouble(),
                 checks.trouble())
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" ")));
@@ -244,8 +241,8 @@ public final class Planner {
     if (folder.look() == before.folder() && !hasNewZone) {
       return;
     }
-    // The revision is read before the look that counts. However long this planner is paused in
-    // between, its files do not seem newer than they are.
+    // The files are read again after the revision. In the other order, a pause in between would
+    // make them seem newer to the planners of earlier releases.
     long revision = store.revision();
     FolderContents read = folder.look();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
@@ -253,15 +250,12 @@ public final class Planner {
     Set<DomainName> apexes = apexes(cuts);
     hasNewZone = false;
     PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
-    digest = digest.next(contents);
+    FilesDigest digest = before.digest().next(contents);
     FilesVersion version =
         digest.whole() == before.version().digest()
             ? before.version()
-            : versionFile
-                .flatMap(file -> file.versionOf(read, digest, revision))
-                .orElse(new FilesVersion(digest.whole(), revision));
-    versionFile.ifPresent(file -> file.save(version, digest));
-    FilesInForce after = new FilesInForce(read, contents, version, digest.ofRecords());
+            : new FilesVersion(digest.whole(), revision);
+    FilesInForce after = new FilesInForce(read, contents, version, digest);
     if (!version.equals(before.version())) {
       remember(before.version().digest());
     }
@@ -269,6 +263,7 @@ public final class Planner {
 
     files = after;
     checks.takeFiles(after);
+    heads.takeFiles(after);
     needy.add(suspects);
     isUnanswered |= !suspects.isEmpty();
   }
@@ -439,7 +434,12 @@ public final class Planner {
   }
 
   private void carryOut(DomainName owner, Verdict verdict) {
+    heads.decided(owner, verdict);
     switch (verdict.action()) {
+      case Action.Defer _ -> {
+        findings.put(owner, new Verdict(new Action.None(), verdict.drift()));
+        isUnanswered = false;
+      }
       case Action.Propose _ -> needy.add(owner);
       case Action.SeparateZones(DomainName apex) -> {
         if (innerZones.add(apex)) {

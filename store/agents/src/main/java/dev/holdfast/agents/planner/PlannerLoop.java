@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.WatchedFolder;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
@@ -28,7 +29,6 @@ public final class PlannerLoop implements AutoCloseable {
   private static final Duration HEALTH_PAUSE = Duration.ofMillis(500);
 
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
-  private static final Duration ORPHANS_PAUSE = Duration.ofSeconds(1);
 
   /// A planner with a step that takes longer stops reporting, so that it raises the same alert as
   /// one that is gone. A plan of a million names takes about a minute.
@@ -49,7 +49,7 @@ public final class PlannerLoop implements AutoCloseable {
   private final Step files;
   private final Step failOver;
   private final Step reports;
-  private final Step orphans;
+
   private boolean isStuck;
 
   /// The same as the next constructor, for plan files that are read without any flags.
@@ -71,7 +71,7 @@ public final class PlannerLoop implements AutoCloseable {
       Duration interval,
       Duration settle,
       HealthChecks checks) {
-    this(client, name, plans, interval, settle, checks, List.of());
+    this(client, name, plans, interval, settle, checks, List.of(), "");
   }
 
   /// @param name under which it reports; no other planner has it
@@ -79,6 +79,7 @@ public final class PlannerLoop implements AutoCloseable {
   /// @param settle how long a file that was written in place must stay unchanged
   /// @param checks of the backends in the files; closed with the planner
   /// @param resolvers for the targets of ALIAS records and CNAMEs that are outside the store
+  /// @param source of the files; empty to let the store find it
   public PlannerLoop(
       HoldfastClient client,
       String name,
@@ -86,11 +87,12 @@ public final class PlannerLoop implements AutoCloseable {
       Duration interval,
       Duration settle,
       HealthChecks checks,
-      List<InetSocketAddress> resolvers) {
+      List<InetSocketAddress> resolvers,
+      String source) {
     this(
         new ClusterStore(client),
-        new ClusterOrphans(client),
         name,
+        source,
         plans,
         interval,
         settle,
@@ -101,8 +103,8 @@ public final class PlannerLoop implements AutoCloseable {
 
   PlannerLoop(
       PlannerStore store,
-      OrphanReport.Store orphanStore,
       String name,
+      String source,
       PlanSource plans,
       Duration interval,
       Duration settle,
@@ -113,7 +115,14 @@ public final class PlannerLoop implements AutoCloseable {
     this.store = store;
     this.clock = clock;
     String folderName = String.valueOf(plans.path().getFileName());
-    this.planner = new Planner(name, folderName, folder::look, health, store, clock);
+    this.planner =
+        new Planner(
+            new Planner.Identity(name, folderName, source),
+            folder::look,
+            FilesHistory.NONE,
+            health,
+            store,
+            clock);
     this.files =
         new Step(
             "Following the plan files", planner::followFiles, () -> folder.awaitChange(interval));
@@ -123,23 +132,6 @@ public final class PlannerLoop implements AutoCloseable {
             planner::followHealth,
             () -> health.awaitChange(HEALTH_PAUSE));
     this.reports = new Step("Reporting drift", this::report, () -> Thread.sleep(REPORT_PAUSE));
-    OrphanReport orphanReport = planner.orphans(orphanStore);
-    this.orphans =
-        new Step(
-            "Reporting the names that have left the files",
-            () -> {
-              if (store.storesDefinitions()) {
-                orphanReport.step();
-              }
-              return false;
-            },
-            () -> Thread.sleep(ORPHANS_PAUSE));
-  }
-
-  /// Keeps the version of the plan files in `file`, so that a restart does not make old files the
-  /// newest. Call this before [#run].
-  public void keepStateIn(Path file) {
-    planner.keepStateIn(file);
   }
 
   /// Works until its thread is interrupted.
@@ -148,8 +140,7 @@ public final class PlannerLoop implements AutoCloseable {
     List<Thread> others =
         List.of(
             RepeatedWork.start(failOver.name, running::get, failOver::take),
-            RepeatedWork.start(reports.name, running::get, reports::take),
-            RepeatedWork.start(orphans.name, running::get, orphans::take));
+            RepeatedWork.start(reports.name, running::get, reports::take));
     try {
       new RepeatedWork(files.name, files::take).runUntilInterrupted();
     } finally {

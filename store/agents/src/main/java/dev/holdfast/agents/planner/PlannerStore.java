@@ -5,6 +5,7 @@ import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Offer;
 import dev.holdfast.wanted.Definition;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,10 @@ public interface PlannerStore extends AutoCloseable {
   /// @throws NotAcceptedException if the store refuses plans of this kind at present
   Opened open(PlanOrigin origin, String reason);
 
-  /// Whether the format of the store had definitions at the last call of [#inspect] or [#revision].
-  boolean storesDefinitions();
+  /// Whether the format of the store had sources at the last call of [#inspect] or [#revision].
+  boolean storesSources();
+
+  SourceStore sources();
 
   /// @param zone of the store that the name is in; the root if there is none
   /// @param definitions that the name has, waits for or may get back; none if it needs no checks
@@ -52,8 +55,10 @@ public interface PlannerStore extends AutoCloseable {
 
   /// Stages these endpoints, which are in canonical order, and seals the plan.
   ///
-  /// @throws NotAcceptedException if the store refuses them
-  void seal(long generation, List<Command.Desired> endpoints, String reason);
+  /// @return the revision at which the plan was sealed
+  /// @throws NotAcceptedException if the store refuses the endpoints
+  /// @throws OvertakenException if it refuses the offer
+  long seal(long generation, List<Command.Desired> endpoints, String reason, Offer offer);
 
   /// Deletes a plan, open or sealed.
   ///
@@ -87,6 +92,16 @@ public interface PlannerStore extends AutoCloseable {
   /// Ends its watches.
   @Override
   void close();
+
+  /// A head or the owner of a name has changed since the planner read it, so the planner has to
+  /// look again.
+  final class OvertakenException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public OvertakenException(String message) {
+      super(message);
+    }
+  }
 
   /// The store has answered, and refuses. The message has its reason.
   final class NotAcceptedException extends RuntimeException {

@@ -10,12 +10,15 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.source.Standing;
 import dev.holdfast.wanted.Intent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -32,6 +35,11 @@ final class Proposer {
 
   /// Enough to find a few names that the store refuses among a million.
   private static final int MOST_HALVINGS = 64;
+
+  private static final Drift ZONE_FORBIDDEN =
+      new Drift(
+          Drift.Cause.NOT_PROPOSED,
+          "The planner lacks the role planner at this name, or at others that its source has in the zone");
 
   private static final Logger log = LoggerFactory.getLogger(Proposer.class);
 
@@ -78,10 +86,29 @@ final class Proposer {
 
   private Map<DomainName, Verdict> compare(
       List<DomainName> owners, Reconciler reconciler, long revision) {
-    Map<DomainName, EndpointStatus> stored = store.inspect(owners, revision);
-
     Map<DomainName, Verdict> verdicts = new LinkedHashMap<>();
+    List<DomainName> compared = new ArrayList<>();
     for (DomainName owner : owners) {
+      Optional<FollowedZone> refused =
+          known.heads().plannable(owner).isPresent()
+              ? Optional.empty()
+              : known.heads().zoneOf(owner);
+      if (refused.isEmpty()) {
+        compared.add(owner);
+      } else {
+        verdicts.put(
+            owner,
+            new Verdict(
+                new Action.Defer(),
+                refused
+                    .filter(
+                        it -> it.standing() == Standing.FORBIDDEN && reconciler.files().has(owner))
+                    .map(_ -> ZONE_FORBIDDEN)));
+      }
+    }
+    Map<DomainName, EndpointStatus> stored =
+        compared.isEmpty() ? Map.of() : store.inspect(compared, revision);
+    for (DomainName owner : compared) {
       EndpointStatus status = stored.get(owner);
       verdicts.put(
           owner, status == null ? forbidden(owner, reconciler.files()) : reconciler.decide(status));
@@ -98,6 +125,20 @@ final class Proposer {
   /// Compares the names, and proposes a plan for those that need one . No plan is opened before
   /// some name is known to need it.
   void propose(List<DomainName> owners, FilesInForce files) throws InterruptedException {
+    for (FollowedHeads.Batch batch :
+        known.heads().batches(owners, others -> decide(others, files))) {
+      propose(batch.names(), files, batch.files());
+    }
+  }
+
+  private void decide(List<DomainName> owners, FilesInForce files) {
+    for (int from = 0; from < owners.size(); from += BATCH) {
+      compare(batch(owners, from), files, 0).forEach(listener::decided);
+    }
+  }
+
+  private void propose(List<DomainName> owners, FilesInForce files, SourceFiles source)
+      throws InterruptedException {
     for (int from = 0; from < owners.size(); from += BATCH) {
       List<DomainName> needy = new ArrayList<>();
       compare(batch(owners, from), files, 0)
@@ -110,7 +151,7 @@ final class Proposer {
           });
       if (!needy.isEmpty()) {
         needy.addAll(owners.subList(Math.min(owners.size(), from + BATCH), owners.size()));
-        planOrHalve(needy, files, MOST_HALVINGS);
+        planOrHalve(needy, files, source, MOST_HALVINGS);
         return;
       }
     }
@@ -119,21 +160,22 @@ final class Proposer {
   /// Plans these names. If the store refuses the contents of some, it plans each half by itself.
   ///
   /// @return how many of the halvings are left
-  private int planOrHalve(List<DomainName> owners, FilesInForce files, int halvings)
+  private int planOrHalve(
+      List<DomainName> owners, FilesInForce files, SourceFiles source, int halvings)
       throws InterruptedException {
     Map<DomainName, Verdict> proposed = new LinkedHashMap<>();
     try {
-      plan(owners, files, proposed);
+      plan(owners, files, source, proposed);
     } catch (NotAcceptedException refusal) {
       List<List<DomainName>> parts = inseparableParts(proposed);
       if (refusal.isOfContents() && parts.size() > 1 && halvings > 0) {
         int half = parts.size() / 2;
-        int left = planOrHalve(joined(parts.subList(0, half)), files, halvings - 1);
-        return planOrHalve(joined(parts.subList(half, parts.size())), files, left);
+        int left = planOrHalve(joined(parts.subList(0, half)), files, source, halvings - 1);
+        return planOrHalve(joined(parts.subList(half, parts.size())), files, source, left);
       }
       if (parts.isEmpty()) {
         // No plan was opened, so it is not known yet which of the names need one.
-        collect(owners, files, 0, proposed);
+        collect(owners, files, source, 0, proposed);
       }
       Verdict refused = Verdict.leave(Drift.Cause.NOT_PROPOSED, refusal.getMessage());
       proposed.keySet().forEach(owner -> listener.decided(owner, refused));
@@ -157,11 +199,21 @@ final class Proposer {
   }
 
   /// @param proposed receives the verdicts on the names of the plan
-  private void plan(List<DomainName> owners, FilesInForce files, Map<DomainName, Verdict> proposed)
+  private void plan(
+      List<DomainName> owners,
+      FilesInForce files,
+      SourceFiles source,
+      Map<DomainName, Verdict> proposed)
       throws InterruptedException {
     PlanOrigin origin =
-        new PlanOrigin(PlanOrigin.Source.FILES, known.planner(), files.version(), false, true);
-    String reason = PlanOrigin.reason(origin.source(), folder, files.releasedDigest());
+        new PlanOrigin(
+            PlanOrigin.Source.FILES,
+            known.planner(),
+            files.version(),
+            false,
+            true,
+            Optional.of(source));
+    String reason = source.checkout().isOrdered() ? source.text() : "plan files in " + folder;
     PlannerStore.Opened plan = store.open(origin, reason);
     if (!listener.confirms(plan.generation(), owners.size())) {
       listener.postponed(owners);
@@ -169,7 +221,7 @@ final class Proposer {
       return;
     }
     // The store is read after the generation was drawn, so any later edit has a greater one.
-    collect(owners, files, plan.revision(), proposed);
+    collect(owners, files, source, plan.revision(), proposed);
     if (proposed.isEmpty()) {
       giveUp(plan.generation(), "the store has what it would have said");
       return;
@@ -180,7 +232,13 @@ final class Proposer {
             .map(it -> proposal(it.getValue()).desired())
             .toList();
     try {
-      store.seal(plan.generation(), contents, reason);
+      known
+          .heads()
+          .seal(proposed.keySet(), offer -> store.seal(plan.generation(), contents, reason, offer));
+    } catch (PlannerStore.OvertakenException _) {
+      listener.postponed(List.copyOf(proposed.keySet()));
+      giveUp(plan.generation(), "another planner was first");
+      return;
     } catch (NotAcceptedException refusal) {
       giveUp(plan.generation(), "the store has refused its contents");
       throw refusal;
@@ -189,6 +247,7 @@ final class Proposer {
         listener.decided(
             owner, new Verdict(new Action.Await(plan.generation(), true), verdict.drift())));
     listener.sealed(plan.generation(), contents, files);
+    known.heads().follow();
   }
 
   /// Adds the names that need a plan to `proposed`.
@@ -199,6 +258,7 @@ final class Proposer {
   private void collect(
       List<DomainName> owners,
       FilesInForce files,
+      SourceFiles source,
       long revision,
       Map<DomainName, Verdict> proposed) {
     long left =
@@ -208,7 +268,10 @@ final class Proposer {
     if (!zones.isEmpty()) {
       List<DomainName> waiting =
           listener.waiting().stream()
-              .filter(owner -> !proposed.containsKey(owner) && isWithinAny(owner.plain(), zones))
+              .filter(owner ->
+                  !proposed.containsKey(owner)
+                      && isWithinAny(owner.plain(), zones)
+                      && known.heads().fitsInto(source, owner))
               .sorted()
               .toList();
       var _ = fill(waiting, new Reconciler(files, known, zones), revision, proposed, left);

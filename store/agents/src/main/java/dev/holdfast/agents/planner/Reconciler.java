@@ -5,7 +5,6 @@ import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.dns.text.TypeText;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.endpoint.HandEdits;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -40,7 +39,8 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
       String planner,
       Set<Long> earlierDigests,
       Map<DomainName, Long> entered,
-      Set<Long> irrevocable) {}
+      Set<Long> irrevocable,
+      FollowedHeads heads) {}
 
   Verdict decide(EndpointStatus name) {
     if (!files.has(name.owner())) {
@@ -64,17 +64,16 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
 
   /// What is live at a name that has left the files stays, but no plan may still change it.
   private Verdict notInFiles(EndpointStatus name, Waiting plan) {
-    if (!isOwn(plan.origin())
+    if (!isPast(name.owner(), plan)
         || HandEdits.completed(plan.contents(), plan.intent(), name.wanted())
             .filter(it -> isSame(name, it, name.wanted()))
             .isPresent()) {
       // If this plan is abandoned, an older one of this planner may come to light.
       return await(plan);
     }
-    // Another planner with a later plan still has the older files, and would only repeat it.
     if (!files.lacks(name.owner())
-        || plan.openedAt() > files.version().since()
-            && !plan.origin().planner().equals(known.planner())) {
+        || (known.irrevocable().contains(plan.generation())
+            && (known.heads().plannable(name.owner()).isEmpty() || isOfOtherSource(name)))) {
       return await(plan);
     }
     return Verdict.of(
@@ -93,9 +92,19 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
     return new Command.Desired(name.owner(), contents, Intent.of(name.definition()));
   }
 
-  private boolean isOwn(PlanOrigin origin) {
-    return origin.planner().equals(known.planner())
-        || known.earlierDigests().contains(origin.files().digest());
+  /// Whether the plan comes from an earlier version of these files.
+  private boolean isPast(DomainName owner, Waiting plan) {
+    return plan.origin()
+        .sourceFiles()
+        .map(it ->
+            it.source().equals(known.heads().source())
+                && known.heads().isPast(owner, plan.generation()))
+        .orElseGet(() ->
+            plan.origin().planner().equals(known.planner()) || earlierPlanners().isPast(plan));
+  }
+
+  private EarlierPlanners earlierPlanners() {
+    return new EarlierPlanners(files, known.heads(), known.earlierDigests());
   }
 
   /// What a plan would state at a name of the files.
@@ -134,10 +143,13 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         name.waiting().map(plan -> !brings(plan, name, desired, wanted)).orElse(!isLive);
     boolean isRepeated = !isLive && name.zone().filter(repeatedZones::contains).isPresent();
     Verdict verdict = name.waiting().map(this::await).orElse(Verdict.AS_WANTED);
-    if ((needsPlan || isRepeated) && !hasNewerFiles(name, wanted)) {
-      verdict = Verdict.of(proposal(name, desired));
-    } else if (needsPlan) {
-      return Verdict.leave(Cause.NEWER_FILES, "Another planner has planned it from newer files");
+    if (needsPlan || isRepeated) {
+      Optional<Verdict> obstacle = ofOthers(name, wanted);
+      if (obstacle.isEmpty()) {
+        verdict = Verdict.of(proposal(name, desired));
+      } else if (needsPlan) {
+        return obstacle.get();
+      }
     }
     if (!(name.provenance() instanceof Provenance.ByHand)) {
       return verdict;
@@ -173,22 +185,30 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
         name, wanted, isIgnored ? name.wanted() : name.wanted().overwrittenBy(plan.contents()));
   }
 
-  private static boolean isFailOver(Waiting plan) {
+  static boolean isFailOver(Waiting plan) {
     return plan.origin().source() == PlanOrigin.Source.HEALTH;
   }
 
-  private boolean hasNewerFiles(EndpointStatus name, Wanted wanted) {
-    // Release 0.2.0 computes another version of the same files. The pools that it has stored show
-    // that they are the same here.
-    boolean lacksOnlyDefinition =
-        name.definition().isEmpty()
-            && !name.pools().isEmpty()
-            && name.pools().equals(Pools.of(wanted.definition()))
-            && wanted.couldAnswer(name.live())
-            && name.waiting().map(Reconciler::isFailOver).orElse(true);
-    return !lacksOnlyDefinition
-        && (files.isOlderThan(name.provenance().files())
-            || name.waiting().filter(plan -> files.isOlderThan(plan.origin().files())).isPresent());
+  /// The verdict on a name that other files decide.
+  private Optional<Verdict> ofOthers(EndpointStatus name, Wanted wanted) {
+    if (isOfOtherSource(name)) {
+      return Optional.of(
+          Verdict.leave(
+              Cause.NOT_PROPOSED,
+              "Source %s has had the name first, with other records. Remove it from the files of one of the two sources"
+                  .formatted(name.source())));
+    }
+    return earlierPlanners().mayBeAhead(name, wanted)
+        ? Optional.of(
+            Verdict.leave(
+                Cause.NEWER_FILES,
+                "A planner of an earlier release has planned it from files that may be newer. Update these files or, if they are the newest, run 'holdfast source accept %s'"
+                    .formatted(known.heads().source())))
+        : Optional.empty();
+  }
+
+  private boolean isOfOtherSource(EndpointStatus name) {
+    return !name.source().isEmpty() && !name.source().equals(known.heads().source());
   }
 
   private static Action proposal(EndpointStatus name, Command.Desired desired) {

@@ -17,6 +17,9 @@ record Verdict(Action action, Optional<Drift> drift) {
 
     record None() implements Action {}
 
+    /// The planner may not plan in the name's zone. It compares the name once it may.
+    record Defer() implements Action {}
+
     /// A sealed plan has the right contents, or is left alone for the time being.
     ///
     /// @param isOwn whether this planner has made it
@@ -51,7 +54,20 @@ record Verdict(Action action, Optional<Drift> drift) {
 
   /// Whether the planner itself has something to do.
   boolean needsWork() {
-    return !(action instanceof Action.None || action instanceof Action.Await);
+    return !(action instanceof Action.None
+        || action instanceof Action.Await
+        || action instanceof Action.Defer);
+  }
+
+  /// Whether the name may differ from the files, with no plan or change by hand that accounts for
+  /// it.
+  boolean leavesUnplanned() {
+    return switch (action) {
+      case Action.Propose _, Action.Defer _, Action.SeparateZones _ -> true;
+      case Action.Await _, Action.Withdraw _ -> false;
+      case Action.None _ ->
+          drift.filter(it -> it.cause() != Drift.Cause.CHANGED_BY_HAND).isPresent();
+    };
   }
 
   /// Whether the name is as wanted, so that only a change gives a reason to compare it again.

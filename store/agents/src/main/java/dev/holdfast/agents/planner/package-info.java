@@ -19,8 +19,9 @@
 /// **It checks the backends that the store wants.** The store selects the answers from the reports,
 /// so a fail-over needs no plan.
 ///
-/// **Several planners** need no lock. A name belongs to the planner that took in its files last
-/// ([dev.holdfast.endpoint.FilesVersion]).
+/// **Several planners** need no lock. The store keeps the newest version of their files, and
+/// [dev.holdfast.agents.planner.FollowedHeads] lets a planner plan only where it has that version
+/// or a newer one.
 ///
 /// Invariant: the contents of a plan are decided after its generation was drawn, so the fence
 /// refuses the plan wherever a newer edit has happened.

@@ -230,7 +230,8 @@ class NamesAsTargetsTest {
             OFTEN,
             Duration.ZERO,
             new HealthChecks(OFTEN, PATIENCE),
-            List.of(own.address()));
+            List.of(own.address()),
+            "");
     planners.add(
         Thread.ofPlatform()
             .start(() -> {

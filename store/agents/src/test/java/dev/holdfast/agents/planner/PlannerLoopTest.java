@@ -163,14 +163,7 @@ class PlannerLoopTest {
 
     try (var loop =
         new PlannerLoop(
-            store,
-            new ClusterOrphans(client),
-            name,
-            PlanSource.of(folder),
-            OFTEN,
-            Duration.ZERO,
-            health,
-            now::get)) {
+            store, name, "", PlanSource.of(folder), OFTEN, Duration.ZERO, health, now::get)) {
       loop.takeSteps();
       fails.set(true);
       loop.takeSteps();

@@ -947,11 +947,11 @@ class PlannerTest {
 
     @Test
     void doesNotBringOldFilesBackAfterARestart(@TempDir Path own) throws Exception {
-      planner.restartWith(own.resolve("state"));
+      planner.restart();
       planner.publish(a("www", ONE));
       other.publish(a("www", TWO));
 
-      planner.restartWith(own.resolve("state"));
+      planner.restart();
 
       assertThat(planner.run()).isEmpty();
       assertThat(planner.drift()).containsOnly(entry("www", Cause.NEWER_FILES));
@@ -959,19 +959,19 @@ class PlannerTest {
 
     @Test
     void plansFilesThatWereRevertedWhileItWasStopped(@TempDir Path own) throws Exception {
-      planner.restartWith(own.resolve("state"));
+      planner.restart();
       planner.publish(a("www", ONE));
       other.publish(a("www", TWO));
       planner.publish(a("www", TWO));
 
-      planner.restartWith(own.resolve("state"));
+      planner.restart();
 
       assertThat(planner.publish(a("www", ONE))).hasSize(1);
     }
 
     @Test
     void plansAndReportsTroubleIfItCannotWriteItsStateFile(@TempDir Path own) throws Exception {
-      planner.restartWith(own.resolve("missing/state"));
+      planner.restart();
 
       assertThat(planner.publish(a("www", ONE))).hasSize(1);
       assertThat(planner.trouble).contains("cannot write its state file");

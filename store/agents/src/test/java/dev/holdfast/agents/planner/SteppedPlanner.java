@@ -1,5 +1,6 @@
 package dev.holdfast.agents.planner;
 
+import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.FolderContents;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.live.LiveZone;
@@ -13,6 +14,7 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.source.Offer;
 import dev.holdfast.v1.BackendReport;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
@@ -84,13 +86,14 @@ final class SteppedPlanner implements AutoCloseable {
     }
     store = new Recorded(new ClusterStore(client));
     health.pools = SortedTable.empty();
-    planner = new Planner(name, "plans", () -> files, health, store, () -> now);
-  }
-
-  /// Like [#restart], with a state file.
-  void restartWith(Path stateFile) {
-    restart();
-    planner.keepStateIn(stateFile);
+    planner =
+        new Planner(
+            new Planner.Identity(name, "plans", ""),
+            () -> files,
+            FilesHistory.NONE,
+            health,
+            store,
+            () -> now);
   }
 
   /// Replaces the zone's file, without a step of the planner.
@@ -271,8 +274,8 @@ final class SteppedPlanner implements AutoCloseable {
     }
 
     @Override
-    public boolean storesDefinitions() {
-      return cluster.storesDefinitions();
+    public boolean storesSources() {
+      return cluster.storesSources();
     }
 
     @Override
@@ -281,10 +284,16 @@ final class SteppedPlanner implements AutoCloseable {
     }
 
     @Override
-    public void seal(long generation, List<Command.Desired> contents, String reason) {
-      cluster.seal(generation, contents, reason);
+    public SourceStore sources() {
+      return cluster.sources();
+    }
+
+    @Override
+    public long seal(long generation, List<Command.Desired> contents, String reason, Offer offer) {
+      long revision = cluster.seal(generation, contents, reason, offer);
       List<String> labels = contents.stream().map(it -> label(it.owner())).toList();
       sealed.add(new Sealed(generation, origins.get(generation), labels));
+      return revision;
     }
 
     @Override

@@ -122,9 +122,15 @@ public final class RunPlanner extends ClusterCommand {
   @Option(
       names = "--state-file",
       paramLabel = "FILE",
-      description =
-          "A file in which this planner notes which plan files it has read. Give each planner one if planners have separate copies of the files. Without it, a planner that restarts takes its files for the newest, even if they are outdated.")
+      description = "Has no effect, and is accepted for earlier scripts.")
   private Optional<Path> stateFile = Optional.empty();
+
+  @Option(
+      names = "--source",
+      paramLabel = "NAME",
+      description =
+          "The name of the source, which is one team's files. All planners of these files need the same one. Default: the store recognises the files by their repository or their names.")
+  private String source = "";
 
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
@@ -148,8 +154,11 @@ public final class RunPlanner extends ClusterCommand {
             interval,
             settle,
             checks,
-            resolvers.addresses())) {
-      stateFile.ifPresent(planner::keepStateIn);
+            resolvers.addresses(),
+            source)) {
+      stateFile.ifPresent(_ ->
+          console.note(
+              "--state-file has no effect, because the store keeps the version of the plan files."));
       UntilTerminated.run(planner::run);
     }
     return ExitCode.DONE;

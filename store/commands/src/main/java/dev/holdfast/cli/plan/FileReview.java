@@ -3,7 +3,6 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.DefinitionMessages;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlannedContents;
-import dev.holdfast.agents.planner.ClusterOrphans;
 import dev.holdfast.client.BrokenException;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.OverLimitException;
@@ -116,7 +115,13 @@ record FileReview(DiffPlanResponse diff, Optional<String> unjudged) {
           .forEach(unplanned::add);
       request.setAfter(page.getLast());
     } while (!request.getAfter().isEmpty());
-    return ClusterOrphans.message(Orphans.Report.of(zone, orphans, !files.hasNamesBelow(zone)));
+    Orphans.Report report = Orphans.Report.of(zone, orphans, !files.hasNamesBelow(zone));
+    return OrphanList.newBuilder()
+        .setZone(zone.toString())
+        .addAllNames(report.names().stream().map(DomainName::toString).toList())
+        .setUnlistedCount(report.unlisted())
+        .setFilesEmpty(report.areFilesEmpty())
+        .build();
   }
 
   /// Whether the name would go live by itself, once the earlier stages have passed.

@@ -70,6 +70,13 @@ final class NeededRoles {
       case Command.ReportBackends _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
       case Command.ReportPlanner _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
       case Command.ReportOrphans _ -> List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.JoinSource _, Command.OfferVersions _ ->
+          List.of(Need.of(PLANNER, new Area.Nowhere()));
+      case Command.AcceptVersions accept ->
+          List.of(Need.at(OPERATOR, accept.versions(), Command.ZoneVersion::zone));
+      case Command.ForgetSource forget ->
+          List.of(Need.of(OPERATOR, forget.zone().<Area>map(Area.Name::new).orElse(Area.store())));
+      case Command.Retire _ -> List.of();
       case Command.SetRetirement set -> List.of(Need.at(OPERATOR, List.of(set.suffix())));
       case Command.ForgetPlanner _ -> List.of(Need.of(OPERATOR, Area.store()));
       case Command.Freeze freeze -> List.of(over(freeze.held()));

@@ -5,6 +5,7 @@ import dev.holdfast.endpoint.Pools;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
+import dev.holdfast.protocol.sources.HeadMoves;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Event;
 import dev.holdfast.protocol.state.Limit;
@@ -151,10 +152,18 @@ public final class PlanTransitions {
           new Refusal.CountMismatch(
               plan.generation(), endpoints, recordSets, command.endpoints(), command.recordSets()));
     }
+    State moved = state;
+    if (command.offer().isPresent() || plan.origin().sourceFiles().isPresent()) {
+      Transition heads = HeadMoves.withPlan(state, plan, command.offer(), change);
+      if (heads.outcome() instanceof Outcome.Refused) {
+        return heads;
+      }
+      moved = heads.state();
+    }
     Plan.Sealed sealed =
         new Plan.Sealed(plan.generation(), plan.opened(), change, plan.contents(), plan.stated());
     return Transition.of(
-        PlanEffects.withPlan(state.with(sealed), sealed),
+        PlanEffects.withPlan(moved.with(sealed), sealed),
         sealed(sealed),
         new Event.PlanChanged(sealed));
   }

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.reports;
 
+import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.Endpoint;
 import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
@@ -46,6 +47,8 @@ import java.util.function.Function;
 /// @param isStaged whether plans change its zone in stages
 /// @param restorablePools those that an abort of the zone's roll-out would bring back
 /// @param countsPlans whether its zone judges plans as a whole, by a guard or by stages
+/// @param source that decides the records of the name; empty if it is in no head
+/// @param editedAt when the waiting plan was opened or, without one, when the name was last edited
 public record EndpointStatus(
     DomainName owner,
     long generation,
@@ -62,7 +65,9 @@ public record EndpointStatus(
     boolean isStaged,
     Pools restorablePools,
     Definition definition,
-    boolean countsPlans) {
+    boolean countsPlans,
+    String source,
+    Instant editedAt) {
 
   /// A sealed plan that is not live at the endpoint yet.
   ///
@@ -90,25 +95,24 @@ public record EndpointStatus(
     return owner -> {
       NameState name = state.zones().at(owner);
       Pools pools = name.definition().isEmpty() ? name.pools() : Pools.of(name.definition());
+      Optional<Plan.Sealed> waiting = provenances.waiting(name);
       return new EndpointStatus(
           owner,
           name.generation(),
           name.endpoint().map(it -> it.lastEdit().change().revision()).orElse(0L),
           name.contents(),
           provenances.of(name),
-          provenances
-              .waiting(name)
-              .map(plan ->
-                  new Waiting(
-                      plan.generation(),
-                      plan.opened().revision(),
-                      plan.origin(),
-                      plan.contents().endpoints().get(owner),
-                      plan.statesDefinitions()
-                          ? Pools.of(plan.contents().intent(owner).definition())
-                          : plan.poolsAfter(owner, pools),
-                      !plan.statesDefinitions() && isHeld(state, plan, name, now),
-                      plan.contents().intent(owner))),
+          waiting.map(plan ->
+              new Waiting(
+                  plan.generation(),
+                  plan.opened().revision(),
+                  plan.origin(),
+                  plan.contents().endpoints().get(owner),
+                  plan.statesDefinitions()
+                      ? Pools.of(plan.contents().intent(owner).definition())
+                      : plan.poolsAfter(owner, pools),
+                  !plan.statesDefinitions() && isHeld(state, plan, name, now),
+                  plan.contents().intent(owner))),
           name.endpoint().map(it -> removable(it, name.settings(), now)).orElse(0),
           name.zone().map(zone -> ownedByNodes(state, zone, name)).orElse(List.of()),
           name.zone().filter(zone -> zone.name().equals(owner)).isPresent(),
@@ -122,7 +126,13 @@ public record EndpointStatus(
               .map(RollOut.Copy::pools)
               .orElse(Pools.NONE),
           name.definition(),
-          name.zone().filter(Zone::countsPlans).isPresent());
+          name.zone().filter(Zone::countsPlans).isPresent(),
+          state.sources().ownerOf(name).orElse(""),
+          waiting
+              .map(Plan::opened)
+              .or(() -> name.endpoint().map(it -> it.lastEdit().change()))
+              .map(Change::at)
+              .orElse(Instant.EPOCH));
     };
   }
 

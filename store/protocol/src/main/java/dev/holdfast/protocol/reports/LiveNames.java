@@ -2,6 +2,7 @@ package dev.holdfast.protocol.reports;
 
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.zone.NameLookup;

@@ -9,6 +9,7 @@ import dev.holdfast.drift.PlannerStatus.Drifting;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.protocol.controls.Permissions;
+import dev.holdfast.protocol.sources.OldOrphanReports;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -50,9 +51,7 @@ public final class PlannerTransitions {
     long mostEntries = state.most(Limit.PLANNER_ENTRIES);
     return after.entries() > mostEntries
         ? Transition.refused(state, new Refusal.TooManyPlannerEntries(mostEntries, after.entries()))
-        : Transition.of(
-            state.with(OrphanTransitions.afterDepartures(state, after)),
-            new Outcome.PlannerReported());
+        : Transition.of(OldOrphanReports.withReports(state, after), new Outcome.PlannerReported());
   }
 
   private static SortedTable<DomainName, ZoneFiles> zones(
@@ -124,9 +123,7 @@ public final class PlannerTransitions {
   public static Transition forgetPlanner(State state, Command.ForgetPlanner command) {
     return state.planners().byKey().containsKey(command.planner())
         ? Transition.of(
-            state.with(
-                OrphanTransitions.afterDepartures(
-                    state, state.planners().without(command.planner()))),
+            OldOrphanReports.withReports(state, state.planners().without(command.planner())),
             new Outcome.PlannerForgotten())
         : unknown(state, command.planner());
   }

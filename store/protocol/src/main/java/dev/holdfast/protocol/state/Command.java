@@ -25,6 +25,10 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.Version;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.wanted.Wanted;
 import dev.holdfast.zone.Serial;
@@ -101,9 +105,19 @@ public sealed interface Command {
   /// @param digest the digest of everything staged, as the store returned it for the last chunk
   /// @param endpoints how many endpoints the planner counted
   /// @param recordSets how many record sets it counted
+  /// @param offer present for the plan of a source, whose heads move in the same step
   @Stored(3)
-  record SealPlan(long generation, Digest digest, long endpoints, long recordSets)
-      implements Command {}
+  record SealPlan(
+      long generation,
+      Digest digest,
+      long endpoints,
+      long recordSets,
+      @Since(Feature.SOURCES) Optional<Offer> offer)
+      implements Command {
+    public SealPlan(long generation, Digest digest, long endpoints, long recordSets) {
+      this(generation, digest, endpoints, recordSets, Optional.empty());
+    }
+  }
 
   /// Makes a sealed plan's contents live.
   ///
@@ -300,8 +314,53 @@ public sealed interface Command {
     }
   }
 
+  /// Makes a planner a member of a source, and begins that source if it is new.
+  ///
+  /// @param planner empty for files that are submitted once
+  /// @param source empty to let the store find it
+  @Stored(44)
+  @Since(Feature.SOURCES)
+  record JoinSource(String planner, String source, FilesSample files)
+      implements Command, Bookkeeping {
+    public JoinSource {
+      Limits.checkText("the name of a planner", planner, 0, Limits.PLANNER_NAME);
+      if (!source.isEmpty()) {
+        Source.checkName(source);
+      }
+    }
+  }
+
+  /// Moves the heads of zones that need no plan, and reports the versions that cannot become heads.
+  @Stored(45)
+  @Since(Feature.SOURCES)
+  record OfferVersions(Offer offer) implements Command, Bookkeeping {
+    @Override
+    public boolean addsData() {
+      return offer.zones().stream().anyMatch(it -> it.move().isPresent());
+    }
+  }
+
+  /// Lets versions become the next heads although they are not newer.
+  @Stored(46)
+  @Since(Feature.SOURCES)
+  record AcceptVersions(String source, List<ZoneVersion> versions)
+      implements Command, Bookkeeping, Urgent {}
+
+  /// Removes a source, or one of its heads. No record changes, and its names belong to no source
+  /// afterwards.
+  @Stored(47)
+  @Since(Feature.SOURCES)
+  record ForgetSource(String source, Optional<DomainName> zone)
+      implements Command, Bookkeeping, AddsNothing {}
+
+  /// If a head is wholly live, starts the delay of its marked names, and deletes those that are
+  /// due. Only the leader proposes it.
+  @Stored(48)
+  @Since(Feature.SOURCES)
+  record Retire(String source, DomainName zone) implements Command, AddsNothing {}
+
   /// Replaces a planner's list of the names that have left its files of one zone, and retires those
-  /// that are due.
+  /// that are due. Only planners of release 0.3.0 send it.
   @Stored(42)
   @Since(Feature.RETIREMENT)
   record ReportOrphans(String planner, Orphans.Report report) implements Command, AddsNothing {}
@@ -576,6 +635,8 @@ public sealed interface Command {
       problem = Drift.line(problem);
     }
   }
+
+  record ZoneVersion(DomainName zone, Version version) {}
 
   record ReportedDrift(DomainName owner, Drift drift) {}
 

@@ -85,6 +85,13 @@ public sealed interface Outcome {
           "%d names retired as generation %d".formatted(it.retired().size(), it.generation());
       case RetirementSet it ->
           it.terms().map(Retirement.Terms::text).orElse("no names are retired");
+      case SourceJoined it -> "joined source " + it.source();
+      case VersionsOffered it ->
+          "%d zones went back, %d names left the files".formatted(it.chosen(), it.marked());
+      case VersionsAccepted it -> "accepted for %d zones".formatted(it.zones());
+      case SourceForgotten it -> "%d zones forgotten".formatted(it.zones());
+      case Retired it ->
+          "%d names retired as generation %d".formatted(it.names().size(), it.generation());
       case GateTried _ -> "trial recorded";
       case PlannerForgotten _ -> "forgotten";
       case Frozen frozen -> frozen.subjects() + " frozen";
@@ -259,6 +266,30 @@ public sealed interface Outcome {
   @Stored(42)
   @Since(Feature.GATE_CHECKS)
   record GateTried() implements Outcome {}
+
+  @Stored(43)
+  @Since(Feature.SOURCES)
+  record SourceJoined(String source, boolean isCertain) implements Outcome {}
+
+  /// @param refused the zones whose offer has had no effect, or has not moved the head
+  /// @param chosen the zones whose new head is not newer than the last
+  /// @param marked the names that have left the files
+  @Stored(44)
+  @Since(Feature.SOURCES)
+  record VersionsOffered(int refused, int chosen, int marked) implements Outcome {}
+
+  @Stored(45)
+  @Since(Feature.SOURCES)
+  record VersionsAccepted(int zones) implements Outcome {}
+
+  @Stored(46)
+  @Since(Feature.SOURCES)
+  record SourceForgotten(int zones) implements Outcome {}
+
+  /// @param generation of the deletion, if there was one
+  @Stored(47)
+  @Since(Feature.SOURCES)
+  record Retired(List<DomainName> names, long generation) implements Outcome {}
 
   @Stored(36)
   record RollOutPolicySet(DomainName zone, Optional<RollOutPolicy> policy) implements Outcome {

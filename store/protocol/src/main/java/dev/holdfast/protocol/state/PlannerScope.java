@@ -48,6 +48,14 @@ public record PlannerScope(List<Scope> scopes, Zones zones) {
                 || scope instanceof Scope.Suffix(DomainName suffix) && isIn(apex, suffix));
   }
 
+  /// Whether the caller may plan some names of the files of `top`, which is a zone or a part of
+  /// one.
+  public boolean reachesFilesOf(DomainName top) {
+    return covers(top)
+        || scopes.stream()
+            .anyMatch(it -> it instanceof Scope.Suffix(DomainName suffix) && suffix.isWithin(top));
+  }
+
   public boolean covers(DomainName owner) {
     return scopes.stream()
         .anyMatch(scope ->

@@ -16,11 +16,13 @@ import dev.holdfast.record.RecordType;
 import dev.holdfast.record.Stored;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Stage;
+import dev.holdfast.source.Standing;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -1298,6 +1300,102 @@ public sealed interface Refusal {
     public Text text() {
       return new Text(
           Rule.UNCHECKED, name.toString(), "a result of each new check", checks + " without one");
+    }
+  }
+
+  @Stored(142)
+  @Since(Feature.SOURCES)
+  record NotNewer(DomainName zone, String source, Standing standing) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.STALE_FILES,
+          "zone " + zone,
+          "the head or a newer version",
+          standing.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+  }
+
+  @Stored(143)
+  @Since(Feature.SOURCES)
+  record VersionMissing(long generation) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.STALE_FILES,
+          "plan " + generation,
+          "a version for each of its zones",
+          "none, or that of other files");
+    }
+  }
+
+  @Stored(144)
+  @Since(Feature.SOURCES)
+  record NoSuchSource(String source, Optional<DomainName> zone) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.NO_SUCH_SOURCE, "source " + source, "a known source", "none");
+    }
+  }
+
+  @Stored(145)
+  @Since(Feature.SOURCES)
+  record SourceOfOthers(String source) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.OTHER_SOURCE,
+          "source " + source,
+          "the role planner at all its names",
+          "a name without it");
+    }
+  }
+
+  @Stored(146)
+  @Since(Feature.SOURCES)
+  record NameOfOtherSource(DomainName name, String source) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.OTHER_SOURCE,
+          name.toString(),
+          "a name that no other source had first",
+          "source " + source);
+    }
+  }
+
+  @Stored(147)
+  @Since(Feature.SOURCES)
+  record TooManySources(int most) implements Refusal {
+    @Override
+    public Text text() {
+      return new Text(Rule.TOO_MANY_SOURCES, "the caller", "at most " + most + " sources", "more");
+    }
+  }
+
+  @Stored(148)
+  @Since(Feature.SOURCES)
+  record StillAHost(DomainName name) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.RETIREMENT,
+          name.toString(),
+          "no MX, SRV, NS, HTTPS or SVCB record that points to it",
+          "at least 1");
+    }
+  }
+
+  @Stored(149)
+  @Since(Feature.SOURCES)
+  record StillInFiles(DomainName name) implements Refusal, OfEndpoint {
+    @Override
+    public Text text() {
+      return new Text(
+          Rule.RETIREMENT,
+          name.toString(),
+          "a name that is in no plan files",
+          "a source that has it");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.holdfast.protocol.state;
 import dev.holdfast.format.Feature;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.source.Standing;
 
 /// What planners, enactors and the leader do thousands of times a day. In the audit log, it would
 /// push out the real changes.
@@ -14,6 +15,14 @@ public final class Routine {
     return switch (command) {
       case Command.ReportOrphans _ ->
           !(outcome instanceof Outcome.OrphansReported it) || it.retired().isEmpty();
+      case Command.Retire _ -> outcome instanceof Outcome.Retired it && it.names().isEmpty();
+      case Command.JoinSource _ -> !changed && outcome.refusals().isEmpty();
+      case Command.OfferVersions _ ->
+          outcome instanceof Outcome.VersionsOffered it && it.chosen() == 0 && it.marked() == 0;
+      case Command.SealPlan _ ->
+          !outcome.refusals().isEmpty()
+              && outcome.refusals().getFirst() instanceof Refusal.NotNewer it
+              && it.standing() == Standing.HEAD_MOVED;
       case Command.ChangeKeys(KeyChange.ByLeader _) -> outcome.equals(new Outcome.KeysChanged(""));
       case Command.ReportGate _ -> state.has(Feature.QUIET_ROLL_OUTS) && decidesNothing(outcome);
       case Command.EnactPlan _ ->

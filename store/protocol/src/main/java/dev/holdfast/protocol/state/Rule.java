@@ -122,6 +122,16 @@ public final class Rule {
   /// A deletion is outside the standing permission to retire names.
   public static final String RETIREMENT = "retirement";
 
+  /// The plan of a source must come from the head or from a newer version.
+  public static final String STALE_FILES = "stale-files";
+
+  public static final String NO_SUCH_SOURCE = "no-such-source";
+
+  /// The name or the source belongs to others.
+  public static final String OTHER_SOURCE = "other-source";
+
+  public static final String TOO_MANY_SOURCES = "too-many-sources";
+
   /// The rules that limit how much the store holds at a time. A request that they refuse may pass
   /// later, for example after plans were sealed or cleaned up.
   public static final Set<String> OF_PLENTY =
@@ -140,6 +150,7 @@ public final class Rule {
           TOO_MANY_CHECKS,
           TOO_MANY_PLANNER_REPORTS,
           TOO_MANY_OVERRIDES,
+          TOO_MANY_SOURCES,
           TOO_MANY_GRANTS,
           TOO_MANY_TOKENS);
 

@@ -12,6 +12,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.Plans;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.Sources;
 import dev.holdfast.zone.Zones;
 import java.time.Instant;
 import org.pcollections.TreePMap;
@@ -29,6 +30,7 @@ import org.pcollections.TreePMap;
 /// @param audit the newest commands applied, refused ones included
 /// @param planners what planners report about their zones and drift
 /// @param drains the networks that operators have taken out of pools
+/// @param sources the newest plan files that the store has accepted
 public record State(
     Rules rules,
     Counters counters,
@@ -42,7 +44,8 @@ public record State(
     RequestTable requests,
     AuditLog audit,
     Planners planners,
-    Drains drains) {
+    Drains drains,
+    Sources sources) {
 
   /// The state of a new cluster.
   public static final State EMPTY =
@@ -59,7 +62,8 @@ public record State(
           RequestTable.EMPTY,
           AuditLog.EMPTY,
           Planners.NONE,
-          Drains.NONE);
+          Drains.NONE,
+          Sources.NONE);
 
   /// The empty state of a log that begins in a format version.
   public static State begunIn(int format) {
@@ -135,25 +139,25 @@ public record State(
   public State with(Rules changed) {
     return new State(
         changed, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(Counters changed) {
     return new State(
         rules, changed, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(Zones changed) {
     return new State(
         rules, counters, changed, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(Plans changed) {
     return new State(
         rules, counters, zones, changed, targets, backends, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(Plan changed) {
@@ -163,37 +167,45 @@ public record State(
   public State with(Targets changed) {
     return new State(
         rules, counters, zones, plans, changed, backends, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(BackendReports changed) {
     return new State(
         rules, counters, zones, plans, targets, changed, freezes, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(Planners changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, changed, drains);
+        audit, changed, drains, sources);
   }
 
   public State with(Drains changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        audit, planners, changed);
+        audit, planners, changed, sources);
+  }
+
+  public State with(Sources changed) {
+    return changed == sources
+        ? this
+        : new State(
+            rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
+            audit, planners, drains, changed);
   }
 
   public State with(Freezes changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, changed, overrides, access, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State withOverrides(TreePMap<Long, GuardOverride> changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, changed, access, requests, audit,
-        planners, drains);
+        planners, drains, sources);
   }
 
   /// This state with access control switched off, for trying a change regardless of its caller.
@@ -204,18 +216,18 @@ public record State(
   public State with(Access changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, changed, requests,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(RequestTable changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, changed,
-        audit, planners, drains);
+        audit, planners, drains, sources);
   }
 
   public State with(AuditLog changed) {
     return new State(
         rules, counters, zones, plans, targets, backends, freezes, overrides, access, requests,
-        changed, planners, drains);
+        changed, planners, drains, sources);
   }
 }

@@ -1,9 +1,12 @@
 package dev.holdfast.protocol.write;
 
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Pools;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Wanted;
@@ -97,7 +100,7 @@ enum ChangeKind {
   }
 
   static boolean isReturn(Plan.Sealed plan, NameState name, Wanted next) {
-    if (!plan.isOfDefiningPlanner() || name.endpoint().isEmpty()) {
+    if (!mayReturn(plan, name.provenance()) || name.endpoint().isEmpty()) {
       return false;
     }
     Change last = name.endpoint().get().lastEdit().change();
@@ -108,6 +111,18 @@ enum ChangeKind {
             .previousOther()
             .filter(it -> it.wanted().isSameAs(next))
             .isPresent();
+  }
+
+  /// Only another version can take an edit back. A repair from the same files cannot, and neither
+  /// can the plan after `give-back`.
+  private static boolean mayReturn(Plan.Sealed plan, Provenance provenance) {
+    if (plan.stated().flatMap(PlanOrigin::sourceFiles).isEmpty()) {
+      return plan.isOfDefiningPlanner();
+    }
+    boolean isGivenBack =
+        provenance instanceof Provenance.Planned(FilesVersion files)
+            && files.equals(FilesVersion.UNKNOWN);
+    return !isGivenBack && provenance.files().digest() != plan.origin().files().digest();
   }
 
   /// Whether a refusal by the guard stops this write.

@@ -280,7 +280,10 @@ final class GuardCheck {
         state.has(Feature.EXEMPT_REMOVALS)
             && Guards.OF_REMOVALS.contains(rule)
             && change.replacesOnlyAddress();
-    boolean isLease = state.has(Feature.DHCP_LEASES) && change.live().has(RecordType.DHCID);
+    boolean isLease =
+        state.has(Feature.DHCP_LEASES)
+            && change.live().has(RecordType.DHCID)
+            && !(writer instanceof Writer.Direct && state.sources().have(state.zones().at(owner)));
     return !writer.rules().guarded().isBy(rule, state)
         || isReplacement
         || overrides.lift(rule, owner, isLease);

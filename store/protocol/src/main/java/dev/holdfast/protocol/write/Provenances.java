@@ -35,6 +35,9 @@ public final class Provenances {
   /// The sealed plans of planners, newest first; empty until a write needs them.
   private Optional<List<Plan.Sealed>> ofPlanners = Optional.empty();
 
+  /// Lets all names of a submitted plan share one provenance.
+  private final Map<FilesVersion, Provenance> submitted = new HashMap<>();
+
   public Provenances(State state) {
     this.state = state;
   }
@@ -43,7 +46,7 @@ public final class Provenances {
   public Optional<Plan.Sealed> waiting(NameState name) {
     if (ofPlanners.isEmpty()) {
       List<Plan.Sealed> sealed = new ArrayList<>(state.plans().sealedNewestFirst());
-      sealed.removeIf(plan -> !plan.origin().isPlanner());
+      sealed.removeIf(plan -> !plan.origin().followsFiles());
       ofPlanners = Optional.of(sealed);
     }
     long live = name.generation();
@@ -106,6 +109,9 @@ public final class Provenances {
           ? edit
           : plan.planned();
     }
+    if (writer instanceof Writer.ManualPlan plan && plan.origin().followsFiles()) {
+      return submitted.computeIfAbsent(plan.origin().files(), Provenance.Planned::new);
+    }
     return switch (writer.rules().byHand()) {
       case NO -> stored;
       case YES ->
@@ -151,7 +157,8 @@ public final class Provenances {
   /// without planners are spared the memory for a provenance.
   private boolean hasPlanner(NameState name) {
     return name.endpoint().isPresent()
-        && PlannerScope.reportsOn(state, name.zone().orElseThrow().name()).findAny().isPresent();
+        && (PlannerScope.reportsOn(state, name.zone().orElseThrow().name()).findAny().isPresent()
+            || state.sources().over(name).stream().anyMatch(it -> it.hasOrHad(name.owner())));
   }
 
   /// Stores the marks that only history and plans show, before format 7 begins. Both expire.
@@ -181,10 +188,12 @@ public final class Provenances {
     for (DomainName owner : command.names()) {
       NameState name = state.zones().at(owner);
       if (name.provenance() instanceof Provenance.ByHand edit) {
+        // No files have brought these contents, so the plan that replaces them is no return.
+        FilesVersion files = state.sources().have(name) ? FilesVersion.UNKNOWN : edit.files();
         given.put(
             name.owner(),
             new EndpointUpdate(
-                name, name.endpoint().orElseThrow().with(new Provenance.Planned(edit.files()))));
+                name, name.endpoint().orElseThrow().with(new Provenance.Planned(files))));
       }
     }
     return Transition.of(

@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.write;
 
+import dev.holdfast.format.Feature;
 import dev.holdfast.guard.NeverEmpty;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.state.Refusal;
@@ -49,6 +50,12 @@ final class RetirementLimit {
               .ifPresent(permission -> {
                 if (isTarget(update, draft.zones())) {
                   refusals.add(new Refusal.StillATarget(update.owner()));
+                } else if (state.sources().have(update.before())) {
+                  refusals.add(new Refusal.StillInFiles(update.owner()));
+                } else if (isOfOrphans
+                    && state.has(Feature.SOURCES)
+                    && isHost(update, draft.zones())) {
+                  refusals.add(new Refusal.StillAHost(update.owner()));
                 } else {
                   retired.computeIfAbsent(permission.suffix(), _ -> new ArrayList<>()).add(update);
                 }
@@ -89,14 +96,32 @@ final class RetirementLimit {
   /// Whether a CNAME, an ALIAS or a name server of the zone still leads to the name.
   private boolean isTarget(EndpointUpdate update, Zones after) {
     DomainName owner = update.owner();
-    boolean answersBelow =
-        update.before().contents().has(RecordType.NS)
-            || update.before().contents().has(RecordType.DNAME);
+
     return !new AffectedAliases(state.zones(), after).directlyTo(owner).isEmpty()
-        || answersBelow && after.aliases().leadInto(owner)
+        || answersBelow(update) && after.aliases().leadInto(owner)
         || after.contents(update.zone().name()).find(RecordType.NS).stream()
             .flatMap(set -> set.rdata().stream())
             .anyMatch(server -> DomainName.fromWire(server.toBytes()).equals(owner));
+  }
+
+  /// Whether a record points to the name, or to a name that it answers for. This does not hold up a
+  /// direct deletion, because Terraform changes a TTL by a deletion and an addition.
+  private static boolean isHost(EndpointUpdate update, Zones after) {
+    DomainName owner = update.owner();
+    if (owner.isWildcard()) {
+      return after
+          .hosts()
+          .within(owner.parent().orElseThrow())
+          .anyMatch(host -> after.contents(host).isEmpty());
+    }
+    return answersBelow(update)
+        ? after.hosts().within(owner).findAny().isPresent()
+        : after.hosts().uses().containsKey(owner);
+  }
+
+  private static boolean answersBelow(EndpointUpdate update) {
+    return update.before().contents().has(RecordType.NS)
+        || update.before().contents().has(RecordType.DNAME);
   }
 
   /// `zones` with the retired names taken from their budgets.

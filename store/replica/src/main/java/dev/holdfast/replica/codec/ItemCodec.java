@@ -49,7 +49,8 @@ final class ItemCodec {
     EFFECT,
     POOLS,
     ROLL_OUT,
-    INTENT
+    INTENT,
+    SOURCE
   }
 
   private ItemCodec() {}
@@ -136,6 +137,9 @@ final class ItemCodec {
       ItemEncoder form, DomainName zone, DomainName owner, Provenance provenance) {
     of(form, Item.PROVENANCE).name(zone).name(owner);
     form.number(provenance.files().digest()).number(provenance.files().since());
+    if (provenance.files().hasSource()) {
+      form.flag(true);
+    }
     if (provenance instanceof Provenance.ByHand(_, var planned, var types, var definition)) {
       form.contents(planned);
       types.forEach(type -> form.count(type.code()));

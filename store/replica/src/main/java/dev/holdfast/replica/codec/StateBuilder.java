@@ -32,6 +32,8 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.replica.codec.Forms.Fixed64;
 import dev.holdfast.replica.heap.LoadingHeap;
 import dev.holdfast.rollout.RollOut;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.DeletedZones;
@@ -40,7 +42,10 @@ import dev.holdfast.zone.Zone;
 import dev.holdfast.zone.ZoneSettings;
 import dev.holdfast.zone.Zones;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,6 +90,12 @@ final class StateBuilder {
 
   private record RollOutInProgress(RollOut.Progress progress, ByOwner<RollOut.Copy> copies) {}
 
+  private record HeadInProgress(
+      StateRecord.SourceHead head,
+      ByOwner<Long> names,
+      ByOwner<SourceZone.Mark> marks,
+      ByOwner<Long> rolledBack) {}
+
   private final LoadingHeap heap = new LoadingHeap();
   private Optional<StateRecord.Totals> totals = Optional.empty();
   private final SortedMap<DomainName, ZoneInProgress> zones = new TreeMap<>();
@@ -96,6 +107,9 @@ final class StateBuilder {
   private final SortedMap<String, ReportInProgress> reports = new TreeMap<>();
   private Freezes freezes = Freezes.NONE;
   private Drains drains = Drains.NONE;
+  private Sources sources = Sources.NONE;
+  private final List<HeadInProgress> heads = new ArrayList<>();
+  private final Map<Long, Long> sharedRevisions = new HashMap<>();
   private final SortedMap<DomainName, RollOutInProgress> rollOuts = new TreeMap<>();
   private final List<StateRecord.Effect> effects = new ArrayList<>();
   private TreePMap<Long, GuardOverride> overrides = TreePMap.empty();
@@ -126,6 +140,21 @@ final class StateBuilder {
       case StateRecord.Override(var it) -> overrides = overrides.plus(it.id(), it);
       case StateRecord.Freeze it -> freezes = with(it);
       case StateRecord.Drained(var drain) -> drains = drains.with(drain);
+      case StateRecord.KnownSource(var source) -> sources = sources.with(source);
+      case StateRecord.SourceMember(var planner, var member) ->
+          sources = sources.withMembers(sources.members().plus(planner, member));
+      case StateRecord.SourceHead it ->
+          heads.add(new HeadInProgress(it, new ByOwner<>(), new ByOwner<>(), new ByOwner<>()));
+      case StateRecord.SourceName it ->
+          head(it.source(), it.zone())
+              .names()
+              .add(
+                  shared(it.zone(), it.owner()),
+                  sharedRevisions.computeIfAbsent(it.revision(), same -> same));
+      case StateRecord.MarkedName it ->
+          head(it.source(), it.zone()).marks().add(it.owner(), it.mark());
+      case StateRecord.RolledBackName it ->
+          head(it.source(), it.zone()).rolledBack().add(it.owner(), it.revision());
       case StateRecord.Effect it -> effects.add(it);
       case StateRecord.RollOutHead it -> rollOut(it);
       case StateRecord.RollOutCopy it -> copy(it);
@@ -150,6 +179,46 @@ final class StateBuilder {
       case StateRecord.Owner _, StateRecord.End _ ->
           throw new CodecException("a state holds a record where none of its kind can be");
     }
+  }
+
+  private HeadInProgress head(String source, DomainName zone) {
+    if (heads.isEmpty()
+        || !heads.getLast().head().source().equals(source)
+        || !heads.getLast().head().zone().equals(zone)) {
+      throw new CodecException(
+          "a name of source %s does not follow its head in zone %s".formatted(source, zone));
+    }
+    return heads.getLast();
+  }
+
+  /// The zone's own object for a name, so that the name is in memory only once.
+  private DomainName shared(DomainName zone, DomainName owner) {
+    List<DomainName> owners =
+        zones.containsKey(zone) ? zones.get(zone).endpoints().owners() : List.of();
+    int place = Collections.binarySearch(owners, owner);
+    return place < 0 ? owner : owners.get(place);
+  }
+
+  private Sources sources() {
+    Sources built = sources;
+    for (HeadInProgress in : heads) {
+      StateRecord.SourceHead it = in.head();
+      if (!sources.byName().containsKey(it.source())) {
+        throw new CodecException(
+            "a head is of source %s, which is not there".formatted(it.source()));
+      }
+      built =
+          built.with(
+              new SourceZone(
+                  it.source(),
+                  it.zone(),
+                  it.head(),
+                  it.changedAt(),
+                  in.names().table(),
+                  in.marks().table(),
+                  in.rolledBack().table()));
+    }
+    return built;
   }
 
   private void rollOut(StateRecord.RollOutHead head) {
@@ -291,7 +360,8 @@ final class StateBuilder {
         RequestTable.of(requests, stored.nextSequence(), spentIds),
         new AuditLog(RecentValues.copyOf(audit), stored.lastAudit()),
         planners(),
-        drains);
+        drains,
+        sources());
   }
 
   private Planners planners() {

@@ -10,6 +10,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.replica.codec.ItemCodec.Item;
 import dev.holdfast.rollout.RollOut;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
 import dev.holdfast.zone.Zone;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -103,6 +105,53 @@ final class StateParts {
             after.zones().byName(),
             (apex, was, is) ->
                 parts.rollOut(apex, was.flatMap(Zone::rollOut), is.flatMap(Zone::rollOut)));
+    if (before.sources() != after.sources()) {
+      parts.sources(before.sources(), after.sources());
+    }
+  }
+
+  private void sources(Sources before, Sources after) {
+    table(
+        Item.SOURCE,
+        Optional.of(before.byName()),
+        Optional.of(after.byName()),
+        (_, it) -> new StateRecord.KnownSource(it));
+    table(
+        Item.SOURCE,
+        Optional.of(before.members()),
+        Optional.of(after.members()),
+        StateRecord.SourceMember::new);
+    before
+        .byZone()
+        .differences(
+            after.byZone(),
+            (zone, had, has) ->
+                had.orElseGet(SortedTable::empty)
+                    .differences(
+                        has.orElseGet(SortedTable::empty),
+                        (source, was, is) -> head(source, zone, was, is)));
+  }
+
+  private void head(
+      String source, DomainName zone, Optional<SourceZone> was, Optional<SourceZone> is) {
+    Function<SourceZone, StateRecord> head =
+        it -> new StateRecord.SourceHead(source, zone, it.head(), it.changedAt());
+    sink.entry(Item.SOURCE, was.map(head), is.map(head));
+    table(
+        Item.SOURCE,
+        was.map(SourceZone::names),
+        is.map(SourceZone::names),
+        (owner, it) -> new StateRecord.SourceName(source, zone, owner, it));
+    table(
+        Item.SOURCE,
+        was.map(SourceZone::marks),
+        is.map(SourceZone::marks),
+        (owner, it) -> new StateRecord.MarkedName(source, zone, owner, it));
+    table(
+        Item.SOURCE,
+        was.map(SourceZone::rolledBack),
+        is.map(SourceZone::rolledBack),
+        (owner, it) -> new StateRecord.RolledBackName(source, zone, owner, it));
   }
 
   private void rollOut(DomainName zone, Optional<RollOut> was, Optional<RollOut> is) {

@@ -40,6 +40,10 @@ import dev.holdfast.rollout.GateAnswer;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Signing;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.FloorsBelow;
@@ -413,6 +417,35 @@ sealed interface StateRecord {
           Optional.of(copy.definition()).filter(it -> !it.isEmpty()));
     }
   }
+
+  @Stored(26)
+  @Since(Feature.SOURCES)
+  record KnownSource(Source source) implements StateRecord {}
+
+  @Stored(27)
+  @Since(Feature.SOURCES)
+  record SourceMember(String planner, Sources.Member member) implements StateRecord {}
+
+  /// A head without its names, which follow it.
+  @Stored(28)
+  @Since(Feature.SOURCES)
+  record SourceHead(String source, DomainName zone, Head head, long changedAt)
+      implements StateRecord {}
+
+  @Stored(29)
+  @Since(Feature.SOURCES)
+  record SourceName(String source, DomainName zone, DomainName owner, long revision)
+      implements StateRecord {}
+
+  @Stored(30)
+  @Since(Feature.SOURCES)
+  record MarkedName(String source, DomainName zone, DomainName owner, SourceZone.Mark mark)
+      implements StateRecord {}
+
+  @Stored(31)
+  @Since(Feature.SOURCES)
+  record RolledBackName(String source, DomainName zone, DomainName owner, long revision)
+      implements StateRecord {}
 
   /// @param problem empty while the backend is up
   record Result(

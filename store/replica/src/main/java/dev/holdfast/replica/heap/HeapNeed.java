@@ -1,6 +1,7 @@
 package dev.holdfast.replica.heap;
 
 import dev.holdfast.drain.Drain;
+import dev.holdfast.drift.Orphans;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.KeyChange;
@@ -57,6 +58,19 @@ record HeapNeed(long now, long later, int endpoints) {
           new HeapNeed(simple(octets) + DRAINED * drainable(drain, state), 0, 0);
       case Command.ReportOrphans orphans ->
           new HeapNeed(simple(octets) + DRAINED * orphans.report().names().size(), 0, 0);
+      case Command.Retire retire ->
+          new HeapNeed(
+              simple(octets)
+                  + DRAINED
+                      * Math.min(
+                          Orphans.MOST_LISTED,
+                          state
+                              .sources()
+                              .find(retire.source(), retire.zone())
+                              .map(it -> it.marks().size())
+                              .orElse(0)),
+              0,
+              0);
       case Command.Refresh refresh ->
           new HeapNeed(simple(octets) + DRAINED * refresh.names().size(), 0, 0);
       case Command.AbortRollOut abort -> writing(restorable(abort.zone(), state), octets);

@@ -39,6 +39,7 @@ final class RefusalCount {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
+          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -14,6 +14,8 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.SourceZone;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.zone.NameLookup;
 import dev.holdfast.zone.Zone;
@@ -28,6 +30,9 @@ import java.util.TreeSet;
 /// A plan and the endpoints it made live share names and record sets. Those count for the plan
 /// while it is kept, and for the endpoints afterwards.
 public final class StateHeap {
+
+  /// A name, a mark or the key of a commit, with its place in a list.
+  private static final long SMALL_ITEM = 80;
 
   private State state = State.EMPTY;
   private long endpointsAndPlans;
@@ -85,6 +90,21 @@ public final class StateHeap {
             after.backends(),
             (planner, check) ->
                 count.octets += result(after, planner, check) - result(before, planner, check));
+    before
+        .sources()
+        .byZone()
+        .differences(
+            after.sources().byZone(),
+            (_, gone, added) -> count.octets += heads(added) - heads(gone));
+    before
+        .sources()
+        .byName()
+        .differences(
+            after.sources().byName(),
+            (_, gone, added) ->
+                count.octets +=
+                    added.map(StateHeap::source).orElse(0L)
+                        - gone.map(StateHeap::source).orElse(0L));
     Set<Long> generations = new TreeSet<>(before.plans().byGeneration().keySet());
     generations.addAll(after.plans().byGeneration().keySet());
     for (long generation : generations) {
@@ -150,6 +170,29 @@ public final class StateHeap {
     if (!then.isEmpty() && now.isEmpty()) {
       count.octets += leftToEndpoints(generation, then, before, after);
     }
+  }
+
+  /// The names of a head are mostly the objects that its plans have brought.
+  private static long heads(Optional<SortedTable<String, SourceZone>> ofZone) {
+    return ofZone.stream()
+        .flatMap(it -> it.values().stream())
+        .mapToLong(it ->
+            (1L + it.head().copies().size()) * HeapSizes.ITEM
+                + (long) HeapSizes.SLOT * it.names().size()
+                + SMALL_ITEM
+                    * (it.marks().size()
+                        + it.rolledBack().size()
+                        + it.head().formerDigests().size()))
+        .sum();
+  }
+
+  private static long source(Source source) {
+    return HeapSizes.ITEM
+        + SMALL_ITEM
+            * (source.files().names().size()
+                + source.retired().size()
+                + source.rejected().size()
+                + source.lineages().stream().mapToLong(it -> it.ancestors().size()).sum());
   }
 
   private static long result(State state, String planner, String check) {
@@ -228,7 +271,7 @@ public final class StateHeap {
     long items = state.planners().entries();
     items += state.requests().bySequence().size() + state.audit().entries().size();
     items += state.plans().byGeneration().size() + state.overrides().size();
-    items += state.drains().byId().size();
+    items += state.drains().byId().size() + state.sources().members().size();
     items += state.access().grants().size() + state.access().tokens().size();
     items += state.freezes().zones().size() + state.freezes().endpoints().size();
     for (OutsideTarget target : state.targets().byName().values()) {

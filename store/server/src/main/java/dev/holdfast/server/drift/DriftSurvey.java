@@ -7,7 +7,8 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.guard.MaxEndpointsChanged;
 import dev.holdfast.plan.Plan;
-import dev.holdfast.protocol.reports.OrphanSurvey;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
@@ -254,7 +255,7 @@ public final class DriftSurvey {
                       && isWanted(top)
                       && seen.add(list.names().stream().map(Orphans.Name::owner).toList())) {
                     var fates =
-                        OrphanSurvey.of(
+                        OldOrphanVotes.survey(
                                 state.at(now), list, new Change("", "", now, state.revision() + 1))
                             .fates();
                     fates.forEach((owner, fate) ->

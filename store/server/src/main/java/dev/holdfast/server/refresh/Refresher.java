@@ -137,14 +137,18 @@ public final class Refresher implements AutoCloseable {
       throw new IllegalStateException("a refresh has had no outcome for " + OUTCOME_TIMEOUT, late);
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause();
-      if (cause instanceof NotLeaderException
-          || cause instanceof OutcomeUnknownException
-          || cause instanceof OverloadedException) {
+      if (isTransient(cause)) {
         LOG.debug("A refresh is left to the next turn or the next leader: {}", cause.getMessage());
         return false;
       }
       throw new IllegalStateException("a refresh was not accepted", failed);
     }
+  }
+
+  static boolean isTransient(Throwable cause) {
+    return cause instanceof NotLeaderException
+        || cause instanceof OutcomeUnknownException
+        || cause instanceof OverloadedException;
   }
 
   private void count(RuntimeException failure) {

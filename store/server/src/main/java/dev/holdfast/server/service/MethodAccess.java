@@ -51,6 +51,7 @@ import dev.holdfast.v1.RollOutServiceGrpc;
 import dev.holdfast.v1.Selection;
 import dev.holdfast.v1.SessionServiceGrpc;
 import dev.holdfast.v1.SigningServiceGrpc;
+import dev.holdfast.v1.SourceServiceGrpc;
 import dev.holdfast.v1.TargetServiceGrpc;
 import dev.holdfast.v1.WatchRecordSetsRequest;
 import dev.holdfast.v1.ZoneServiceGrpc;
@@ -218,6 +219,14 @@ final class MethodAccess {
     put(RollOutServiceGrpc.getListRollOutsMethod(), ANYTHING);
     put(RetirementServiceGrpc.getListRetirementsMethod(), ANYTHING);
     put(RetirementServiceGrpc.getListLiveNamesMethod(), ANYTHING);
+    put(SourceServiceGrpc.getFindSourceMethod(), ANYTHING);
+    put(SourceServiceGrpc.getListSourceNamesMethod(), ANYTHING);
+    put(
+        SourceServiceGrpc.getFollowHeadsMethod(),
+        new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
+    put(
+        SourceServiceGrpc.getJudgeVersionsMethod(),
+        new RequiredAccess.Reading(Role.PLANNER, (_, _) -> Stream.of(new Area.Nowhere())));
     put(OverrideServiceGrpc.getListOverridesMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListTargetsMethod(), EVERYTHING);
     put(TargetServiceGrpc.getListHeldEndpointsMethod(), EVERYTHING);

@@ -106,7 +106,11 @@ final class PlanService extends PlanServiceGrpc.PlanServiceImplBase {
 
   @Override
   public void sealPlan(SealPlanRequest request, StreamObserver<SealPlanResponse> observer) {
-    var sealed = changes.make(request, PlanRequests.seal(request), Outcome.PlanSealed.class);
+    var sealed =
+        changes.make(
+            request,
+            PlanRequests.seal(request, CallerInterceptor.name()),
+            Outcome.PlanSealed.class);
     long generation = sealed.outcome().generation();
     SealPlanResponse.Builder response = SealPlanResponse.newBuilder().setHeader(sealed.header());
     sealed.after().plans().find(generation).map(PlanMessages::plan).ifPresent(response::setPlan);

@@ -79,6 +79,7 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
     var response =
         InspectEndpointsResponse.newBuilder()
             .setHeader(headers.of(moment))
+            .setStoresSources(moment.state().has(Feature.SOURCES))
             .setStoresPools(moment.state().has(Feature.POOLS))
             .setStoresDefinitions(moment.state().has(Feature.DEFINITIONS));
     long bytes = 0;

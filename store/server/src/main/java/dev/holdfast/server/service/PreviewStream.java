@@ -8,7 +8,7 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.format.Feature;
 import dev.holdfast.protocol.plans.FilesPreview;
 import dev.holdfast.protocol.plans.PlanPreview;
-import dev.holdfast.protocol.reports.OrphanSurvey;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.translation.Field;
@@ -149,7 +149,7 @@ final class PreviewStream implements StreamObserver<PreviewPlanRequest> {
       partWithRoom(endpoint, out).addEndpoints(endpoint);
     }
     for (Orphans.Report report : orphans) {
-      OrphanSurvey.preview(preview.after(), report)
+      OldOrphanVotes.preview(preview.after(), report)
           .forEach((owner, fate) -> {
             Orphan orphan = RetirementMessages.previewed(owner, fate, preview.after().clock());
             partWithRoom(orphan, out).addOrphans(orphan);

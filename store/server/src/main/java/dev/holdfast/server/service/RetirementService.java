@@ -94,7 +94,7 @@ final class RetirementService extends RetirementServiceGrpc.RetirementServiceImp
     observer.onCompleted();
   }
 
-  private static Predicate<DomainName> readable(State state) {
+  static Predicate<DomainName> readable(State state) {
     String caller = CallerInterceptor.name();
     return Permissions.mayRead(state, caller, Area.store())
         ? _ -> true

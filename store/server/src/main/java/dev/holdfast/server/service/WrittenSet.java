@@ -30,6 +30,7 @@ record WrittenSet(DomainName owner, RecordSet set) {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
+          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,

@@ -86,7 +86,11 @@ public final class CatalogZone {
         zones.find(name).isPresent()
             ? zones
             : new Zones(
-                zones.byName().plus(name, zone()), apexes, zones.aliases(), zones.deleted());
+                zones.byName().plus(name, zone()),
+                apexes,
+                zones.aliases(),
+                zones.hosts(),
+                zones.deleted());
     view = new View(zones, with);
     return with;
   }

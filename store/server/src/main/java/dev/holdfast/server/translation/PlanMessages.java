@@ -26,6 +26,7 @@ public final class PlanMessages {
             .setOpenedAt(Times.message(opened.at()))
             .setSource(PlannerMessages.source(origin))
             .setPlanner(origin.planner());
+    origin.sourceFiles().map(SourceMessages::message).ifPresent(message::setFiles);
     if (origin.isPlanner()) {
       message.setFilesVersion(PlannerMessages.files(origin.files()));
     }

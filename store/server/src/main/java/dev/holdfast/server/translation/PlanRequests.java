@@ -88,12 +88,15 @@ public final class PlanRequests {
     return endpoints;
   }
 
-  public static Command.SealPlan seal(SealPlanRequest request) {
+  public static Command.SealPlan seal(SealPlanRequest request, String caller) {
     return new Command.SealPlan(
         Field.of("generation").generation(request.getGeneration()),
         Field.of("digest").read(() -> Digest.of(request.getDigest().toByteArray())),
         Field.of("endpoint_count").number(request.getEndpointCount(), 0, Long.MAX_VALUE),
-        Field.of("record_set_count").number(request.getRecordSetCount(), 0, Long.MAX_VALUE));
+        Field.of("record_set_count").number(request.getRecordSetCount(), 0, Long.MAX_VALUE),
+        request.hasOffer()
+            ? Optional.of(SourceRequests.offer(request.getOffer(), caller))
+            : Optional.empty());
   }
 
   public static Command.AbandonPlan abandon(AbandonPlanRequest request) {

@@ -44,7 +44,8 @@ public final class PlannerMessages {
     Optional<PlanOrigin.Source> source =
         switch (request.getSource()) {
           case PLAN_SOURCE_UNSPECIFIED ->
-              Optional.of(PlanOrigin.Source.OTHER).filter(_ -> request.getStatesDefinitions());
+              Optional.of(PlanOrigin.Source.OTHER)
+                  .filter(_ -> request.getStatesDefinitions() || request.hasFiles());
           case PLAN_SOURCE_FILES -> Optional.of(PlanOrigin.Source.FILES);
           case PLAN_SOURCE_HEALTH -> Optional.of(PlanOrigin.Source.HEALTH);
           case PLAN_SOURCE_OTHER -> Optional.of(PlanOrigin.Source.OTHER);
@@ -63,7 +64,10 @@ public final class PlannerMessages {
                 planner,
                 files,
                 request.getKeepsHandEdits(),
-                request.getStatesDefinitions())));
+                request.getStatesDefinitions(),
+                Optional.of(request.getFiles())
+                    .filter(_ -> request.hasFiles())
+                    .map(SourceRequests::files))));
   }
 
   private static String plannerName(String name, int least) {
@@ -103,6 +107,9 @@ public final class PlannerMessages {
             .setLeastAddresses(status.leastAddresses())
             .setStaged(status.isStaged())
             .addAllRestorablePools(pools(status.restorablePools()))
+            .setSource(status.source())
+            .setEditedAt(Times.message(status.editedAt()))
+            .setPlannedBySource(status.provenance().files().hasSource())
             .setApex(status.isApex());
     status.zone().ifPresent(zone -> message.setZoneLabelCount(zone.labelCount()));
     if (!(status.provenance() instanceof Provenance.Unknown)) {
@@ -123,6 +130,10 @@ public final class PlannerMessages {
       }
     }
     status.waiting().ifPresent(plan -> message.setWaiting(waiting(plan, withDefinitions)));
+    status
+        .waiting()
+        .flatMap(plan -> plan.origin().sourceFiles())
+        .ifPresent(files -> message.getWaitingBuilder().setFiles(SourceMessages.message(files)));
     return message.build();
   }
 
@@ -205,7 +216,7 @@ public final class PlannerMessages {
     return plannerName(new Reporter(plannerName(planner, 1), caller).key(), 1);
   }
 
-  private static <M, T> List<T> each(String name, List<M> all, BiFunction<Field, M, T> reader) {
+  static <M, T> List<T> each(String name, List<M> all, BiFunction<Field, M, T> reader) {
     Field field = Field.of(name);
     return IntStream.range(0, all.size())
         .mapToObj(i -> reader.apply(field.at(i), all.get(i)))

@@ -155,6 +155,39 @@ public final class RefusalText {
           text("plan %d does not name %s", it.plan(), it.name())
               .then("Name only endpoints that the plan names");
 
+      case Refusal.NotNewer it ->
+          text(
+                  "the files of zone %s are not newer than those that the store has from source %s",
+                  it.zone(), it.source())
+              .then(
+                  "Update the files; 'holdfast source list' shows the version that the store has");
+      case Refusal.VersionMissing it ->
+          text(
+                  "plan %d is not sealed with a version for each zone of the files with which it was opened",
+                  it.generation())
+              .then("Open and seal it with the same source and commit");
+      case Refusal.NoSuchSource it ->
+          text(
+                  "the store has no source %s%s",
+                  it.source(), it.zone().map(zone -> " in zone " + zone).orElse(""))
+              .then("'holdfast source list' shows the sources");
+      case Refusal.SourceOfOthers it ->
+          text("source %s has names at which the caller lacks the role planner", it.source())
+              .then("Choose another name with --source, or ask for the role");
+      case Refusal.NameOfOtherSource it ->
+          text("%s belongs to source %s", it.name(), it.source())
+              .then("Remove the name from the files of one of the two sources");
+      case Refusal.TooManySources it ->
+          text("the caller has begun %d sources, which is the limit", it.most())
+              .then("Remove unused ones with 'holdfast source forget'");
+      case Refusal.StillAHost it ->
+          text("%s is the target of a live MX, SRV, NS, HTTPS or SVCB record", it.name())
+              .then("Change or delete the records that point to it first");
+      case Refusal.StillInFiles it ->
+          text(
+                  "%s is in the plan files, so the permission to retire names does not cover it",
+                  it.name())
+              .then("Remove it from the files");
       case Refusal.StillATarget it ->
           text("%s is the target of a live alias, or a name server of its zone", it.name())
               .then("Change or delete the records that lead to it first");

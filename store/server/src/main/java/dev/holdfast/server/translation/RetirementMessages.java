@@ -3,7 +3,7 @@ package dev.holdfast.server.translation;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.reports.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Orphan;
@@ -83,6 +83,8 @@ public final class RetirementMessages {
           "it stays, because its deletion would break %s at another name".formatted(broken.rule());
       case OrphanSurvey.Fate.Refused(Refusal refusal) ->
           "it stays, because " + RefusalText.withoutNextStep(refusal);
+      case OrphanSurvey.Fate.Waits(OrphanSurvey.Reason reason) ->
+          text(new OrphanSurvey.Fate.Kept(reason));
       case OrphanSurvey.Fate.Kept(OrphanSurvey.Reason reason) ->
           switch (reason) {
             case NO_PERMISSION -> "it stays, because no permission to retire names covers it";
@@ -92,6 +94,10 @@ public final class RetirementMessages {
                 "it stays, because a planner that no longer reports on the zone still had it";
             case FILES_UNKNOWN ->
                 "it stays while a planner is silent or has a problem with the zone's files";
+            case HEAD_NOT_LIVE -> "it is deleted only once the rest of its files is live";
+            case OTHER_SOURCE -> "it stays, because other plan files have it";
+            case HIDDEN_WILDCARD ->
+                "it is deleted only together with the other missing names that hide a wildcard from it";
             case ROLL_OUT -> "it stays until the zone's roll-out is done or resumed";
           };
     };

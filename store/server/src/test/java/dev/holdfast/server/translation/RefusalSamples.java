@@ -17,6 +17,7 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.signing.Stage;
+import dev.holdfast.source.Standing;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
 import java.time.Instant;
@@ -199,6 +200,14 @@ final class RefusalSamples {
           byZone(ZONE, new Violation.LargerThanStage(1, 10, 500)),
           byZone(ZONE, new Violation.RollOutAborted(41)),
           new Refusal.Unchecked(A, 2),
+          new Refusal.NotNewer(A, "zones", Standing.BEHIND),
+          new Refusal.VersionMissing(7),
+          new Refusal.NoSuchSource("zones", Optional.of(A)),
+          new Refusal.SourceOfOthers("zones"),
+          new Refusal.NameOfOtherSource(A, "zones"),
+          new Refusal.TooManySources(1_000),
+          new Refusal.StillAHost(A),
+          new Refusal.StillInFiles(A),
           new Refusal.StillATarget(A),
           new Refusal.OverRetirementBudget(A, 10, Duration.ofDays(1), 2, 3),
           new Refusal.TooManyRetirements(A, 100),

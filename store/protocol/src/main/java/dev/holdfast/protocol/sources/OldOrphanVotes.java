@@ -1,23 +1,20 @@
-package dev.holdfast.protocol.reports;
+package dev.holdfast.protocol.sources;
 
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.endpoint.Pools;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.Retirement;
-import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
+import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
 import dev.holdfast.protocol.state.PlannerScope;
-import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
-import dev.holdfast.protocol.write.Edit;
-import dev.holdfast.protocol.write.LiveWriter;
-import dev.holdfast.protocol.write.OverrideUse;
-import dev.holdfast.protocol.write.Writer;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.wanted.Wanted;
-import dev.holdfast.zone.Aliases;
+import dev.holdfast.source.SourceZone;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,41 +23,15 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides what becomes of each name in one planner's list of orphans, and tries the deletion. This
-/// is `Due` in `Retirement.tla`. The report itself, drift and previews all use it.
-public final class OrphanSurvey {
-
-  /// What becomes of an orphan.
-  public sealed interface Fate {
-
-    /// The first report from `at` on retires the name.
-    record Due(Instant at) implements Fate {}
-
-    record Kept(Reason reason) implements Fate {}
-
-    /// The name is due, but the write refuses its deletion.
-    record Refused(Refusal refusal) implements Fate {}
-  }
-
-  /// Why an orphan is not retired.
-  public enum Reason {
-    NO_PERMISSION,
-    TOO_MANY,
-    CHANGED_BY_HAND,
-    DISPUTED,
-    /// A planner is silent, or has a problem with the zone's files.
-    FILES_UNKNOWN,
-    /// An abort could restore an alias to the name.
-    ROLL_OUT
-  }
+/// How planners of release 0.3.0 retire a name: it is due once all planners of its zone have listed
+/// it for the delay. Their lists say nothing about the names of a source.
+public final class OldOrphanVotes {
 
   private record Vote(Orphans list, boolean isCurrent) {}
 
@@ -72,58 +43,59 @@ public final class OrphanSurvey {
   /// used.
   private final IdentityHashMap<Orphans, Map<DomainName, Long>> counts = new IdentityHashMap<>();
 
-  private Optional<LiveWriter.Result> deletion = Optional.empty();
-
-  private OrphanSurvey(State state) {
+  private OldOrphanVotes(State state) {
     this.state = state;
   }
 
   /// Surveys a list that is stored in `state`.
-  public static OrphanSurvey of(State state, Orphans list, Change change) {
-    OrphanSurvey survey = new OrphanSurvey(state);
-    survey.judgeAll(list, survey::votes);
-    survey.delete(state, change);
-    return survey;
+  public static OrphanSurvey survey(State state, Orphans list, Change change) {
+    OldOrphanVotes votes = new OldOrphanVotes(state);
+    votes.judgeAll(list, votes::votes);
+    return new OrphanSurvey(votes.fates).deleting(state, change);
   }
 
   /// What would become of the names if all planners reported them, and nothing else changed until
   /// the delay is over.
   public static SortedMap<DomainName, Fate> preview(State state, Orphans.Report report) {
-    OrphanSurvey survey = new OrphanSurvey(state);
-    Orphans list = OrphanTransitions.listed(state, report, Orphans.NONE, _ -> true);
-    survey.judgeAll(list, _ -> List.of(new Vote(list, true)));
-    State later = state.at(survey.dueTimes().max(Comparator.naturalOrder()).orElse(state.clock()));
-    survey.delete(later, new Change("", "", later.clock(), later.revision() + 1));
-    return survey.fates;
+    OldOrphanVotes votes = new OldOrphanVotes(state);
+    Orphans list = OldOrphanReports.listed(state, report, Orphans.NONE, _ -> true);
+    votes.judgeAll(list, _ -> List.of(new Vote(list, true)));
+    return new OrphanSurvey(votes.fates).afterDelay(state);
   }
 
-  /// The fates of the names that no other planner has in its files.
-  public SortedMap<DomainName, Fate> fates() {
-    return fates;
+  /// The first marks of an upgraded planner's source: the names that all planners have listed.
+  static SortedTable<DomainName, SourceZone.Mark> agreedMarks(
+      State state, String planner, DomainName zone) {
+    OldOrphanVotes votes = new OldOrphanVotes(state);
+    SortedMap<DomainName, SourceZone.Mark> marks = new TreeMap<>();
+    Orphans list =
+        Optional.ofNullable(state.planners().byKey().get(planner))
+            .map(it -> it.zones().get(zone))
+            .map(PlannerStatus.ZoneFiles::listed)
+            .filter(it -> it.unlisted() == 0)
+            .orElse(Orphans.NONE);
+    for (Orphans.Name listed : list.names()) {
+      NameState name = state.zones().at(listed.owner());
+      if (votes.isOpenToVotes(name)
+          && !listed.isDisputed()
+          && votes.votes(name).stream()
+              .allMatch(vote ->
+                  vote.list().find(listed.owner()).filter(it -> !it.isDisputed()).isPresent())) {
+        marks.put(listed.owner(), new SourceZone.Mark(listed.since(), Duration.ZERO, false));
+      }
+    }
+    return SortedTable.copyOf(marks);
   }
 
-  public Stream<Instant> dueTimes() {
-    return fates.values().stream()
-        .filter(Fate.Due.class::isInstance)
-        .map(it -> ((Fate.Due) it).at());
-  }
-
-  Optional<LiveWriter.Result> deletion() {
-    return deletion;
-  }
-
-  /// A name that somebody has created or restored after its retirement belongs to that person.
-  public static boolean canBeOrphan(NameState name) {
-    return !name.wanted().isEmpty()
-        && !name.owner().isOuterSide()
-        && !name.owner().equals(name.zone().orElseThrow().name())
-        && !(name.provenance() instanceof Provenance.ByHand edit && edit.wanted().isEmpty());
+  private boolean isOpenToVotes(NameState name) {
+    return OrphanSurvey.canBeOrphan(name)
+        && state.sources().over(name).stream().noneMatch(it -> it.hasOrHad(name.owner()));
   }
 
   private void judgeAll(Orphans list, Function<NameState, List<Vote>> votes) {
     for (Orphans.Name listed : list.names()) {
       NameState name = state.zones().at(listed.owner());
-      if (canBeOrphan(name)) {
+      if (isOpenToVotes(name)) {
         judge(name, votes.apply(name)).ifPresent(fate -> fates.put(name.owner(), fate));
       }
     }
@@ -209,42 +181,5 @@ public final class OrphanSurvey {
         .max(Comparator.naturalOrder())
         .orElseThrow()
         .plus(permission.terms().delay());
-  }
-
-  /// Deletes the due names together, so that an alias and its target can both go. A refused name is
-  /// left out, and the others are tried again.
-  private void delete(State when, Change change) {
-    Set<DomainName> due = new TreeSet<>(fates.keySet());
-    due.removeIf(
-        owner -> !(fates.get(owner) instanceof Fate.Due(Instant at)) || at.isAfter(when.clock()));
-    State drawn = when.drawingGeneration();
-    for (int round = 0; !due.isEmpty(); round++) {
-      LiveWriter writer =
-          new LiveWriter(
-              drawn,
-              new Writer.Retiring(),
-              drawn.lastGeneration(),
-              Command.Mode.ATOMIC,
-              OverrideUse.none(),
-              change);
-      due.forEach(
-          owner -> writer.write(drawn.zones().at(owner), new Edit(Wanted.NONE, Pools.NONE)));
-      LiveWriter.Result written = writer.conclude();
-      if (!written.refused()) {
-        deletion = Optional.of(written);
-        return;
-      }
-      int tried = due.size();
-      for (Refusal refusal : written.refusals()) {
-        refusal
-            .endpoint()
-            .filter(due::remove)
-            .ifPresent(owner -> fates.put(owner, new Fate.Refused(refusal)));
-      }
-      if (due.size() == tried || round > Aliases.LONGEST_CHAIN) {
-        due.forEach(owner -> fates.put(owner, new Fate.Refused(written.refusals().getFirst())));
-        return;
-      }
-    }
   }
 }

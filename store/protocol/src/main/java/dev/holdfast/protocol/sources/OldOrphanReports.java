@@ -1,4 +1,4 @@
-package dev.holdfast.protocol.reports;
+package dev.holdfast.protocol.sources;
 
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
@@ -6,8 +6,6 @@ import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.drift.PlannerStatus.ZoneFiles;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
-import dev.holdfast.guard.Retirement;
-import dev.holdfast.guard.Spending;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.PlannerScope;
@@ -16,8 +14,8 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.record.DomainName;
-import dev.holdfast.zone.Zone;
-import dev.holdfast.zone.ZoneSettings;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,39 +26,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// SetRetirement and ReportOrphans, as in `Retirement.tla`.
-public final class OrphanTransitions {
+/// ReportOrphans, which only planners of release 0.3.0 send.
+public final class OldOrphanReports {
 
   /// The most orphans that are stored by name for one planner. Further lists are only counted, and
   /// retire nothing.
   private static final int MOST_OF_PLANNER = 100_000;
 
-  private OrphanTransitions() {}
-
-  public static Transition setRetirement(
-      State state, Command.SetRetirement command, Change change) {
-    DomainName suffix = command.suffix();
-    Optional<Zone> found = state.zones().enclosing(suffix);
-    if (found.isEmpty()) {
-      return Transition.refused(state, new Refusal.InNoZone(suffix));
-    }
-    Zone zone = found.get();
-    Optional<Retirement> before =
-        zone.settings().retirements().stream().filter(it -> it.suffix().equals(suffix)).findAny();
-    Outcome set = new Outcome.RetirementSet(command.terms());
-    if (before.map(Retirement::terms).equals(command.terms())) {
-      return Transition.of(state, set);
-    }
-    Spending spent = before.map(Retirement::spent).orElse(Spending.NONE);
-    ZoneSettings after =
-        zone.settings()
-            .withRetirement(
-                suffix, command.terms().map(terms -> new Retirement(suffix, terms, change, spent)));
-    return after.retirements().size() > Retirement.MOST_IN_ZONE
-        ? Transition.refused(
-            state, new Refusal.TooManyRetirements(zone.name(), Retirement.MOST_IN_ZONE))
-        : Transition.of(state.with(state.zones().with(zone.with(after))), set);
-  }
+  private OldOrphanReports() {}
 
   public static Transition reportOrphans(
       State state, Command.ReportOrphans command, Change change) {
@@ -83,7 +56,7 @@ public final class OrphanTransitions {
         list.equals(before)
             ? state
             : state.with(state.planners().with(command.planner(), planner.withOrphans(zone, list)));
-    OrphanSurvey survey = OrphanSurvey.of(reported, list, change);
+    OrphanSurvey survey = OldOrphanVotes.survey(reported, list, change);
     Optional<Instant> next =
         survey.dueTimes().filter(state.clock()::isBefore).min(Comparator.naturalOrder());
     if (survey.deletion().isEmpty()) {
@@ -128,10 +101,55 @@ public final class OrphanTransitions {
     return list.isEmpty() ? Orphans.NONE : list;
   }
 
+  /// A planner that has a head no longer keeps its list up to date.
+  static Planners withoutList(Planners planners, String planner, DomainName zone) {
+    PlannerStatus status = planners.byKey().get(planner);
+    boolean hasList =
+        status != null
+            && status.zones().containsKey(zone)
+            && status.zones().get(zone).orphans().isPresent();
+    return hasList ? planners.with(planner, status.withOrphans(zone, Orphans.NONE)) : planners;
+  }
+
+  /// The state with the reports `next`, in which planners or their zones may be missing.
+  public static State withReports(State before, Planners next) {
+    Sources sources = before.sources();
+    for (Map.Entry<String, PlannerStatus> planner : before.planners().byKey().entrySet()) {
+      PlannerStatus was = planner.getValue();
+      PlannerStatus is = next.byKey().get(planner.getKey());
+      if (sources.membershipOf(planner.getKey()).isEmpty()
+          && (is == null || is.zones() != was.zones())) {
+        PlannerScope scope = PlannerScope.of(before, planner.getKey());
+        sources =
+            sources.revised(it ->
+                disputed(
+                    it,
+                    owner ->
+                        scope.covers(owner)
+                            && has(before, was, owner)
+                            && (is == null || !has(before, is, owner))));
+      }
+    }
+    return before.with(afterDepartures(before, next)).with(sources);
+  }
+
+  private static SourceZone disputed(SourceZone stored, Predicate<DomainName> isLost) {
+    SortedTable<DomainName, SourceZone.Mark> marks = stored.marks();
+    for (Map.Entry<DomainName, SourceZone.Mark> mark : stored.marks().entrySet()) {
+      if (isLost.test(mark.getKey())) {
+        marks =
+            marks.plus(
+                mark.getKey(),
+                new SourceZone.Mark(mark.getValue().at(), mark.getValue().liveTime(), true));
+      }
+    }
+    return stored.withMarks(marks);
+  }
+
   /// Marks the orphans that a planner still had in its files when it, or its zone, left the
   /// reports. Otherwise the loss of one team's planner would let the planner of another team delete
   /// its names.
-  static Planners afterDepartures(State before, Planners next) {
+  private static Planners afterDepartures(State before, Planners next) {
     Planners marked = next;
     for (Map.Entry<String, PlannerStatus> planner : before.planners().byKey().entrySet()) {
       PlannerStatus was = planner.getValue();

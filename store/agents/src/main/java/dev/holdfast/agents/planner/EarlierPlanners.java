@@ -1,0 +1,64 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.Pools;
+import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.HeadStatus;
+import dev.holdfast.wanted.Wanted;
+import java.util.Optional;
+import java.util.Set;
+
+/// Protects what planners of release 0.3.0 and earlier have written, during an upgrade. They move
+/// no head, so a name may come from newer files than the head.
+///
+/// @param earlierDigests of the files that this planner has had
+record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlierDigests) {
+
+  /// Whether such a planner has planned the name last, and this planner's files are not known to be
+  /// later.
+  boolean mayBeAhead(EndpointStatus name, Wanted wanted) {
+    FilesVersion other =
+        name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
+    if (other.hasSource()
+        || other.equals(FilesVersion.UNKNOWN)
+        || hasHad(other)
+        || lacksOnlyDefinition(name, wanted)) {
+      return false;
+    }
+    FollowedZone zone = heads.zoneOf(name.owner()).orElseThrow();
+    if (!zone.head().map(HeadStatus::isMixed).orElse(true)) {
+      return false;
+    }
+    Optional<Commit> commit =
+        zone.version().filter(it -> !it.isEdited()).flatMap(it -> it.checkout().commit());
+    if (commit.isPresent()) {
+      return !commit.get().time().isAfter(name.editedAt());
+    }
+    return other.isNewerThan(files.version())
+        || (!zone.hasChangedSinceStart() && heads.hadEarlierPlanner(zone));
+  }
+
+  /// Whether a plan without a source is from files that this planner has left behind. A planner
+  /// that has opened it later still has those files, and would only repeat it.
+  boolean isPast(EndpointStatus.Waiting plan) {
+    return earlierDigests.contains(plan.origin().files().digest())
+        && plan.openedAt() <= files.version().since();
+  }
+
+  private boolean hasHad(FilesVersion other) {
+    return other.digest() == files.digest().whole()
+        || other.digest() == files.digest().ofRecords()
+        || earlierDigests.contains(other.digest());
+  }
+
+  /// Release 0.2.0 computes another digest of the same files. The pools that it has stored show
+  /// that they are the same here.
+  private static boolean lacksOnlyDefinition(EndpointStatus name, Wanted wanted) {
+    return name.definition().isEmpty()
+        && !name.pools().isEmpty()
+        && name.pools().equals(Pools.of(wanted.definition()))
+        && wanted.couldAnswer(name.live())
+        && name.waiting().map(Reconciler::isFailOver).orElse(true);
+  }
+}

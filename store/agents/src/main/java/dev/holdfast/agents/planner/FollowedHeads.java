@@ -1,0 +1,511 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
+import dev.holdfast.protocol.sources.PlannerHeads;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.HeadStatus;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.source.Standing;
+import dev.holdfast.source.Version;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a planner's files in step with the heads of its source. It asks the store in which zones
+/// the planner may plan, and offers their versions. The store has the rules, and checks them again
+/// in the write.
+final class FollowedHeads {
+
+  /// A refused version can pass later, when other planners fall silent.
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
+
+  /// How long a planner may be behind before it appears in the drift.
+  private static final Duration USUAL_LAG = Duration.ofSeconds(15);
+
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
+
+  /// A commit of a repository with many zones would log a line for each.
+  private static final int LOGGED_ZONES = 3;
+
+  private static final Logger log = LoggerFactory.getLogger(FollowedHeads.class);
+
+  /// Names whose files have one commit, and which can therefore share a plan.
+  record Batch(SourceFiles files, List<DomainName> names) {}
+
+  private final Planner.Identity planner;
+  private final FilesHistory history;
+  private final SourceStore store;
+  private final InstantSource clock;
+  private final Suspects needy;
+  private final Map<DomainName, FollowedZone> zones = new HashMap<>();
+
+  /// The zones whose files or head have changed since the store last judged them.
+  private final Set<FollowedZone> unjudged = byName();
+
+  private final Set<FollowedZone> refused = byName();
+
+  /// The zones that may need an offer.
+  private final Set<FollowedZone> unoffered = byName();
+
+  private FilesInForce files = FilesInForce.NONE;
+  private volatile Optional<Membership> membership = Optional.empty();
+  private volatile Optional<String> refusal = Optional.empty();
+  private Set<DomainName> ofEarlierPlanners = Set.of();
+
+  /// The revision at which the heads were read.
+  private long base;
+
+  private int headCount;
+  private Instant askAt = Instant.MIN;
+  private Instant retryAt = Instant.MIN;
+
+  /// @param needy receives the names that have to be compared
+  FollowedHeads(
+      Planner.Identity planner,
+      FilesHistory history,
+      SourceStore store,
+      InstantSource clock,
+      Suspects needy) {
+    this.planner = planner;
+    this.history = history;
+    this.store = store;
+    this.clock = clock;
+    this.needy = needy;
+  }
+
+  private static Set<FollowedZone> byName() {
+    return new TreeSet<>(Comparator.comparing(FollowedZone::name));
+  }
+
+  void takeFiles(FilesInForce next) {
+    FilesInForce before = files;
+    files = next;
+    before.folder().zones().differences(next.folder().zones(), (zone, _, _) -> takeFilesOf(zone));
+    before.digest().byZone().differences(next.digest().byZone(), (zone, _, _) -> takeFilesOf(zone));
+  }
+
+  private void takeFilesOf(DomainName name) {
+    FilesDigest.OfZone entries = files.digest().of(name);
+    changing(name)
+        .takeFiles(
+            Optional.ofNullable(files.folder().zones().get(name))
+                .filter(FolderContents.Zone::isRead)
+                .flatMap(it ->
+                    it.checkout()
+                        .map(checkout -> new Version(entries.sum(), checkout, it.isEdited()))),
+            entries);
+  }
+
+  private FollowedZone changing(DomainName name) {
+    FollowedZone zone = zones.computeIfAbsent(name, FollowedZone::new);
+    unjudged.add(zone);
+    return zone;
+  }
+
+  /// Reads the heads, and has the store judge the versions that have changed.
+  void follow() {
+    if (membership.isEmpty()) {
+      attempt(this::join);
+    }
+    if (membership.isEmpty()) {
+      return;
+    }
+    try {
+      readHeads();
+      if (!clock.instant().isBefore(askAt)) {
+        askAt = clock.instant().plus(ASK_AGAIN);
+        unjudged.addAll(refused);
+      }
+      if (membership.isPresent()) {
+        judge();
+      }
+    } catch (NotAcceptedException failure) {
+      forgetHeads();
+      membership = Optional.empty();
+      note(failure);
+    }
+  }
+
+  /// A refusal must not stop the planner's other work, or its reports.
+  private void attempt(Runnable call) {
+    if (!clock.instant().isBefore(retryAt)) {
+      try {
+        call.run();
+        refusal = Optional.empty();
+      } catch (NotAcceptedException failure) {
+        note(failure);
+      }
+    }
+  }
+
+  private void note(NotAcceptedException failure) {
+    String text =
+        "The store does not take the version of this planner's files. " + failure.getMessage();
+    if (!refusal.equals(Optional.of(text))) {
+      log.warn("{}", text);
+    }
+    refusal = Optional.of(text);
+    retryAt = clock.instant().plus(AFTER_REFUSAL);
+  }
+
+  /// A part of the files could be taken for those of another team, so a new planner waits until all
+  /// have been read.
+  private void join() {
+    boolean isRead =
+        !files.contents().isEmpty()
+            && files.folder().zones().values().stream()
+                .allMatch(
+                    it -> (it.isRead() && it.checkout().isPresent()) || it.problem().isPresent());
+    if (isRead
+        || !planner.source().isEmpty()
+        || store
+            .heads(planner.name(), planner.source(), Long.MAX_VALUE)
+            .membership()
+            .filter(Membership::isCertain)
+            .isPresent()) {
+      membership =
+          Optional.of(
+              store.join(
+                  planner.name(),
+                  planner.source(),
+                  FilesSample.of(
+                      planner.folder(),
+                      history.location(),
+                      files.contents().endpoints().keySet(),
+                      files.contents().zones())));
+      log.info("The plan files belong to source {}.", source());
+    }
+  }
+
+  private void readHeads() {
+    PlannerHeads read = store.heads(planner.name(), planner.source(), base);
+    if (!read.membership().equals(membership) || read.revision() < base) {
+      forgetHeads();
+      membership = Optional.empty();
+      return;
+    }
+    for (HeadStatus head : read.changed()) {
+      FollowedZone zone = changing(head.zone());
+      headCount += zone.head().isEmpty() ? 1 : 0;
+      zone.takeHead(Optional.of(head));
+    }
+    if (base == 0) {
+      ofEarlierPlanners = read.ofEarlierPlanners();
+    } else if (headCount != read.total()) {
+      forgetHeads();
+      readHeads();
+      return;
+    }
+    base = read.revision();
+  }
+
+  private void forgetHeads() {
+    zones.values().forEach(zone -> zone.takeHead(Optional.empty()));
+    unjudged.addAll(zones.values());
+    base = 0;
+    headCount = 0;
+  }
+
+  private void judge() {
+    unoffered.addAll(unjudged);
+    unjudged.forEach(refused::remove);
+    unjudged.removeIf(zone -> zone.version().isEmpty());
+    int lines = 0;
+    for (List<FollowedZone> group : byCheckout(unjudged, Offer.MOST_ZONES)) {
+      Iterator<Standing> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
+      for (FollowedZone zone : group) {
+        Standing standing = standings.next();
+        if (standing != zone.standing()
+            && !standing.mayPlan()
+            && standing != Standing.HEAD_MOVED
+            && zone.head().isPresent()
+            && lines++ < LOGGED_ZONES) {
+          log.info(
+              "Nothing is proposed for zone {}, because the files ({}) are not newer than the store's ({}).",
+              zone.name(),
+              zone.version().orElseThrow().text(),
+              zone.head().get().version().text());
+        }
+        zone.takeStanding(standing, clock.instant());
+        if (standing.mayPlan()) {
+          admit(zone);
+        } else {
+          refused.add(zone);
+        }
+        unjudged.remove(zone);
+      }
+    }
+  }
+
+  private void admit(FollowedZone zone) {
+    if (membership.orElseThrow().isCertain()) {
+      zone.listNames(() -> store.names(source(), zone.name()));
+    }
+    needy.add(zone.suspects(base));
+  }
+
+  /// Moves the heads of the zones that need no plan, and reports the versions that may not become
+  /// heads.
+  ///
+  /// @return whether it has sent anything, which may lead to more work
+  boolean sendOffers() {
+    if (membership.isEmpty() || clock.instant().isBefore(retryAt)) {
+      return false;
+    }
+    Instant lateSince = clock.instant().minus(USUAL_LAG);
+    unoffered.removeIf(
+        zone -> !zone.needsMove() && !zone.needsReport(lateSince) && !hasLostFiles(zone));
+    // Files that are behind may only lack a zone that a later commit has added.
+    List<FollowedZone> due =
+        unoffered.stream()
+            .filter(zone ->
+                !unjudged.contains(zone)
+                    && (zone.version().isEmpty()
+                        ? refused.isEmpty() && !files.folder().zones().isEmpty()
+                        : !(zone.mayPlan() && zone.hasUnsettled(needy::has))))
+            .toList();
+    attempt(() -> byCheckout(due, Offer.MOST_ZONES).forEach(this::send));
+    return !due.isEmpty();
+  }
+
+  private boolean hasLostFiles(FollowedZone zone) {
+    return !files.folder().zones().containsKey(zone.name()) && zone.hasLostFiles();
+  }
+
+  private void send(List<FollowedZone> group) {
+    Offer offer =
+        offer(
+            group,
+            zone ->
+                zone.needsMove() || hasLostFiles(zone) ? Optional.of(Set.of()) : Optional.empty());
+    unjudged.addAll(group);
+    long revision = store.offer(offer);
+    if (revision > 0) {
+      offer
+          .zones()
+          .forEach(it -> zones.get(it.zone()).accepted(it, Set.of(), offer.base(), revision));
+    } else {
+      group.stream().filter(this::hasLostFiles).forEach(unjudged::remove);
+      group.forEach(unoffered::remove);
+    }
+  }
+
+  /// Divides names among plans.
+  ///
+  /// @param unplannable receives the names that can be in no plan at present
+  List<Batch> batches(List<DomainName> names, Consumer<List<DomainName>> unplannable) {
+    Map<Boolean, List<DomainName>> parts =
+        names.stream().collect(Collectors.partitioningBy(owner -> plannable(owner).isPresent()));
+    unplannable.accept(parts.get(false));
+    SortedMap<FollowedZone, Set<DomainName>> byZone = byZone(parts.get(true));
+    // The other half of an offer is left for zones whose waiting names a plan has to repeat.
+    return byCheckout(byZone.keySet(), Offer.MOST_ZONES / 2).stream()
+        .map(group ->
+            new Batch(
+                new SourceFiles(
+                    source(),
+                    offered(group.getFirst()).checkout(),
+                    group.stream().anyMatch(it -> offered(it).isEdited())),
+                group.stream().flatMap(it -> byZone.get(it).stream()).toList()))
+        .toList();
+  }
+
+  boolean fitsInto(SourceFiles plan, DomainName owner) {
+    return plannable(owner)
+        .filter(it -> offered(it).checkout().equals(plan.checkout()))
+        .isPresent();
+  }
+
+  /// Seals a plan of these names together with the versions of their zones. Call [#follow]
+  /// afterwards.
+  ///
+  /// @param seal returns the revision of its change
+  void seal(Collection<DomainName> planned, ToLongFunction<Offer> seal) {
+    SortedMap<FollowedZone, Set<DomainName>> byZone = byZone(planned);
+    Offer offer = offer(List.copyOf(byZone.keySet()), zone -> Optional.of(byZone.get(zone)));
+    long revision;
+    try {
+      revision = seal.applyAsLong(offer);
+    } catch (PlannerStore.OvertakenException overtaken) {
+      unjudged.addAll(byZone.keySet());
+      throw overtaken;
+    }
+    for (Offer.OfZone offered : offer.zones()) {
+      FollowedZone zone = zones.get(offered.zone());
+      zone.accepted(offered, byZone.get(zone), offer.base(), revision);
+    }
+  }
+
+  private SortedMap<FollowedZone, Set<DomainName>> byZone(Collection<DomainName> names) {
+    SortedMap<FollowedZone, Set<DomainName>> byZone =
+        new TreeMap<>(Comparator.comparing(FollowedZone::name));
+    names.forEach(owner ->
+        byZone.computeIfAbsent(zoneOf(owner).orElseThrow(), _ -> new LinkedHashSet<>()).add(owner));
+    return byZone;
+  }
+
+  private static List<List<FollowedZone>> byCheckout(Collection<FollowedZone> all, int size) {
+    return all.stream()
+        .collect(
+            Collectors.groupingBy(
+                it -> offered(it).checkout(), LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(group -> group.stream().gather(Gatherers.windowFixed(size)))
+        .toList();
+  }
+
+  /// A zone that has lost its files offers the head as it is.
+  private static Version offered(FollowedZone zone) {
+    return zone.version().orElseGet(() -> zone.head().orElseThrow().version());
+  }
+
+  /// @param moving gives the planned names of each zone whose head is to move
+  private Offer offer(
+      List<FollowedZone> group, Function<FollowedZone, Optional<Set<DomainName>>> moving) {
+    Checkout checkout = offered(group.getFirst()).checkout();
+    Map<Commit, Checkout.Ancestry> known = new HashMap<>();
+    List<Offer.OfZone> parts = new ArrayList<>();
+    int room = Offer.MOST_NAMES;
+    boolean isNewHead = false;
+    for (FollowedZone zone : group) {
+      Checkout.Ancestry ancestry =
+          zone.head()
+              .flatMap(it -> it.version().checkout().commit())
+              .flatMap(head ->
+                  checkout
+                      .commit()
+                      .filter(own -> !own.equals(head))
+                      .map(own -> known.computeIfAbsent(head, _ -> history.ancestry(own, head))))
+              .orElse(Checkout.Ancestry.UNKNOWN);
+      Offer.OfZone part =
+          new Offer.OfZone(
+              zone.name(),
+              offered(zone).digest(),
+              offered(zone).isEdited(),
+              ancestry,
+              zone.hadHead(),
+              Optional.empty());
+      Optional<Set<DomainName>> planned = moving.apply(zone);
+      if (planned.isPresent()) {
+        Offer.Move move =
+            zone.version().isPresent()
+                ? zone.move(planned.get(), room)
+                : new Offer.Move(HeadProgress.Extent.NO_FILES, List.of(), List.of());
+        room -= move.added().size() + move.left().size();
+        isNewHead |= zone.mayPlan() && zone.standing() != Standing.AT_HEAD;
+        part = part.with(move);
+      }
+      parts.add(part);
+    }
+    return new Offer(
+        source(),
+        planner.name(),
+        base,
+        checkout,
+        isNewHead ? checkout.commit().map(history::ancestors).orElse(List.of()) : List.of(),
+        parts);
+  }
+
+  /// Takes note of whether a name keeps its zone from being wholly planned.
+  void decided(DomainName owner, Verdict verdict) {
+    // The name may have moved between the files of nested zones.
+    for (FollowedZone zone : zonesOver(owner)) {
+      zone.settle(owner);
+      unoffered.add(zone);
+    }
+    if (verdict.leavesUnplanned()) {
+      zoneOf(owner)
+          .ifPresent(
+              zone -> zone.unsettle(owner, verdict.action() instanceof Verdict.Action.Defer));
+    }
+  }
+
+  private List<FollowedZone> zonesOver(DomainName owner) {
+    DomainName lowest = owner.isOuterSide() ? owner.outerZone() : owner;
+    List<FollowedZone> found = new ArrayList<>(1);
+    for (int labels = lowest.labelCount(); labels >= 0; labels--) {
+      FollowedZone zone = zones.get(lowest.ancestor(labels));
+      if (zone != null) {
+        found.add(zone);
+      }
+    }
+    return found;
+  }
+
+  /// The zone whose files have the name, or would have it.
+  Optional<FollowedZone> zoneOf(DomainName owner) {
+    List<FollowedZone> over = zonesOver(owner);
+    over.removeIf(zone -> !files.folder().zones().containsKey(zone.name()));
+    return over.size() > 1
+        ? over.stream()
+            .filter(zone -> files.digest().of(zone.name()).entries().containsKey(owner))
+            .findFirst()
+            .or(() -> Optional.of(over.getFirst()))
+        : over.stream().findFirst();
+  }
+
+  Optional<FollowedZone> plannable(DomainName owner) {
+    return zoneOf(owner).filter(zone -> zone.mayPlan() && !unjudged.contains(zone));
+  }
+
+  /// Whether a plan of the planner's source is from files that are no newer than the planner's.
+  boolean isPast(DomainName owner, long generation) {
+    return zonesOver(owner).stream()
+        .anyMatch(zone ->
+            zone.head()
+                .filter(head ->
+                    generation <= head.plan()
+                        && (zone.mayPlan() || head.extent() == HeadProgress.Extent.NO_FILES))
+                .isPresent());
+  }
+
+  /// Whether a planner of an earlier release had a report on the zone when this one joined its
+  /// source.
+  boolean hadEarlierPlanner(FollowedZone zone) {
+    return ofEarlierPlanners.contains(zone.name());
+  }
+
+  /// The name of the source; empty until the planner has joined one.
+  String source() {
+    return membership.map(Membership::source).orElse("");
+  }
+
+  Optional<String> trouble() {
+    return refusal.or(() ->
+        membership
+            .filter(it -> !it.isCertain())
+            .map(it ->
+                "The plan files share only some names with source %s, so no name is retired. Restart the planner with --source %s if they are the same team's files, or else with a new name."
+                    .formatted(it.source(), it.source())));
+  }
+}

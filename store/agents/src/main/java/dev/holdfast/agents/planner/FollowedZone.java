@@ -1,0 +1,282 @@
+package dev.holdfast.agents.planner;
+
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.HeadStatus;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Standing;
+import dev.holdfast.source.Version;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A planner's files of one zone, beside the head that the store has for them. It finds what has to
+/// be compared before the files can be offered, and what the offer must say.
+final class FollowedZone {
+
+  /// The files that were the head when the planner last had it. Each name is as they say, or is in
+  /// `unsettled`.
+  ///
+  /// @param at the revision after which they were compared with the store
+  private record Agreed(FilesDigest.OfZone files, long edition, long at) {}
+
+  /// The files and the head to which `added` and `left` belong.
+  private record Listed(long digest, long movedAt) {}
+
+  private final DomainName name;
+  private Optional<HeadStatus> head = Optional.empty();
+  private Optional<Version> version = Optional.empty();
+  private FilesDigest.OfZone files = FilesDigest.OfZone.EMPTY;
+  private Standing standing = Standing.HEAD_MOVED;
+  private Instant standingSince = Instant.MIN;
+  private Optional<Agreed> agreed = Optional.empty();
+
+  /// The last head that was the planner's own version.
+  private Optional<HeadStatus> had = Optional.empty();
+
+  /// The names that are not known to be as the files say, nor to wait for a plan.
+  private final Set<DomainName> unsettled = new TreeSet<>();
+
+  private final Set<DomainName> added = new TreeSet<>();
+  private final Set<DomainName> left = new TreeSet<>();
+  private Optional<Listed> listed = Optional.empty();
+  private boolean hasDeferred;
+  private boolean hasReported;
+  private boolean hasReportedLoss;
+  private boolean hasChangedSinceStart;
+
+  FollowedZone(DomainName name) {
+    this.name = name;
+  }
+
+  DomainName name() {
+    return name;
+  }
+
+  Optional<HeadStatus> head() {
+    return head;
+  }
+
+  /// It is empty if the zone has no files, or their commit is not known.
+  Optional<Version> version() {
+    return version;
+  }
+
+  Standing standing() {
+    return standing;
+  }
+
+  boolean mayPlan() {
+    return version.isPresent() && standing.mayPlan();
+  }
+
+  boolean hasChangedSinceStart() {
+    return hasChangedSinceStart;
+  }
+
+  void takeFiles(Optional<Version> next, FilesDigest.OfZone entries) {
+    hasChangedSinceStart |= !files.entries().isEmpty() && files.sum() != entries.sum();
+    hasReportedLoss &= next.isEmpty();
+    version = next;
+    files = entries;
+  }
+
+  void takeHead(Optional<HeadStatus> next) {
+    head = next;
+    if (next.isEmpty()) {
+      agreed = Optional.empty();
+      listed = Optional.empty();
+    }
+  }
+
+  void takeStanding(Standing next, Instant now) {
+    standingSince = next == standing ? standingSince : now;
+    standing = next;
+    had = next == Standing.AT_HEAD ? head : had;
+  }
+
+  /// The names to compare, now that the files or the head have changed.
+  ///
+  /// The changes of the planner's own files are not enough. If it gets a commit and its revert in
+  /// one pull, its files stay as they are, although another planner has made the commit live.
+  Set<DomainName> suspects(long base) {
+    Set<DomainName> names = new TreeSet<>(left);
+    agreed.ifPresent(it -> names.addAll(it.files.differences(files)));
+    boolean knowsAllChanges =
+        agreed.isPresent()
+            && head.orElseThrow().doubtedAt() <= agreed.get().at
+            && (isHeadAsAgreed()
+                || (saysWhatHeadSays() && head.get().edition() == agreed.get().edition + 1));
+    if (!knowsAllChanges) {
+      names.addAll(files.entries().keySet());
+    }
+    unsettled.addAll(names);
+    if (hasDeferred) {
+      names.addAll(unsettled);
+      hasDeferred = false;
+    }
+    if (saysWhatHeadSays()) {
+      agreed = Optional.of(new Agreed(files, head.orElseThrow().edition(), base));
+    }
+    return names;
+  }
+
+  private boolean isHeadAsAgreed() {
+    return agreed.isPresent()
+        && head.orElseThrow().edition() == agreed.get().edition
+        && head.get().version().digest() == agreed.get().files.sum();
+  }
+
+  private boolean saysWhatHeadSays() {
+    return head.isPresent() && head.get().version().digest() == files.sum();
+  }
+
+  /// Finds the names that the head lacks, and those that only the head has. Call this before
+  /// [#suspects].
+  ///
+  /// @param stored reads the names of the head, if they do not follow from files that the planner
+  ///   had
+  void listNames(Supplier<Set<DomainName>> stored) {
+    Optional<Listed> next =
+        Optional.of(new Listed(files.sum(), head.map(HeadStatus::movedAt).orElse(0L)));
+    if (listed.equals(next)) {
+      return;
+    }
+    listed = Optional.empty();
+    added.clear();
+    left.clear();
+    boolean hasAllNames =
+        head.filter(it -> it.extent().isAtLeast(Extent.PARTLY_PLANNED)).isPresent();
+    if (hasAllNames && isHeadAsAgreed()) {
+      FilesDigest.OfZone before = agreed.orElseThrow().files;
+      before
+          .differences(files)
+          .forEach(owner -> list(owner.plain(), before.has(owner.plain(), name)));
+    } else if (!hasAllNames || !saysWhatHeadSays()) {
+      Set<DomainName> ofHead = head.isPresent() ? stored.get() : Set.of();
+      Stream.concat(ofHead.stream(), files.entries().keySet().stream())
+          .forEach(owner -> list(owner.plain(), ofHead.contains(owner.plain())));
+    }
+    listed = next;
+  }
+
+  private void list(DomainName owner, boolean isInHead) {
+    if (files.has(owner, name) != isInHead) {
+      (isInHead ? left : added).add(owner);
+    }
+  }
+
+  void settle(DomainName owner) {
+    unsettled.remove(owner);
+  }
+
+  /// @param isDeferred whether the name was not compared, because the planner may not plan
+  void unsettle(DomainName owner, boolean isDeferred) {
+    unsettled.add(owner);
+    hasDeferred |= isDeferred;
+  }
+
+  boolean hasUnsettled(Predicate<DomainName> test) {
+    return unsettled.stream().anyMatch(test);
+  }
+
+  boolean hadHead() {
+    return head.isPresent() && had.isPresent() && head.get().acceptedAt() == had.get().acceptedAt();
+  }
+
+  /// The move that goes with a plan of these names, or with none.
+  ///
+  /// @param room how many names it may list
+  Offer.Move move(Set<DomainName> planned, int room) {
+    // The store adds all names of a plan to the head, even one that only overtakes an earlier plan.
+    planned.stream().map(DomainName::plain).filter(it -> !files.has(it, name)).forEach(left::add);
+    List<DomainName> all =
+        Stream.concat(added.stream().filter(it -> !planned.contains(it)), left.stream())
+            .limit(room + 1L)
+            .toList();
+    Map<Boolean, List<DomainName>> fitting =
+        all.stream().limit(room).collect(Collectors.partitioningBy(left::contains));
+    Extent extent = planned.containsAll(unsettled) ? Extent.PLANNED : Extent.PARTLY_PLANNED;
+    return new Offer.Move(
+        listed.isEmpty() || all.size() > room ? Extent.NAMES_MISSING : extent,
+        fitting.get(false),
+        fitting.get(true));
+  }
+
+  /// Whether a move without a plan would bring the head further.
+  boolean needsMove() {
+    Extent reachable =
+        listed.isEmpty()
+            ? Extent.NAMES_MISSING
+            : unsettled.isEmpty() ? Extent.PLANNED : Extent.PARTLY_PLANNED;
+    return mayPlan()
+        && (standing != Standing.AT_HEAD
+            || head.filter(it -> it.extent().isAtLeast(reachable)).isEmpty());
+  }
+
+  /// Whether the store has to learn which version the planner has. Planners get each commit one
+  /// after the other, and that alone costs no command.
+  ///
+  /// @param lateSince a planner that has been behind since before this time reports it
+  boolean needsReport(Instant lateSince) {
+    if (version.isEmpty()
+        || head.isEmpty()
+        || standing == Standing.FORBIDDEN
+        || standing == Standing.HEAD_MOVED) {
+      return false;
+    }
+    Version own = version.get();
+    Optional<Head.Copy> stored = head.get().ownCopy();
+    if (!hasReported) {
+      return true;
+    }
+    if (stored.isPresent()) {
+      return !stored.get().version().isSameAs(own) || stored.get().standing() != standing;
+    }
+    if (standing == Standing.AT_HEAD) {
+      return own.isEdited() || own.checkout().commit().isEmpty();
+    }
+    boolean lags = had.filter(it -> it.version().isSameAs(own)).isPresent();
+    return !lags
+        || head.get().isContested()
+        || (!saysWhatHeadSays() && standingSince.isBefore(lateSince));
+  }
+
+  /// For a zone without files: whether the planner had them, and the store still expects them.
+  boolean hasLostFiles() {
+    return !hasReportedLoss
+        && head.filter(it ->
+                it.extent() != Extent.NO_FILES
+                    && (hadHead() || it.ownCopy().filter(Head.Copy::hadHead).isPresent()))
+            .isPresent();
+  }
+
+  /// Takes note of an offer that the store has accepted at `revision`.
+  void accepted(Offer.OfZone offered, Set<DomainName> planned, long base, long revision) {
+    hasReported = true;
+    hasReportedLoss = version.isEmpty();
+    offered
+        .move()
+        .filter(_ -> version.isPresent())
+        .ifPresent(move -> {
+          planned.forEach(added::remove);
+          move.added().forEach(added::remove);
+          move.left().forEach(left::remove);
+          listed = listed.map(_ -> new Listed(files.sum(), revision));
+          agreed =
+              Optional.of(
+                  new Agreed(
+                      files,
+                      head.map(HeadStatus::edition).orElse(0L) + (saysWhatHeadSays() ? 0 : 1),
+                      base));
+        });
+  }
+}

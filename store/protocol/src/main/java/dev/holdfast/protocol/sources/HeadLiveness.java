@@ -1,0 +1,194 @@
+package dev.holdfast.protocol.sources;
+
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
+import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds out whether a head is wholly live: no part of it is unsealed, waits, or was abandoned,
+/// overtaken or undone.
+///
+/// The store does not have the files. So when something interferes with a plan, the store only puts
+/// the head in doubt, and a planner then compares the zone again.
+public final class HeadLiveness {
+
+  /// Why a head is not wholly live.
+  public enum Obstacle {
+    NO_FILES,
+    NOT_PLANNED,
+    ROLLED_BACK,
+    PLAN_WAITS
+  }
+
+  private final State before;
+  private final State after;
+  private final Command command;
+  private final Change change;
+  private Sources sources;
+
+  /// Empty until a name of a source is written.
+  private Optional<List<Plan.Sealed>> sealedPlans = Optional.empty();
+
+  private HeadLiveness(State before, State after, Command command, Change change) {
+    this.before = before;
+    this.after = after;
+    this.command = command;
+    this.change = change;
+    this.sources = after.sources();
+  }
+
+  /// The result is empty if the head is wholly live.
+  public static Optional<Obstacle> obstacle(State state, SourceZone stored) {
+    if (stored.extent() == Extent.NO_FILES) {
+      return Optional.of(Obstacle.NO_FILES);
+    }
+    if (!stored.rolledBack().isEmpty()) {
+      return Optional.of(Obstacle.ROLLED_BACK);
+    }
+    if (stored.extent() != Extent.PLANNED) {
+      return Optional.of(Obstacle.NOT_PLANNED);
+    }
+    // Each plan of the source stops the clock, so the plans need not be read while it runs.
+    boolean waits =
+        stored.head().progress().liveSince().isEmpty()
+            && state.plans().sealedNewestFirst().stream()
+                .anyMatch(plan -> waitsIn(state, plan, stored));
+    return waits ? Optional.of(Obstacle.PLAN_WAITS) : Optional.empty();
+  }
+
+  /// The plans of others count too, because clean-up deletes a plan of the source that they cover.
+  private static boolean waitsIn(State state, Plan.Sealed plan, SourceZone stored) {
+    NameLookup names = new NameLookup(state.zones());
+    for (DomainName owner : plan.contents().endpoints().tailMap(stored.zone(), true).keySet()) {
+      if (!owner.isWithin(stored.zone())) {
+        break;
+      }
+      if (Fence.admits(plan.generation(), names.at(owner)) && stored.hasOrHad(owner)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// `after` with the doubts that a command has caused.
+  public static State withDoubts(State before, State after, Command command, Change change) {
+    if (before == after
+        || after.sources().byZone().isEmpty()
+        || command instanceof Command.Refresh) {
+      return after;
+    }
+    HeadLiveness doubts = new HeadLiveness(before, after, command, change);
+    if (command instanceof Command.AbandonPlan(long generation)) {
+      sealed(before, generation).ifPresent(plan -> doubts.doubtWhereItWaits(plan, false));
+    } else if (command instanceof Command.SealPlan seal) {
+      sealed(after, seal.generation())
+          .filter(HeadLiveness::isOfEarlierRelease)
+          .ifPresent(plan -> doubts.doubtWhereItWaits(plan, true));
+    } else {
+      before.zones().byName().differences(after.zones().byName(), doubts::zoneChanged);
+    }
+    return after.with(doubts.sources);
+  }
+
+  private static Optional<Plan.Sealed> sealed(State state, long generation) {
+    return state
+        .plans()
+        .find(generation)
+        .filter(Plan.Sealed.class::isInstance)
+        .map(Plan.Sealed.class::cast);
+  }
+
+  private static boolean isOfEarlierRelease(Plan.Sealed plan) {
+    return plan.origin().source() == PlanOrigin.Source.FILES
+        && plan.origin().sourceFiles().isEmpty();
+  }
+
+  private void doubtWhereItWaits(Plan.Sealed plan, boolean isMixed) {
+    sources =
+        sources.revised(it ->
+            waitsIn(after, plan, it)
+                ? it.with(
+                    it.head()
+                        .progress()
+                        .doubted(change)
+                        .mixed(isMixed || it.head().progress().isMixed()),
+                    change)
+                : it);
+  }
+
+  private void zoneChanged(DomainName apex, Optional<Zone> was, Optional<Zone> is) {
+    if (was.isEmpty() || is.isEmpty()) {
+      sources =
+          sources.revised(
+              it -> it.zone().isWithin(apex) || apex.isWithin(it.zone()) ? it.doubted(change) : it);
+      return;
+    }
+    List<SourceZone> heads =
+        sources.byZone().tailMap(apex, true).entrySet().stream()
+            .takeWhile(it -> it.getKey().isWithin(apex))
+            .flatMap(it -> it.getValue().values().stream())
+            .toList();
+    boolean isOfSource =
+        sealed(before, command.enactedPlan()).flatMap(it -> it.origin().sourceFiles()).isPresent();
+    if (heads.isEmpty()
+        || (isOfSource && heads.stream().allMatch(it -> it.rolledBack().isEmpty()))) {
+      return;
+    }
+    was.get()
+        .endpoints()
+        .differences(
+            is.get().endpoints(),
+            (owner, old, next) -> {
+              NameState name = new NameState(owner, is, next);
+              for (SourceZone stored : sources.over(name)) {
+                if (stored.names().containsKey(owner)) {
+                  sources =
+                      sources.with(
+                          written(stored, new NameState(owner, was, old), name, isOfSource));
+                }
+              }
+            });
+  }
+
+  private SourceZone written(SourceZone stored, NameState was, NameState is, boolean isOfSource) {
+    DomainName owner = is.owner();
+    boolean isByHand = is.provenance() instanceof Provenance.ByHand;
+    boolean isWritten = is.generation() > was.generation();
+    if (command instanceof Command.RollBack && isWritten && isByHand) {
+      return stored
+          .withRolledBack(stored.rolledBack().plus(owner, change.revision()))
+          .doubted(change);
+    }
+    if (stored.rolledBack().containsKey(owner) && !isByHand) {
+      SourceZone released = stored.withRolledBack(stored.rolledBack().minus(owner));
+      return isOfSource ? released : released.doubted(change);
+    }
+    return !isOfSource
+            && isWritten
+            && (is.endpoint().filter(it -> it.live().change().isUndo()).isPresent()
+                || isAwaited(was))
+        ? stored.doubted(change)
+        : stored;
+  }
+
+  private boolean isAwaited(NameState name) {
+    DomainName owner = before.zones().nameIn(name.zone().orElseThrow().name(), name.owner());
+    if (sealedPlans.isEmpty()) {
+      sealedPlans = Optional.of(before.plans().sealedNewestFirst());
+    }
+    return sealedPlans.get().stream()
+        .anyMatch(plan -> Fence.admits(plan.generation(), name) && plan.contents().covers(owner));
+  }
+}

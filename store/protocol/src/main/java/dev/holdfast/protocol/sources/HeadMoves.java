@@ -1,0 +1,354 @@
+package dev.holdfast.protocol.sources;
+
+import dev.holdfast.drift.Planners;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.protocol.write.Fence;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
+import dev.holdfast.source.Standing;
+import dev.holdfast.source.Version;
+import dev.holdfast.zone.NameLookup;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Moves heads by compare-and-set, when a plan is sealed or by OfferVersions. The same step marks
+/// the names that have left the files, so a deletion belongs to its version.
+public final class HeadMoves {
+
+  private final State state;
+  private final Offer offer;
+  private final Change change;
+  private final PlannerScope scope;
+  private final boolean isCertain;
+
+  /// The former heads, and whether people have gone back from each. Many zones share one.
+  private final SequencedMap<Checkout, Boolean> replaced = new LinkedHashMap<>();
+
+  private Sources sources;
+  private Planners planners;
+  private int chosen;
+  private int marked;
+
+  private HeadMoves(State state, Offer offer, Change change) {
+    this.state = state;
+    this.offer = offer;
+    this.change = change;
+    this.scope = PlannerScope.ofCaller(state, change.author());
+    this.isCertain =
+        state.sources().membershipOf(offer.planner()).map(Membership::isCertain).orElse(true);
+    this.sources = state.sources();
+    this.planners = state.planners();
+  }
+
+  /// Each zone is judged by itself. A version without edits must move the head too: otherwise a
+  /// commit and its revert, pulled together, would leave the way open to the commit.
+  public static Transition offerVersions(
+      State state, Command.OfferVersions command, Change change) {
+    Offer offer = command.offer();
+    Optional<Refusal> stranger = refusalOfCaller(state, offer, change);
+    if (stranger.isPresent()) {
+      return Transition.refused(state, stranger.get());
+    }
+    HeadMoves moves = new HeadMoves(state, offer, change);
+    int refused = 0;
+    for (Offer.OfZone zone : offer.zones()) {
+      Standing standing = VersionOrder.judge(state, change.author(), offer, zone);
+      if (standing == Standing.FORBIDDEN || standing == Standing.HEAD_MOVED) {
+        refused++;
+      } else if (zone.move().isPresent() && standing.mayPlan()) {
+        moves.move(zone, standing, 0, List.of());
+      } else {
+        moves.note(zone, standing);
+        refused += zone.move().isPresent() ? 1 : 0;
+      }
+    }
+    return Transition.of(
+        moves.concluded(), new Outcome.VersionsOffered(refused, moves.chosen, moves.marked));
+  }
+
+  /// Moves the heads of all zones of a plan that is being sealed, or refuses the plan.
+  public static Transition withPlan(
+      State state, Plan.Open plan, Optional<Offer> stated, Change change) {
+    Optional<SourceFiles> files = plan.origin().sourceFiles();
+    if (files.isEmpty()
+        || stated.isEmpty()
+        || !files.get().source().equals(stated.get().source())
+        || !files.get().checkout().equals(stated.get().checkout())) {
+      return Transition.refused(state, new Refusal.VersionMissing(plan.generation()));
+    }
+    Offer given = stated.get();
+    // A plan that was opened before the last move has an older generation than the plan of that
+    // move.
+    Offer offer =
+        new Offer(
+            given.source(),
+            given.planner(),
+            Math.min(given.base(), plan.opened().revision()),
+            given.checkout(),
+            given.ancestors(),
+            given.zones());
+    SortedMap<DomainName, List<DomainName>> names = new TreeMap<>();
+    offer.zones().forEach(zone -> names.put(zone.zone(), new ArrayList<>()));
+    Optional<Refusal> refusal =
+        refusalOfCaller(state, offer, change).or(() -> sortIntoZones(state, plan, offer, names));
+    if (refusal.isPresent()) {
+      return Transition.refused(state, refusal.get());
+    }
+    HeadMoves moves = new HeadMoves(state, offer, change);
+    for (Offer.OfZone zone : offer.zones()) {
+      Standing standing = VersionOrder.judge(state, change.author(), offer, zone);
+      if (!standing.mayPlan()) {
+        return Transition.refused(
+            state, new Refusal.NotNewer(zone.zone(), offer.source(), standing));
+      }
+      if (zone.move().filter(it -> it.extent() != Extent.NO_FILES).isEmpty()) {
+        return Transition.refused(state, new Refusal.VersionMissing(plan.generation()));
+      }
+      moves.move(zone, standing, plan.generation(), names.get(zone.zone()));
+    }
+    return Transition.of(
+        moves.concluded(), new Outcome.VersionsOffered(0, moves.chosen, moves.marked));
+  }
+
+  private static Optional<Refusal> refusalOfCaller(State state, Offer offer, Change change) {
+    if (!state.sources().byName().containsKey(offer.source())
+        || (!offer.planner().isEmpty()
+            && !state.sources().isMember(offer.planner(), offer.source()))) {
+      return Optional.of(new Refusal.NoSuchSource(offer.source(), Optional.empty()));
+    }
+    return offer.planner().isEmpty()
+            && !state
+                .sources()
+                .of(offer.source())
+                .allMatch(it -> VersionOrder.plansAll(state, change.author(), it))
+        ? Optional.of(new Refusal.SourceOfOthers(offer.source()))
+        : Optional.empty();
+  }
+
+  /// Adds each name of the plan to the list of its innermost zone in `names`, unless it has to be
+  /// refused.
+  private static Optional<Refusal> sortIntoZones(
+      State state, Plan.Open plan, Offer offer, Map<DomainName, List<DomainName>> names) {
+    NameLookup lookup = new NameLookup(state.zones());
+    for (DomainName owner : plan.contents().endpoints().keySet()) {
+      Optional<DomainName> zone = Optional.of(owner.isOuterSide() ? owner.outerZone() : owner);
+      while (zone.isPresent() && !names.containsKey(zone.get())) {
+        zone = zone.get().parent();
+      }
+      if (zone.isEmpty()) {
+        return Optional.of(new Refusal.VersionMissing(plan.generation()));
+      }
+      names.get(zone.get()).add(owner);
+      if (state.sources().byName().size() > 1) {
+        Optional<String> other =
+            state.sources().ownerOf(lookup.at(owner)).filter(it -> !it.equals(offer.source()));
+        if (other.isPresent()) {
+          return Optional.of(new Refusal.NameOfOtherSource(owner, other.get()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Stores which version the planner has.
+  private void note(Offer.OfZone zone, Standing standing) {
+    sources
+        .find(offer.source(), zone.zone())
+        .filter(_ -> !offer.planner().isEmpty())
+        .ifPresent(stored -> {
+          Head head = stored.head();
+          Version version = offer.versionOf(zone);
+          Head.Copy copy =
+              new Head.Copy(
+                  offer.planner(),
+                  version,
+                  standing,
+                  standing == Standing.AT_HEAD
+                      || new VersionOrder(state, offer, zone, head).hadHead(),
+                  head.copyOf(offer.planner())
+                      .filter(it -> it.version().isSameAs(version))
+                      .map(Head.Copy::since)
+                      .orElse(change.at()));
+          sources =
+              sources.with(
+                  stored.with(
+                      head.withCopies(
+                          Stream.concat(otherCopies(head), Stream.of(copy))
+                              .sorted(Comparator.comparing(Head.Copy::planner))
+                              .toList()),
+                      change));
+          planners = OldOrphanReports.withoutList(planners, offer.planner(), zone.zone());
+        });
+  }
+
+  private Stream<Head.Copy> otherCopies(Head head) {
+    return head.copies().stream()
+        .filter(it ->
+            !it.planner().equals(offer.planner())
+                && state.sources().isMember(it.planner(), offer.source()));
+  }
+
+  /// @param generation of the plan, or 0
+  /// @param planned the plan's names in this zone
+  private void move(
+      Offer.OfZone zone, Standing standing, long generation, List<DomainName> planned) {
+    Offer.Move move = zone.move().orElseThrow();
+    Optional<SourceZone> before = sources.find(offer.source(), zone.zone());
+    if (move.extent() == Extent.NO_FILES) {
+      before.ifPresent(this::loseFiles);
+      return;
+    }
+    Version version = offer.versionOf(zone);
+    SourceZone stored =
+        before.orElseGet(() ->
+            SourceZone.of(
+                    offer.source(), zone.zone(), Head.first(version, change), change.revision())
+                .withMarks(OldOrphanVotes.agreedMarks(state, offer.planner(), zone.zone())));
+    Head head = stored.head();
+    if (standing != Standing.AT_HEAD) {
+      replaced.merge(head.version().checkout(), standing == Standing.CHOSEN, Boolean::logicalOr);
+      head = head.followedBy(version, change);
+      chosen += standing == Standing.CHOSEN ? 1 : 0;
+    }
+    stored =
+        stored.with(
+            head.moved(change.revision(), generation)
+                .with(progress(head.progress(), move, generation, planned)),
+            change);
+    sources = sources.with(stored);
+    if (isCertain) {
+      Set<DomainName> left = new TreeSet<>(move.left());
+      add(
+          stored,
+          Stream.concat(
+                  planned.stream().map(DomainName::plain),
+                  move.added().stream()
+                      .map(DomainName::plain)
+                      .filter(it -> it.isWithin(zone.zone()) && scope.covers(it)))
+              .filter(it -> !left.contains(it)));
+      left.forEach(owner -> mark(sources.find(offer.source(), zone.zone()).orElseThrow(), owner));
+    }
+    note(zone, Standing.AT_HEAD);
+  }
+
+  private void loseFiles(SourceZone stored) {
+    Head head = stored.head();
+    sources =
+        sources.with(
+            stored.with(
+                head.with(head.progress().reaching(Extent.NO_FILES, change.at()))
+                    .withCopies(otherCopies(head).toList()),
+                change));
+  }
+
+  private HeadProgress progress(
+      HeadProgress before, Offer.Move move, long generation, List<DomainName> planned) {
+    Extent extent = move.extent();
+    if (!isCertain) {
+      extent = Extent.NAMES_MISSING;
+    } else if (before.doubtedAt() > offer.base()) {
+      extent = extent.atMost(Extent.PARTLY_PLANNED);
+    }
+    HeadProgress next = before.reaching(extent, change.at());
+    NameLookup lookup = new NameLookup(state.zones());
+    if (planned.stream().anyMatch(owner -> !Fence.admits(generation, lookup.at(owner)))) {
+      // A write has overtaken the plan while it was open.
+      return next.doubted(change);
+    }
+    return planned.isEmpty() ? next : next.stopped(change.at());
+  }
+
+  /// A name that is in any files loses its mark, whichever source has set it.
+  private void add(SourceZone stored, Stream<DomainName> owners) {
+    List<DomainName> added =
+        owners.filter(it -> !stored.names().containsKey(it)).sorted().distinct().toList();
+    if (added.isEmpty()) {
+      return;
+    }
+    sources =
+        sources.with(
+            stored.withNames(
+                stored
+                    .names()
+                    .plusAll(added, Collections.nCopies(added.size(), change.revision()))));
+    NameLookup lookup = new NameLookup(state.zones());
+    for (DomainName owner : added) {
+      for (SourceZone other : sources.over(lookup.at(owner))) {
+        if (other.marks().containsKey(owner)) {
+          sources = sources.with(other.withMarks(other.marks().minus(owner)));
+        }
+      }
+    }
+  }
+
+  private void mark(SourceZone stored, DomainName owner) {
+    if (!stored.names().containsKey(owner)) {
+      return;
+    }
+    SourceZone next =
+        stored
+            .withNames(stored.names().minus(owner))
+            .withRolledBack(stored.rolledBack().minus(owner));
+    sources =
+        sources.with(
+            next.withMarks(
+                next.marks()
+                    .plus(
+                        owner,
+                        new SourceZone.Mark(
+                            change.at(), stored.head().progress().liveTime(change.at()), false))));
+    marked++;
+  }
+
+  private State concluded() {
+    if (!replaced.isEmpty()) {
+      Source source = sources.byName().get(offer.source());
+      List<String> ancestors = new ArrayList<>(offer.ancestors());
+      for (Map.Entry<Checkout, Boolean> former : replaced.entrySet()) {
+        if (former.getValue()) {
+          source = source.rejecting(source.historyOf(former.getKey()));
+        } else {
+          ancestors.addAll(source.historyOf(former.getKey()));
+        }
+      }
+      ancestors.removeIf(offer.checkout().key()::equals);
+      Set<String> heads =
+          sources
+              .of(offer.source())
+              .filter(it -> it.extent() != Extent.NO_FILES)
+              .map(it -> it.head().version().checkout().key())
+              .collect(Collectors.toSet());
+      sources =
+          sources.with(source.withAncestors(offer.checkout(), ancestors).keepingLineages(heads));
+    }
+    return (planners == state.planners() ? state : state.with(planners)).with(sources);
+  }
+}

@@ -1,0 +1,172 @@
+package dev.holdfast.protocol.sources;
+
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.guard.Retirement;
+import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
+import dev.holdfast.protocol.sources.OrphanSurvey.Reason;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Standing;
+import dev.holdfast.zone.NameState;
+import dev.holdfast.zone.Zone;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The conditions under which a marked name is due for its retirement.
+final class MarkedNames {
+
+  private final State state;
+  private final SourceZone stored;
+  private final boolean isLive;
+  private final boolean mayBeTruncated;
+  private final List<NameState> orphans;
+
+  /// How many orphans are in no files at all, and how many of these are under each permission.
+  private final int missing;
+
+  private final Map<DomainName, Long> byPermission;
+
+  MarkedNames(State state, SourceZone stored, boolean areFilesEmpty, boolean isLive) {
+    this.state = state;
+    this.stored = stored;
+    this.isLive = isLive;
+    this.mayBeTruncated = areFilesEmpty || stored.marks().size() > Orphans.MOST_LISTED;
+    this.orphans =
+        stored.marks().keySet().stream()
+            .limit(Orphans.MOST_LISTED)
+            .map(state.zones()::at)
+            .filter(name -> isOrphan(stored, name))
+            .toList();
+    List<NameState> inNoFiles =
+        orphans.stream().filter(name -> !state.sources().have(name)).toList();
+    this.missing = inNoFiles.size();
+    this.byPermission =
+        inNoFiles.stream()
+            .flatMap(name -> name.zone().orElseThrow().retirementAt(name.owner()).stream())
+            .collect(Collectors.groupingBy(Retirement::suffix, Collectors.counting()));
+  }
+
+  static boolean isOrphan(SourceZone stored, NameState name) {
+    return OrphanSurvey.canBeOrphan(name)
+        && stored.zone().isWithin(name.zone().orElseThrow().name());
+  }
+
+  SortedMap<DomainName, Fate> fates() {
+    SortedMap<DomainName, Fate> fates = new TreeMap<>();
+    for (NameState name : orphans) {
+      fates.put(
+          name.owner(),
+          reasonToKeep(name)
+              .<Fate>map(Fate.Kept::new)
+              .or(() -> reasonToWait(name).map(Fate.Waits::new))
+              .orElseGet(() -> new Fate.Due(dueAt(name))));
+    }
+    return fates;
+  }
+
+  private Optional<Reason> reasonToKeep(NameState name) {
+    Zone zone = name.zone().orElseThrow();
+    Optional<Retirement> permission = zone.retirementAt(name.owner());
+    if (state.sources().have(name)) {
+      return Optional.of(Reason.OTHER_SOURCE);
+    }
+    if (permission.isEmpty()) {
+      return Optional.of(Reason.NO_PERMISSION);
+    }
+    // Half of a zone is too much for any budget, because a small zone could otherwise vanish as a
+    // whole.
+    if (mayBeTruncated
+        || byPermission.get(permission.get().suffix()) > permission.get().terms().budget()
+        || 2 * missing >= zone.answering()) {
+      return Optional.of(Reason.TOO_MANY);
+    }
+    if (name.provenance() instanceof Provenance.ByHand) {
+      return Optional.of(Reason.CHANGED_BY_HAND);
+    }
+    return stored.marks().get(name.owner()).isDisputed()
+        ? Optional.of(Reason.DISPUTED)
+        : Optional.empty();
+  }
+
+  private Optional<Reason> reasonToWait(NameState name) {
+    if (name.zone()
+        .flatMap(Zone::rollOut)
+        .filter(it -> it.isRunning() || it.isAborted())
+        .isPresent()) {
+      return Optional.of(Reason.ROLL_OUT);
+    }
+    // If two sources have dropped the name, each may have put something in its place.
+    if (!isLive
+        || others(name)
+            .anyMatch(
+                it -> it.hasOrHad(name.owner()) && HeadLiveness.obstacle(state, it).isPresent())) {
+      return Optional.of(Reason.HEAD_NOT_LIVE);
+    }
+    boolean mayBeWanted =
+        others(name).anyMatch(it -> it.extent() == Extent.NAMES_MISSING)
+            || state.planners().byKey().entrySet().stream()
+                .anyMatch(it -> mayWant(it.getKey(), it.getValue(), name));
+    return mayBeWanted ? Optional.of(Reason.FILES_UNKNOWN) : Optional.empty();
+  }
+
+  private Stream<SourceZone> others(NameState name) {
+    return state.sources().over(name).stream()
+        .filter(it -> !it.source().equals(stored.source()) || !it.zone().equals(stored.zone()));
+  }
+
+  /// Whether the name may be in files that are no head and are not known to be older: those of an
+  /// earlier release, broken ones, or those that wait for the other planners.
+  private boolean mayWant(String planner, PlannerStatus status, NameState name) {
+    Optional<DomainName> zone = status.zoneOf(name.owner(), name.zone().orElseThrow().name());
+    if (zone.isEmpty() || !PlannerScope.of(state, planner).covers(name.owner())) {
+      return false;
+    }
+    Optional<SourceZone> own =
+        state
+            .sources()
+            .membershipOf(planner)
+            .filter(Membership::isCertain)
+            .flatMap(it -> state.sources().find(it.source(), zone.get()));
+    return own.isEmpty()
+        || (!status.isSilent(state.clock())
+            && (!status.zones().get(zone.get()).problem().isEmpty()
+                || own.get()
+                    .head()
+                    .copyOf(planner)
+                    .filter(it -> it.standing() == Standing.CONTESTED)
+                    .isPresent()));
+  }
+
+  /// The delay also starts anew with the permission, so that its author can see in the drift what
+  /// it will delete.
+  private Instant dueAt(NameState name) {
+    Retirement permission = name.zone().orElseThrow().retirementAt(name.owner()).orElseThrow();
+    Stream<Instant> starts =
+        Stream.concat(Stream.of(stored), others(name))
+            .filter(it -> it.marks().containsKey(name.owner()))
+            .map(it ->
+                state
+                    .clock()
+                    .minus(it.head().progress().liveTime(state.clock()))
+                    .plus(it.marks().get(name.owner()).liveTime()));
+    return Stream.concat(
+            starts,
+            Stream.of(permission.by().at(), name.endpoint().orElseThrow().lastEdit().change().at()))
+        .max(Comparator.naturalOrder())
+        .orElseThrow()
+        .plus(permission.terms().delay());
+  }
+}

@@ -1,0 +1,213 @@
+package dev.holdfast.protocol.sources;
+
+import dev.holdfast.collection.SortedTable;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Transition;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Sources;
+import dev.holdfast.zone.NameState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// JoinSource, AcceptVersions and ForgetSource.
+public final class SourceTransitions {
+
+  public static final int MOST_OF_CALLER = 1_000;
+
+  /// Planners in containers get a new name at each start, so a source forgets its oldest silent
+  /// ones beyond this number.
+  public static final int MOST_PLANNERS = 100;
+
+  /// The room that the name of a new source leaves for a number.
+  private static final int SUFFIX_CHARACTERS = 8;
+
+  private SourceTransitions() {}
+
+  public static Transition joinSource(State state, Command.JoinSource command, Change change) {
+    Sources sources = state.sources();
+    String caller = change.author();
+    Predicate<String> mayJoin =
+        source ->
+            state.sources().isMember(command.planner(), source)
+                || state
+                    .sources()
+                    .of(source)
+                    .allMatch(it -> VersionOrder.plansAll(state, caller, it));
+    Membership membership =
+        command.source().isEmpty()
+            ? sources
+                .membershipOf(command.planner())
+                .filter(Membership::isCertain)
+                .or(() -> find(state, command.files(), mayJoin))
+                .orElseGet(
+                    () -> new Membership(freeName(state.sources(), command.files().folder()), true))
+            : new Membership(command.source(), true);
+    if (!mayJoin.test(membership.source())) {
+      return Transition.refused(state, new Refusal.SourceOfOthers(membership.source()));
+    }
+    if (!sources.byName().containsKey(membership.source())) {
+      if (sources.byName().values().stream().filter(it -> it.founder().equals(caller)).count()
+          >= MOST_OF_CALLER) {
+        return Transition.refused(state, new Refusal.TooManySources(MOST_OF_CALLER));
+      }
+      sources =
+          sources.with(
+              Source.begun(
+                  membership.source(),
+                  caller,
+                  withinRole(command.files(), PlannerScope.ofCaller(state, caller))));
+    }
+    if (!command.planner().isEmpty()
+        && !sources.membershipOf(command.planner()).equals(Optional.of(membership))) {
+      sources =
+          sources.withMembers(
+              withRoom(state, membership.source())
+                  .plus(command.planner(), new Sources.Member(membership, change.at())));
+    }
+    return Transition.of(
+        state.with(sources), new Outcome.SourceJoined(membership.source(), membership.isCertain()));
+  }
+
+  /// A caller must not draw the planners of other teams into its source.
+  private static FilesSample withinRole(FilesSample files, PlannerScope scope) {
+    return new FilesSample(
+        files.folder(),
+        files.location(),
+        files.names().stream().filter(scope::covers).toList(),
+        files.total());
+  }
+
+  private static SortedTable<String, Sources.Member> withRoom(State state, String source) {
+    SortedTable<String, Sources.Member> members = state.sources().members();
+    List<String> own =
+        members.keySet().stream().filter(it -> state.sources().isMember(it, source)).toList();
+    return own.size() < MOST_PLANNERS
+        ? members
+        : members.minus(
+            Collections.min(
+                own,
+                Comparator.comparing((String it) -> state.planners().byKey().containsKey(it))
+                    .thenComparing(it -> members.get(it).joinedAt())));
+  }
+
+  private static String freeName(Sources sources, String folder) {
+    String stem =
+        Source.isName(folder) && folder.length() + SUFFIX_CHARACTERS <= Source.NAME_CHARACTERS
+            ? folder
+            : "files";
+    String name = stem;
+    for (int number = 2; sources.byName().containsKey(name); number++) {
+      name = stem + "-" + number;
+    }
+    return name;
+  }
+
+  /// The source with the repository and path of the files, or else the one that shares the most
+  /// names with them. Planners and reviews both find their source here.
+  public static Optional<Membership> find(
+      State state, FilesSample files, Predicate<String> isCandidate) {
+    List<NameState> names = files.names().stream().map(state.zones()::at).toList();
+    List<List<SourceZone>> heads = names.stream().map(state.sources()::over).toList();
+    return state.sources().byName().values().stream()
+        .map(source -> likeness(source, files, heads))
+        .filter(it -> (it.isSamePlace() || it.shared() > 0) && isCandidate.test(it.source()))
+        .max(
+            Comparator.comparing(Likeness::isSamePlace)
+                .thenComparing(Likeness::isMostOfBoth)
+                .thenComparing(Likeness::shared))
+        .map(it -> new Membership(it.source(), it.isSamePlace() || it.isMostOfBoth()));
+  }
+
+  /// @param shared how many names of the sample the source has or had
+  private record Likeness(String source, boolean isSamePlace, boolean isMostOfBoth, int shared) {}
+
+  /// @param heads for each name of the sample, those that could have it
+  private static Likeness likeness(Source source, FilesSample files, List<List<SourceZone>> heads) {
+    Set<DomainName> former = new HashSet<>(source.files().names());
+    former.addAll(source.retired());
+    SortedMap<DomainName, Integer> sizes = new TreeMap<>();
+    int shared = 0;
+    for (int i = 0; i < heads.size(); i++) {
+      DomainName owner = files.names().get(i);
+      List<SourceZone> own =
+          heads.get(i).stream().filter(it -> it.source().equals(source.name())).toList();
+      own.forEach(it ->
+          sizes.put(it.zone(), it.names().size() - (it.names().containsKey(it.zone()) ? 1 : 0)));
+      shared += former.contains(owner) || own.stream().anyMatch(it -> it.hasOrHad(owner)) ? 1 : 0;
+    }
+    long ofSource =
+        sizes.isEmpty()
+            ? source.files().total()
+            : sizes.values().stream().mapToLong(it -> it).sum();
+    long ofBoth = shared == 0 ? 0 : (long) shared * files.total() / heads.size();
+    return new Likeness(
+        source.name(),
+        !files.location().isEmpty() && files.location().equals(source.files().location()),
+        2 * ofBoth > Math.max(files.total(), ofSource),
+        shared);
+  }
+
+  /// Accepting the head itself lets it replace what planners of an earlier release have written.
+  public static Transition acceptVersions(
+      State state, Command.AcceptVersions command, Change change) {
+    Sources sources = state.sources();
+    for (Command.ZoneVersion one : command.versions()) {
+      Optional<SourceZone> found = sources.find(command.source(), one.zone());
+      if (found.isEmpty()) {
+        return Transition.refused(
+            state, new Refusal.NoSuchSource(command.source(), Optional.of(one.zone())));
+      }
+      Head head = found.get().head();
+      sources =
+          sources.with(
+              found
+                  .get()
+                  .with(head.with(head.progress().mixed(false)).accepting(one.version()), change));
+    }
+    return Transition.of(
+        state.with(sources), new Outcome.VersionsAccepted(command.versions().size()));
+  }
+
+  public static Transition forgetSource(State state, Command.ForgetSource command) {
+    Sources sources = state.sources();
+    List<SourceZone> gone =
+        sources
+            .of(command.source())
+            .filter(it -> command.zone().map(it.zone()::equals).orElse(true))
+            .toList();
+    if (!sources.byName().containsKey(command.source())
+        || (command.zone().isPresent() && gone.isEmpty())) {
+      return Transition.refused(state, new Refusal.NoSuchSource(command.source(), command.zone()));
+    }
+    for (SourceZone one : gone) {
+      sources = sources.without(one);
+    }
+    if (command.zone().isEmpty()) {
+      SortedMap<String, Sources.Member> members = new TreeMap<>(sources.members());
+      members.values().removeIf(it -> it.membership().source().equals(command.source()));
+      sources =
+          new Sources(
+              sources.byName().minus(command.source()),
+              SortedTable.copyOf(members),
+              sources.byZone());
+    }
+    return Transition.of(state.with(sources), new Outcome.SourceForgotten(gone.size()));
+  }
+}

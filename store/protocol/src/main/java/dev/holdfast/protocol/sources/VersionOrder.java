@@ -1,0 +1,213 @@
+package dev.holdfast.protocol.sources;
+
+import dev.holdfast.access.Principal;
+import dev.holdfast.access.Role;
+import dev.holdfast.drift.PlannerStatus;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Source;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Standing;
+import dev.holdfast.source.Version;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Decides whether one version may become the head of its zone. Planners ask before they plan, and
+/// the store decides again in the write.
+public final class VersionOrder {
+
+  /// Twice the time after which a planner counts as silent. A version that is contested for longer
+  /// is contested by a planner that is running.
+  public static final Duration OUTVOTED_AFTER = PlannerStatus.SILENT_AFTER.multipliedBy(2);
+
+  private final State state;
+  private final Offer offer;
+  private final Offer.OfZone offered;
+  private final Head head;
+  private final Version version;
+
+  /// The planner's stored copy, if it has reported this same version before.
+  private final Optional<Head.Copy> reported;
+
+  VersionOrder(State state, Offer offer, Offer.OfZone offered, Head head) {
+    this.state = state;
+    this.offer = offer;
+    this.offered = offered;
+    this.head = head;
+    this.version = offer.versionOf(offered);
+    this.reported = head.copyOf(offer.planner()).filter(it -> it.version().isSameAs(version));
+  }
+
+  public static Standing judge(State state, String caller, Offer offer, Offer.OfZone offered) {
+    Optional<SourceZone> stored = state.sources().find(offer.source(), offered.zone());
+    if (!PlannerScope.ofCaller(state, caller).reachesFilesOf(offered.zone())
+        || stored.filter(it -> !plansAll(state, caller, it)).isPresent()) {
+      return Standing.FORBIDDEN;
+    }
+    if (stored.isEmpty()) {
+      return Standing.NEWER;
+    }
+    Head head = stored.get().head();
+    return head.movedAt() > offer.base()
+        ? Standing.HEAD_MOVED
+        : new VersionOrder(state, offer, offered, head).standing();
+  }
+
+  /// Whether the caller may plan all names of a head, except for those that another zone has taken
+  /// over.
+  static boolean plansAll(State state, String caller, SourceZone stored) {
+    PlannerScope scope = PlannerScope.ofCaller(state, caller);
+    return scope.covers(stored.zone())
+        || (scope.reachesFilesOf(stored.zone())
+            && Principal.isName(caller)
+            && state
+                .access()
+                .firstWithout(new Principal(caller), Role.PLANNER, stored.names(), state.zones())
+                .isEmpty());
+  }
+
+  private Standing standing() {
+    Checkout ofHead = head.version().checkout();
+    if (version.isSameAs(head.version())) {
+      return Standing.AT_HEAD;
+    }
+    boolean isComparable = !ofHead.isOrdered() || ofHead.isComparableWith(version.checkout());
+    Standing byItself =
+        !isComparable ? Standing.NOT_COMPARABLE : isOrdered() ? byHistory() : byDigest();
+    if (byItself == Standing.NEWER) {
+      return byItself;
+    }
+    if (head.accepted().filter(version::isSameAs).isPresent()) {
+      return Standing.CHOSEN;
+    }
+    if (!isComparable) {
+      return byItself;
+    }
+    if (haveAllLeftTheHead()) {
+      return Standing.CHOSEN;
+    }
+    return byItself == Standing.CONTESTED || hadHead() ? contested() : byItself;
+  }
+
+  /// Whether commits or numbers decide. They do not between two edits of one commit.
+  private boolean isOrdered() {
+    Checkout ofHead = head.version().checkout();
+    return ofHead.isOrdered() && !ofHead.key().equals(version.checkout().key());
+  }
+
+  private Standing byHistory() {
+    Checkout own = version.checkout();
+    Checkout ofHead = head.version().checkout();
+    Source source = state.sources().byName().get(offer.source());
+    if (source.ancestorsOf(ofHead).contains(own.key())) {
+      return Standing.BEHIND;
+    }
+    if (source.rejected().contains(own.key())) {
+      return Standing.DIVERGED;
+    }
+    if (own.commit().isEmpty()) {
+      return own.number() > ofHead.number() ? Standing.NEWER : Standing.BEHIND;
+    }
+    return switch (offered.ancestry()) {
+      case AFTER -> Standing.NEWER;
+      case BEFORE -> Standing.BEHIND;
+      case APART -> Standing.DIVERGED;
+      case UNKNOWN ->
+          own.commit().get().time().isAfter(ofHead.commit().orElseThrow().time())
+              ? Standing.NEWER
+              : Standing.BEHIND;
+    };
+  }
+
+  /// Files that the store has never accepted are an edit if their planner had the head. Otherwise
+  /// they may be an old copy, and pass only if no other planner could bring the edit.
+  private Standing byDigest() {
+    if (version.digest() == head.version().digest()) {
+      return Standing.NEWER;
+    }
+    if (head.formerDigests().contains(version.digest())) {
+      return Standing.BEHIND;
+    }
+    boolean isUncontested =
+        !isOutvoted() && others().stream().allMatch(it -> it.isPresent() && !it.get().hadHead());
+    return hadHead() || isUncontested ? Standing.NEWER : Standing.CONTESTED;
+  }
+
+  /// People go back by a forced push, or by copying the old file. That reaches every planner,
+  /// whereas a late planner never had the head.
+  ///
+  /// Without an order, it is enough that all planners have the version and one of them had the
+  /// head. A mistake is often taken back before every planner has read it.
+  private boolean haveAllLeftTheHead() {
+    List<Optional<Head.Copy>> others = others();
+    if (others.isEmpty()) {
+      return hadHead() && !isOutvoted();
+    }
+    if (!others.stream().allMatch(it -> it.isPresent() && it.get().version().isSameAs(version))) {
+      return false;
+    }
+    Stream<Head.Copy> copies = others.stream().map(Optional::orElseThrow);
+    return isOrdered()
+        ? hadHead() && copies.allMatch(Head.Copy::hadHead)
+        : hadHead() || copies.anyMatch(Head.Copy::hadHead);
+  }
+
+  /// A planner that starts with another commit may have got an old clone, as from a backup of its
+  /// machine. So the store's memory counts for a commit only if the planner has reported it before
+  /// that start.
+  boolean hadHead() {
+    Optional<Head.Copy> remembered =
+        isOrdered() && version.checkout().commit().isPresent()
+            ? reported
+            : head.copyOf(offer.planner());
+    return !offer.planner().isEmpty()
+        && (offered.hadHead() || remembered.filter(Head.Copy::hadHead).isPresent());
+  }
+
+  private boolean isOutvoted() {
+    return reported.filter(it -> it.standing() == Standing.OUTVOTED).isPresent();
+  }
+
+  private Standing contested() {
+    return reported
+            .filter(it -> !it.since().plus(OUTVOTED_AFTER).isAfter(state.clock()))
+            .isPresent()
+        ? Standing.OUTVOTED
+        : Standing.CONTESTED;
+  }
+
+  /// The copies of the source's other reporting planners in this zone. One without a copy is taken
+  /// to have the head.
+  private List<Optional<Head.Copy>> others() {
+    SortedSet<String> planners = new TreeSet<>(state.planners().byKey().keySet());
+    head.copies().forEach(it -> planners.add(it.planner()));
+    SourceZone stored = state.sources().find(offer.source(), offered.zone()).orElseThrow();
+    return planners.stream()
+        .filter(it -> !it.equals(offer.planner()) && isReporting(state, stored, it))
+        .map(head::copyOf)
+        .toList();
+  }
+
+  /// Whether a planner of the source is at work in the zone. A planner that has just started has a
+  /// copy before it has a report.
+  public static boolean isReporting(State state, SourceZone stored, String planner) {
+    PlannerStatus status = state.planners().byKey().get(planner);
+    return state.sources().isMember(planner, stored.source())
+        && PlannerScope.of(state, planner).reachesFilesOf(stored.zone())
+        && ((status != null
+                && !status.isSilent(state.clock())
+                && status.zones().containsKey(stored.zone()))
+            || stored
+                .head()
+                .copyOf(planner)
+                .filter(it -> it.since().plus(PlannerStatus.SILENT_AFTER).isAfter(state.clock()))
+                .isPresent());
+  }
+}

@@ -1,0 +1,117 @@
+package dev.holdfast.source;
+
+import dev.holdfast.endpoint.Change;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The version of one zone that the store has accepted last from one source.
+///
+/// @param by the change that has made this version the head
+/// @param edition counts the changes of the digest, so that a planner sees whether it has missed
+///   one
+/// @param formerDigests those of earlier heads, the newest first
+/// @param movedAt the revision of the last plan, move or retirement. A plan lists only differences,
+///   so it is refused if it was computed before this revision
+/// @param plan the generation of the source's last plan in this zone; 0 if there was none
+/// @param copies the last versions of planners. A planner that follows the commits in time has no
+///   entry
+/// @param accepted a version that an operator lets become the next head
+public record Head(
+    Version version,
+    Change by,
+    long edition,
+    List<Long> formerDigests,
+    long movedAt,
+    long plan,
+    HeadProgress progress,
+    List<Copy> copies,
+    Optional<Version> accepted) {
+
+  public static final int FORMER_DIGESTS = 100;
+
+  /// The files of one planner.
+  ///
+  /// @param planner see [dev.holdfast.backend.Reporter#key]
+  /// @param hadHead whether the planner has or had the present head
+  /// @param since when the planner first reported this version
+  public record Copy(
+      String planner, Version version, Standing standing, boolean hadHead, Instant since) {}
+
+  public static Head first(Version version, Change by) {
+    return new Head(
+        version,
+        by,
+        1,
+        List.of(),
+        by.revision(),
+        0,
+        HeadProgress.FIRST,
+        List.of(),
+        Optional.empty());
+  }
+
+  public Optional<Copy> copyOf(String planner) {
+    return copies.stream().filter(it -> it.planner().equals(planner)).findFirst();
+  }
+
+  /// The head once `next` has replaced its version.
+  public Head followedBy(Version next, Change change) {
+    boolean isEdit = next.digest() != version.digest();
+    List<Long> former =
+        isEdit
+            ? Stream.concat(Stream.of(version.digest()), formerDigests.stream())
+                .distinct()
+                .limit(FORMER_DIGESTS)
+                .toList()
+            : formerDigests;
+    List<Copy> left = new ArrayList<>();
+    for (Copy copy : copies) {
+      if (copy.version().isSameAs(next)) {
+        left.add(new Copy(copy.planner(), next, Standing.AT_HEAD, true, copy.since()));
+      } else if (!copy.standing().mayPlan()) {
+        left.add(new Copy(copy.planner(), copy.version(), copy.standing(), false, copy.since()));
+      }
+    }
+    return new Head(
+        next,
+        change,
+        isEdit ? edition + 1 : edition,
+        former,
+        change.revision(),
+        plan,
+        progress,
+        List.copyOf(left),
+        Optional.empty());
+  }
+
+  /// @param generation of the plan that moves it; 0 for a move without a plan
+  public Head moved(long revision, long generation) {
+    return new Head(
+        version,
+        by,
+        edition,
+        formerDigests,
+        revision,
+        Math.max(plan, generation),
+        progress,
+        copies,
+        accepted);
+  }
+
+  public Head with(HeadProgress changed) {
+    return new Head(version, by, edition, formerDigests, movedAt, plan, changed, copies, accepted);
+  }
+
+  public Head withCopies(List<Copy> changed) {
+    return new Head(
+        version, by, edition, formerDigests, movedAt, plan, progress, changed, accepted);
+  }
+
+  public Head accepting(Version next) {
+    return new Head(
+        version, by, edition, formerDigests, movedAt, plan, progress, copies, Optional.of(next));
+  }
+}

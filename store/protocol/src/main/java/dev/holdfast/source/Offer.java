@@ -1,0 +1,80 @@
+package dev.holdfast.source;
+
+import dev.holdfast.record.DomainName;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Versions that a planner offers as the heads of zones, with a plan or without one.
+///
+/// @param planner see [dev.holdfast.backend.Reporter#key]; empty for files that are submitted once
+/// @param base the revision at which the heads were read. The files were compared with the store
+///   after that
+/// @param ancestors the keys of the commit's nearest ancestors
+public record Offer(
+    String source,
+    String planner,
+    long base,
+    Checkout checkout,
+    List<String> ancestors,
+    List<OfZone> zones) {
+
+  /// With these limits, an offer fits into one request even with the longest names.
+  public static final int MOST_ZONES = 2_000;
+
+  public static final int MOST_NAMES = 1_000;
+  public static final int MOST_ANCESTORS = 100;
+
+  private static final Pattern KEY = Pattern.compile("[0-9a-f]{" + Commit.KEY_DIGITS + "}");
+
+  /// @param ancestry of the offer's commit, seen from the head at `base`
+  /// @param hadHead whether the planner has had that head since its start
+  /// @param move absent if the planner only reports which version it has
+  public record OfZone(
+      DomainName zone,
+      long digest,
+      boolean isEdited,
+      Checkout.Ancestry ancestry,
+      boolean hadHead,
+      Optional<Move> move) {
+
+    public OfZone with(Move next) {
+      return new OfZone(zone, digest, isEdited, ancestry, hadHead, Optional.of(next));
+    }
+  }
+
+  /// @param extent that the head has after this move. With `NO_FILES`, its version stays
+  /// @param added the names that are new in the files, beside those in the plan
+  /// @param left the names that have left the files
+  public record Move(HeadProgress.Extent extent, List<DomainName> added, List<DomainName> left) {}
+
+  public Offer {
+    Source.checkName(source);
+    if (zones.isEmpty()
+        || zones.size() > MOST_ZONES
+        || zones.stream().map(OfZone::zone).distinct().count() < zones.size()) {
+      throw new IllegalArgumentException(
+          "an offer has 1 to %d zones, each of them once".formatted(MOST_ZONES));
+    }
+    if (zones.stream().anyMatch(it -> it.zone().isOuterSide())) {
+      throw new IllegalArgumentException("the side of a zone cut is no zone");
+    }
+    if (zones.stream()
+            .flatMap(it -> it.move().stream())
+            .mapToInt(it -> it.added().size() + it.left().size())
+            .sum()
+        > MOST_NAMES) {
+      throw new IllegalArgumentException(
+          "an offer adds and removes at most %d names".formatted(MOST_NAMES));
+    }
+    if (ancestors.size() > MOST_ANCESTORS || !ancestors.stream().allMatch(KEY.asMatchPredicate())) {
+      throw new IllegalArgumentException(
+          "an offer has at most %d ancestors, each as %d lower-case hexadecimal digits"
+              .formatted(MOST_ANCESTORS, Commit.KEY_DIGITS));
+    }
+  }
+
+  public Version versionOf(OfZone zone) {
+    return new Version(zone.digest(), checkout, zone.isEdited());
+  }
+}

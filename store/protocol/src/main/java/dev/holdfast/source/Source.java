@@ -1,0 +1,108 @@
+package dev.holdfast.source;
+
+import dev.holdfast.record.DomainName;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What the store keeps of a source beside its zones. The lists hold the keys of [Checkout#key],
+/// the newest first.
+///
+/// @param founder the caller that has begun the source
+/// @param files as its first planner had them
+/// @param retired the names that were retired last, by which an old copy of the files is recognised
+/// @param lineages one for each commit or number that is a head
+/// @param rejected what people have gone back from. Such a commit descends from the head, and would
+///   otherwise count as newer
+public record Source(
+    String name,
+    String founder,
+    FilesSample files,
+    List<DomainName> retired,
+    List<Lineage> lineages,
+    List<String> rejected) {
+
+  /// The length of the lists of commits and names.
+  public static final int REMEMBERED = 1_000;
+
+  public static final int NAME_CHARACTERS = 64;
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
+
+  public record Lineage(String key, List<String> ancestors) {}
+
+  public static Source begun(String name, String founder, FilesSample files) {
+    return new Source(name, founder, files, List.of(), List.of(), List.of());
+  }
+
+  public static boolean isName(String text) {
+    return text.length() <= NAME_CHARACTERS && NAME.matcher(text).matches();
+  }
+
+  public static void checkName(String text) {
+    if (!isName(text)) {
+      throw new IllegalArgumentException(
+          "the name of a source begins with a letter or digit, and has up to %d letters, digits, dots, hyphens and underscores"
+              .formatted(NAME_CHARACTERS));
+    }
+  }
+
+  public List<String> ancestorsOf(Checkout head) {
+    return lineages.stream()
+        .filter(it -> it.key().equals(head.key()))
+        .findFirst()
+        .map(Lineage::ancestors)
+        .orElse(List.of());
+  }
+
+  /// The key of `head`, followed by those of its known ancestors.
+  public List<String> historyOf(Checkout head) {
+    return head.isOrdered() ? joined(List.of(head.key()), ancestorsOf(head)) : List.of();
+  }
+
+  /// Adds to the ancestors of a head. None of them stays rejected.
+  public Source withAncestors(Checkout head, List<String> more) {
+    if (!head.isOrdered()) {
+      return this;
+    }
+    Lineage next = new Lineage(head.key(), joined(ancestorsOf(head), more));
+    Set<String> kept = new HashSet<>(next.ancestors());
+    kept.add(head.key());
+    List<Lineage> all =
+        Stream.concat(lineages.stream().filter(it -> !it.key().equals(head.key())), Stream.of(next))
+            .sorted(Comparator.comparing(Lineage::key))
+            .toList();
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        all,
+        rejected.stream().filter(key -> !kept.contains(key)).toList());
+  }
+
+  public Source rejecting(List<String> keys) {
+    return new Source(name, founder, files, retired, lineages, joined(keys, rejected));
+  }
+
+  public Source keepingLineages(Set<String> keys) {
+    return new Source(
+        name,
+        founder,
+        files,
+        retired,
+        lineages.stream().filter(it -> keys.contains(it.key())).toList(),
+        rejected);
+  }
+
+  public Source retiring(List<DomainName> names) {
+    return new Source(name, founder, files, joined(names, retired), lineages, rejected);
+  }
+
+  private static <T> List<T> joined(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().limit(REMEMBERED).toList();
+  }
+}
