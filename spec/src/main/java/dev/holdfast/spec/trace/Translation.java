@@ -174,7 +174,8 @@ final class Translation {
       case "EnableAccess", "DisableAccess", "GrantRole", "RevokeRole", "AddToken", "RevokeToken" ->
           rows.addNothing(event, "access, which Access.tla is about");
       case "Drain", "Undrain" -> drain(event);
-
+      case "JoinSource", "OfferVersions", "AcceptVersions", "ForgetSource", "Retire" ->
+          rows.addNothing(event, "sources and their heads, which Head.tla is about");
       case "ChangeKeys" -> changeKeys(event);
       case "ReportPlanner", "ForgetPlanner" ->
           rows.addNothing(event, "the reports of planners, which change no answer");

@@ -24,6 +24,7 @@ final class RulesInReach {
           Rule.TOO_MANY_CLAIMS,
           Rule.TOO_MANY_REPORTS,
           Rule.TOO_MANY_OVERRIDES,
+          Rule.TOO_MANY_SOURCES,
           // Needs several zones; the specification has one.
           Rule.ZONE_OVERLAP,
           Rule.OUTSIDE_ZONE,
@@ -45,6 +46,10 @@ final class RulesInReach {
           Rule.UNCHECKED,
           // So is the permission to delete, in Retirement.tla.
           Rule.RETIREMENT,
+          // So are sources and their heads, in Head.tla and Versions.tla.
+          Rule.STALE_FILES,
+          Rule.NO_SUCH_SOURCE,
+          Rule.OTHER_SOURCE,
           // So are roll-outs, in RollOut.tla.
           Rule.NO_SUCH_ROLLOUT,
           Rule.STALE_VERDICT,

@@ -23,6 +23,12 @@ import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.replica.trace.Recorder;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.source.Version;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.FailurePolicy;
@@ -166,6 +172,78 @@ final class RandomRun {
         recorder,
         new Command.DeleteRecordSets(
             List.of(new Command.Deletion(NAMES.get(2), Optional.empty())), List.of(), List.of()));
+  }
+
+  /// Records each command of sources. The files are named after a part of the zone. Version 3 lacks
+  /// `api.eu.example.`, which is retired. Version 2 is refused until an operator accepts it.
+  void recordSources(Recorder recorder) {
+    DomainName zone = ZONES.getFirst();
+    DomainName part = NAMES.get(1);
+    List<DomainName> names = List.of(part, DomainName.of("a." + part), DomainName.of("b." + part));
+    recorder.begin(index, state);
+    record(recorder, new Command.CreateZone(zone, SOA, Serial.FIRST, RecordSets.of(NAME_SERVER)));
+    for (String source : List.of("web", "mail")) {
+      record(
+          recorder, new Command.JoinSource(source, source, new FilesSample("", "", List.of(), 0)));
+    }
+    recordPlan(recorder, offer("web", 1, List.of()), names);
+    recordPlan(recorder, offer("mail", 1, List.of()), names);
+    record(
+        recorder,
+        new Command.SetRetirement(
+            zone,
+            Optional.of(new Retirement.Terms(Duration.ofSeconds(1), 1, Duration.ofHours(1)))));
+    record(
+        recorder,
+        new Command.DeleteRecordSets(
+            List.of(new Command.Deletion(part, Optional.empty())), List.of(), List.of()));
+    record(recorder, new Command.OfferVersions(offer("web", 3, List.of(part))));
+    recordPlan(recorder, offer("web", 2, List.of()), names);
+    record(recorder, new Command.Retire("web", part));
+    now = now.plusSeconds(2);
+    record(recorder, new Command.Retire("web", part));
+    Version older = new Version(2, Checkout.of(2), false);
+    record(
+        recorder, new Command.AcceptVersions("web", List.of(new Command.ZoneVersion(part, older))));
+    recordPlan(recorder, offer("web", 2, List.of()), names);
+    record(recorder, new Command.ForgetSource("web", Optional.of(part)));
+    record(recorder, new Command.ForgetSource("web", Optional.empty()));
+    recordPlan(recorder, offer("web", 4, List.of()), names);
+  }
+
+  /// Files with a number, which are submitted once.
+  private Offer offer(String source, int number, List<DomainName> left) {
+    Offer.Move move = new Offer.Move(HeadProgress.Extent.PLANNED, List.of(), left);
+    Offer.OfZone zone =
+        new Offer.OfZone(
+            NAMES.get(1), number, false, Checkout.Ancestry.UNKNOWN, false, Optional.of(move));
+    return new Offer(source, "", state.revision(), Checkout.of(number), List.of(), List.of(zone));
+  }
+
+  private void recordPlan(Recorder recorder, Offer offer, List<DomainName> names) {
+    SourceFiles files = new SourceFiles(offer.source(), offer.checkout(), false);
+    PlanOrigin origin =
+        new PlanOrigin(
+            PlanOrigin.Source.OTHER, "", FilesVersion.UNKNOWN, false, true, Optional.of(files));
+    record(recorder, new Command.OpenPlan(Optional.of(origin)));
+    long plan = state.lastGeneration();
+    record(
+        recorder,
+        new Command.StageRecordSets(
+            plan,
+            0,
+            names.stream().map(it -> new Command.Desired(it, RecordSets.of(address()))).toList()));
+    record(
+        recorder,
+        new Command.SealPlan(
+            plan,
+            state.plans().find(plan).orElseThrow().digest(),
+            names.size(),
+            names.size(),
+            Optional.of(offer)));
+    record(
+        recorder,
+        new Command.EnactPlan(plan, new Command.Scope.All(), Command.Mode.INDEPENDENT, List.of()));
   }
 
   /// Records commands at names with pools and aliases, among those of [#record].

@@ -163,6 +163,26 @@ class TraceIT {
   }
 
   @Test
+  void explainsTheCommandsOfSourcesButNoRetirementUnderAnOldGeneration() throws Exception {
+    Path trace = folder.resolve("sources");
+    try (Recorder recorder =
+        TraceRecorder.open("node-1", new TraceOptions(trace, TraceOptions.LEAST_OCTETS << 7))) {
+      new RandomRun(SEED).recordSources(recorder);
+    }
+    TraceReport report = check(trace);
+    assertThat(report.accepted()).as(report.text()).isTrue();
+
+    String text = Files.readString(trace);
+    assertThat(text)
+        .contains("JoinSource", "OfferVersions", "AcceptVersions", "ForgetSource")
+        .containsPattern("\"SealPlan\".*\"stale-files\"")
+        .containsPattern("\"SealPlan\".*\"other-source\"")
+        .containsPattern("\"SealPlan\".*\"no-such-source\"");
+    Files.writeString(trace, text.replaceFirst("(\"Retire\".*?\"generation\":)\\d+", "$11"));
+    assertThat(check(trace).unexplained().orElseThrow().action()).isEqualTo("Retire");
+  }
+
+  @Test
   void groupsTheEndpointsOfALargePlanByTheirSlices() throws Exception {
     Path trace = folder.resolve("large");
     try (Recorder recorder =

@@ -11,6 +11,7 @@ import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Offer;
 import dev.holdfast.zone.Zone;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -41,7 +42,18 @@ final class CommandJson {
   void arguments() throws IOException {
     switch (command) {
       case Command.StageRecordSets stage -> stage(stage);
-      case Command.SealPlan seal -> json.name("generation").value(seal.generation());
+      case Command.SealPlan seal -> {
+        json.name("generation").value(seal.generation());
+        if (seal.offer().isPresent()) {
+          offer(seal.offer().get());
+        }
+      }
+      case Command.OfferVersions(Offer offer) -> offer(offer);
+      case Command.AcceptVersions accept ->
+          heads(
+              accept.source(), accept.versions().stream().map(Command.ZoneVersion::zone).toList());
+      case Command.ForgetSource forget -> heads(forget.source(), forget.zone().stream().toList());
+      case Command.Retire retire -> heads(retire.source(), List.of(retire.zone()));
       case Command.EnactPlan enact -> enact(enact);
       case Command.RollBack back -> rollBack(back);
       case Command.PutRecordSets put -> {
@@ -74,7 +86,6 @@ final class CommandJson {
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
-          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,
@@ -121,6 +132,20 @@ final class CommandJson {
       }
     }
     json.endArray();
+  }
+
+  private void offer(Offer offer) throws IOException {
+    heads(offer.source(), offer.zones().stream().map(Offer.OfZone::zone).toList());
+    json.name("planner").value(offer.planner());
+    json.name("version").value(offer.checkout().key());
+    json.name("base").value(offer.base());
+  }
+
+  /// The member is not called `zone`, because plan files may be named after a part of a zone, and
+  /// the check would take that part for a zone of the store.
+  private void heads(String source, List<DomainName> zones) throws IOException {
+    json.name("source").value(source);
+    names(json.name("heads"), zones);
   }
 
   private void grant(Grant grant) throws IOException {
@@ -228,13 +253,13 @@ final class CommandJson {
       case Command.EnableAccess _, Command.DisableAccess _ -> access();
       case Command.GrantRole _, Command.RevokeRole _ -> access();
       case Command.AddToken _, Command.RevokeToken _ -> access();
+      case Command.ForgetSource _, Command.Retire _ -> {}
       case Command.PutRecordSets _,
           Command.DeleteRecordSets _,
           Command.Transact _,
           Command.Drain _,
           Command.Refresh _,
           Command.ReportOrphans _,
-          Command.Retire _,
           Command.ReportGate _,
           Command.AbortRollOut _,
           Command.CreateZone _,
