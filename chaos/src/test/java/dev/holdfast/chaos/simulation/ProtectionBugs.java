@@ -12,7 +12,7 @@ final class ProtectionBugs {
 
   private static final String WRITE = PROTOCOL + "protocol/write/";
   private static final String SELECTION = PROTOCOL + "wanted/Selection.java";
-  private static final String SURVEY = PROTOCOL + "protocol/reports/OrphanSurvey.java";
+  private static final String MARKED = PROTOCOL + "protocol/sources/MarkedNames.java";
   private static final List<String> RETIREMENT = List.of("retirement");
   private static final List<String> FAIL_OVER = List.of("fail-over");
   private static final List<String> CONTAINMENT = List.of("containment");
@@ -123,30 +123,22 @@ final class ProtectionBugs {
   private static List<Mutation> ofOrphans() {
     return List.of(
         Mutation.of(
-                "a name is retired while a planner is silent",
-                RETIREMENT,
-                edit(SURVEY, " && !planner.isSilent(state.clock())", ""))
-            .from(6),
-        Mutation.of(
                 "a name is retired while a planner has a broken file",
                 RETIREMENT,
-                edit(SURVEY, "files.problem().isEmpty() && ", ""))
+                edit(MARKED, "!status.zones().get(zone.get()).problem().isEmpty()", "false"))
             .from(81),
-        Mutation.of(
-                "one planner is enough to retire a name",
-                RETIREMENT,
-                edit(SURVEY, " || entries.size() < votes.size()", ""))
-            .from(27),
         Mutation.of(
                 "the delay does not begin when a name leaves the files",
                 RETIREMENT,
-                edit(
-                    SURVEY, "entries.stream().map(Orphans.Name::since)", "Stream.<Instant>empty()"))
+                edit(MARKED, ".plus(it.marks().get(name.owner()).liveTime())", ""))
             .from(3),
         Mutation.of(
                 "truncated files retire names",
                 RETIREMENT,
-                edit(SURVEY, "|| covered > permission.terms().budget()", ""))
+                edit(
+                    MARKED,
+                    "|| byPermission.get(permission.get().suffix()) > permission.get().terms().budget()",
+                    ""))
             .from(3));
   }
 
@@ -155,7 +147,7 @@ final class ProtectionBugs {
         Mutation.of(
                 "the delay does not begin anew with a permission",
                 RETIREMENT,
-                edit(SURVEY, "permission.by().at(), ", ""))
+                edit(MARKED, "permission.by().at(),", ""))
             .from(57),
         Mutation.of(
                 "a retirement takes nothing from its budget",
@@ -171,7 +163,8 @@ final class ProtectionBugs {
                 edit(
                     WRITE + "RetirementLimit.java",
                     "DomainName.fromWire(server.toBytes()).equals(owner)",
-                    "false"))
+                    "false"),
+                edit(WRITE + "RetirementLimit.java", "isHost(update, draft.zones())", "false"))
             .from(141),
         Mutation.of(
                 "the target of an alias is retired",

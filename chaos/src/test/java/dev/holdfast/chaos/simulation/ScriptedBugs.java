@@ -69,12 +69,12 @@ final class ScriptedBugs {
             "containment",
             edit(PLANNER + "Verdict.java", "|| it.cause() == Drift.Cause.NEWER_FILES", "")),
         of(
-            "aNameStaysIfTheLastPlannerThatHadItLosesItsFiles",
-            "retirement",
+            "aLatePlannerNeitherKeepsNorRestoresARetiredName",
+            "AssertionError",
             edit(
-                PROTOCOL + "protocol/reports/OrphanSurvey.java",
-                "entries.stream().anyMatch(Orphans.Name::isDisputed)",
-                "false")));
+                PROTOCOL + "protocol/sources/VersionOrder.java",
+                "if (version.digest() == head.version().digest()) {",
+                "if (version.digest() != 0) {")));
   }
 
   private static Mutation of(String script, String property, Edit edit) {

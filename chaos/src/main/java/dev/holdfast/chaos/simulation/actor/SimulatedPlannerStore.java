@@ -6,6 +6,7 @@ import dev.holdfast.agents.planner.SourceStore;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.format.Feature;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -43,6 +44,8 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   /// The names that are watched, with the revision of their last change that has been reported.
   private final Map<DomainName, Long> watched = new HashMap<>();
 
+  private boolean storesSources;
+
   public SimulatedPlannerStore(
       String name, SeededRandom chance, EventLog story, StoreCalls client, Runnable beforeCall) {
     this.name = name;
@@ -54,12 +57,18 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   private State read() {
     beforeCall.run();
-    return client.read();
+    State state = client.read();
+    storesSources = state.has(Feature.SOURCES);
+    return state;
+  }
+
+  private Reply send(Command command, String reason) {
+    beforeCall.run();
+    return client.call(command, reason);
   }
 
   private Outcome call(Command command, String reason) {
-    beforeCall.run();
-    return client.call(command, reason).outcome();
+    return send(command, reason).outcome();
   }
 
   private static Outcome accepted(Outcome outcome) {
@@ -85,8 +94,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   @Override
   public Opened open(PlanOrigin origin, String reason) {
-    beforeCall.run();
-    Reply reply = client.call(new Command.OpenPlan(Optional.of(origin)), reason);
+    Reply reply = send(new Command.OpenPlan(Optional.of(origin)), reason);
     long generation = ((Outcome.PlanOpened) accepted(reply.outcome())).generation();
     story.log(name, () -> "has opened plan %d: %s".formatted(generation, origin));
     return new Opened(generation, reply.revision());
@@ -94,7 +102,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   @Override
   public boolean storesSources() {
-    return true;
+    return storesSources;
   }
 
   @Override
@@ -141,8 +149,7 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
 
   @Override
   public long offer(Offer offer) {
-    beforeCall.run();
-    Reply reply = client.call(new Command.OfferVersions(withKey(offer)), "");
+    Reply reply = send(new Command.OfferVersions(withKey(offer)), "");
     return ((Outcome.VersionsOffered) accepted(reply.outcome())).refused() > 0
         ? 0
         : reply.revision();
@@ -169,19 +176,9 @@ public final class SimulatedPlannerStore implements PlannerStore, SourceStore {
   @Override
   public long seal(long generation, List<Command.Desired> desired, String reason, Offer offer) {
     story.log(name, () -> "writes plan %d: %s".formatted(generation, desired));
-    beforeCall.run();
-    var staged =
-        (Outcome.RecordSetsStaged)
-            accepted(call(new Command.StageRecordSets(generation, 0, desired), ""));
     Reply reply =
-        client.call(
-            new Command.SealPlan(
-                generation,
-                staged.digest(),
-                staged.endpoints(),
-                staged.recordSets(),
-                Optional.of(withKey(offer))),
-            "");
+        SubmitterProgram.stageAndSeal(
+            it -> send(it, ""), generation, desired, Optional.of(withKey(offer)), chance);
     if (reply.outcome().refusals().stream()
         .anyMatch(
             it -> it.rule().equals(Rule.STALE_FILES) || it.rule().equals(Rule.OTHER_SOURCE))) {

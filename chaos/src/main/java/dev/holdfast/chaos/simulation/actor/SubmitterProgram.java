@@ -5,10 +5,14 @@ import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Reply;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.Offer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Submits plans for most names of two zones, like a deployment job. It is slow between opening a
 /// plan and writing it, and sometimes leaves the plan open.
@@ -60,6 +64,18 @@ public final class SubmitterProgram implements Process.Program {
   /// Stages and seals a plan; returns whether it is sealed.
   public static boolean submit(
       StoreCalls client, long generation, List<Command.Desired> desired, SeededRandom chance) {
+    return stageAndSeal(it -> client.call(it, ""), generation, desired, Optional.empty(), chance)
+            .outcome()
+        instanceof Outcome.PlanSealed;
+  }
+
+  /// Stages a plan in chunks of random sizes. Returns the first refusal, or the reply to the seal.
+  static Reply stageAndSeal(
+      Function<Command, Reply> call,
+      long generation,
+      List<Command.Desired> desired,
+      Optional<Offer> offer,
+      SeededRandom chance) {
     PlanContents contents = PlanContents.NONE;
     for (Command.Desired one : desired) {
       contents = contents.with(one.owner(), one.contents());
@@ -69,13 +85,14 @@ public final class SubmitterProgram implements Process.Program {
       int to = Math.min(desired.size(), from + 1 + chance.below(CHUNK_MOST));
       Command stage =
           new Command.StageRecordSets(generation, chunk, List.copyOf(desired.subList(from, to)));
-      if (!(client.call(stage, "").outcome() instanceof Outcome.RecordSetsStaged)) {
-        return false;
+      Reply staged = call.apply(stage);
+      if (!(staged.outcome() instanceof Outcome.RecordSetsStaged)) {
+        return staged;
       }
       from = to;
     }
-    Command seal =
-        new Command.SealPlan(generation, contents.digest(), desired.size(), contents.recordSets());
-    return client.call(seal, "").outcome() instanceof Outcome.PlanSealed;
+    return call.apply(
+        new Command.SealPlan(
+            generation, contents.digest(), desired.size(), contents.recordSets(), offer));
   }
 }

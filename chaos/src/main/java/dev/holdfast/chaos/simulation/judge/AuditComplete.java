@@ -10,6 +10,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Step;
 import dev.holdfast.rollout.RollOut;
 import dev.holdfast.rollout.RollOutPolicy;
+import dev.holdfast.source.Standing;
 import java.util.List;
 import java.util.Set;
 
@@ -46,6 +47,7 @@ final class AuditComplete implements Promise {
     }
     if (!isOfKnownId(step)
         && !isRoutine(step.reply().outcome())
+        && !isRoutineOfSources(before, step)
         && !waitsForRollOut(request, step.reply().outcome(), more)) {
       judgeEntry(before, request, after, refused);
     }
@@ -55,6 +57,20 @@ final class AuditComplete implements Promise {
     return outcome instanceof Outcome.PlannerReported
         || outcome instanceof Outcome.BackendsReported(int changed) && changed == 0
         || outcome instanceof Outcome.Refreshed it && it.changed() == 0 && it.expired().isEmpty();
+  }
+
+  /// A planner joins its source again, loses the race for a head, or offers a version that neither
+  /// goes back nor takes a name from the files.
+  private static boolean isRoutineOfSources(State before, Step step) {
+    Outcome outcome = step.reply().outcome();
+    return outcome instanceof Outcome.SourceJoined
+            && before.sources().equals(step.state().sources())
+        || outcome instanceof Outcome.VersionsOffered offered
+            && offered.chosen() == 0
+            && offered.marked() == 0
+        || outcome.refusals().stream()
+            .anyMatch(it ->
+                it instanceof Refusal.NotNewer late && late.standing() == Standing.HEAD_MOVED);
   }
 
   /// An enactor is kept waiting by a stage or by a first health check, or reports a verdict that

@@ -61,7 +61,7 @@ record Act(
   }
 
   static List<DomainName> retiredBy(Outcome outcome) {
-    return outcome instanceof Outcome.OrphansReported reported ? reported.retired() : List.of();
+    return outcome instanceof Outcome.Retired retired ? retired.names() : List.of();
   }
 
   boolean deletes(long generation) {

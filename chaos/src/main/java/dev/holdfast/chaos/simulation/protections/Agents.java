@@ -14,7 +14,6 @@ import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.collection.SortedTable;
-import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -28,8 +27,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The product's planners and enactors, and the leader's refreshes. Before any write of an agent,
-/// others may act, so that the write is late.
+/// The product's planners and enactors, and the leader's refreshes and retirements. Before any
+/// write of an agent, others may act, so that the write is late.
 final class Agents {
 
   static final int MOST_ROUNDS = 30;
@@ -143,7 +142,7 @@ final class Agents {
       case 0 -> chance.pick(planners).plan(chance.happens(0.8));
       case 1 -> chance.pick(planners).check();
       case 2 -> enact();
-      case 3 -> chance.pick(planners).searchOrphans();
+      case 3 -> retire();
       default -> refresh();
     }
   }
@@ -163,22 +162,28 @@ final class Agents {
     }
   }
 
+  private void retire() {
+    unlessBusy("retirer", () -> store.retire(beforeWrite));
+  }
+
   private void refresh() {
     unlessBusy("leader", () -> store.refresh(beforeWrite));
   }
 
-  /// Lets every agent take one step; returns whether a plan or a name has changed.
+  /// Lets every agent take one step; returns whether a plan, a head or a name has changed.
   boolean round() {
     State before = store.state();
 
     for (PlannerProcess planner : planners) {
       planner.plan(true);
       planner.check();
-      planner.searchOrphans();
     }
+    retire();
     refresh();
     enact();
-    return before.zones() != store.state().zones() || before.plans() != store.state().plans();
+    return before.zones() != store.state().zones()
+        || before.plans() != store.state().plans()
+        || before.sources() != store.state().sources();
   }
 
   /// Runs the agents until nothing changes any more, and has that state judged.
@@ -226,6 +231,9 @@ final class Agents {
         checks.reported();
       } else if (outcome instanceof Outcome.PlannerReported) {
         store.retirements().reported(name, found);
+      } else if (outcome instanceof Outcome.PlanSealed
+          || outcome instanceof Outcome.VersionsOffered) {
+        store.movedHeads().forEach(zone -> store.retirements().accepted(zone, own, store.view()));
       }
     }
 
@@ -256,22 +264,6 @@ final class Agents {
             planner.followFiles();
             planner.report();
           });
-    }
-
-    void searchOrphans() {
-      unlessBusy(
-          name,
-          () ->
-              store
-                  .retirements()
-                  .searching(
-                      name,
-                      own,
-                      store.view(),
-                      () ->
-                          RetirementTransitions.due(store.state(), world.now())
-                              .forEach(
-                                  it -> store.calls(name, beforeWrite, _ -> {}).call(it, ""))));
     }
 
     void check() {

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The store retires a name only within a permission, after all planners have lacked it for the
-/// delay, and if nothing leads to it. The judge has the files that each planner has read, and uses
-/// none of the lists that planners report.
+/// The store retires a name only within a permission, after the accepted files have lacked it for
+/// the delay, and if nothing leads to it. The judge has those files, and uses none of the names and
+/// marks that the store keeps. The simulation of sources checks which files the store accepts.
 final class RetirementJudge {
 
   /// What a planner has found in its folder.
@@ -36,85 +36,61 @@ final class RetirementJudge {
 
   private record Report(Instant at, Folder folder) {}
 
-  /// The files of one planner, across its restarts.
-  private static final class Copy {
-    private Set<DomainName> names = Set.of();
-
-    /// The names that were live when they left these files, and that only fail-overs have written
-    /// afterwards.
-    private final Set<DomainName> lost = new TreeSet<>();
-
-    /// The names that were lost already when the planner last reported the orphans of their zone.
-    private final Set<DomainName> lostAtReport = new TreeSet<>();
-  }
-
   private final World world;
   private final Map<DomainName, Permission> permissions = new HashMap<>();
   private final List<Deletion> deletions = new ArrayList<>();
   private final Map<String, Report> reports = new TreeMap<>();
-  private final Map<String, Copy> copies = new TreeMap<>();
+  private final Set<DomainName> inFiles = new HashSet<>();
   private final Map<DomainName, Instant> lastInFiles = new HashMap<>();
 
-  /// The names whose last write was a person's. A planner may not find these as orphans.
+  /// The names that were live when they left the files, and that only fail-overs have written
+  /// afterwards.
+  private final Set<DomainName> lost = new TreeSet<>();
+
+  /// The names whose last write was a person's. These may not count as orphans.
   private final Set<DomainName> ofPersons = new HashSet<>();
 
   RetirementJudge(World world) {
     this.world = world;
   }
 
-  private Copy copyOf(String planner) {
-    return copies.computeIfAbsent(planner, _ -> new Copy());
-  }
-
   private boolean isSilent(Report report) {
     return !world.now().isBefore(report.at.plus(SILENT_AFTER));
   }
 
-  /// The store has accepted a planner's report on itself. A planner that reports on the zones
-  /// replaces the silent ones.
+  /// The store has accepted a planner's report on itself.
   void reported(String planner, Folder folder) {
-    if (folder == Folder.GONE) {
-      reports.remove(planner);
-    } else {
-      reports.values().removeIf(this::isSilent);
-      reports.put(planner, new Report(world.now(), folder));
+    reports.put(planner, new Report(world.now(), folder));
+  }
+
+  /// The store has made these files the head of a zone.
+  void accepted(DomainName zone, PlanFiles files, View view) {
+    for (DomainName owner : Catalogue.ALL.stream().filter(it -> it.isBelow(zone)).toList()) {
+      if (files.entries().containsKey(owner)) {
+        inFiles.add(owner);
+        lost.remove(owner);
+      } else if (inFiles.remove(owner)) {
+        lastInFiles.put(owner, world.now());
+        if (!view.at(owner).wanted().isEmpty() && !ofPersons.contains(owner)) {
+          lost.add(owner);
+        }
+      }
     }
   }
 
-  /// Runs a planner's search for orphans in `files`. The files protect their names only once the
-  /// search has ended, because its report can be late.
-  void searching(String planner, PlanFiles files, View view, Runnable search) {
-    Instant begun = world.now();
-    Copy copy = copyOf(planner);
-    copy.lost.addAll(copy.names);
-    copy.names = files.entries().keySet();
-    copy.lost.removeIf(owner ->
-        copy.names.isEmpty()
-            || copy.names.contains(owner)
-            || view.at(owner).wanted().isEmpty()
-            || Catalogue.ZONES.contains(owner)
-            || ofPersons.contains(owner));
-    copy.lostAtReport.retainAll(copy.lost);
-    search.run();
-    if (reports.containsKey(planner)) {
-      copy.names.forEach(owner ->
-          lastInFiles.merge(owner, begun, (one, other) -> one.isAfter(other) ? one : other));
-    }
-  }
-
-  void judge(String caller, Act act) {
+  void judge(Act act) {
     if (act.outcome() instanceof Outcome.Refused) {
       return;
     }
     if (act.command() instanceof Command.SetRetirement set) {
       follow(set);
-    } else if (act.command() instanceof Command.ReportOrphans orphans) {
-      DomainName zone = orphans.report().zone();
-      Copy copy = copyOf(caller);
-      copy.lost.stream().filter(owner -> owner.isWithin(zone)).forEach(copy.lostAtReport::add);
+    } else if (act.command() instanceof Command.Retire retire) {
+      DomainName zone = retire.zone();
       if (!Set.copyOf(act.edited()).equals(Set.copyOf(act.retired()))) {
         throw Property.TRUTH.broken(
-            "the reply to a report has other names than were deleted", act.retired(), act.edited());
+            "the reply to a retirement has other names than were deleted",
+            act.retired(),
+            act.edited());
       }
       for (DomainName owner : act.retired()) {
         judgePermission(zone, owner);
@@ -145,10 +121,7 @@ final class RetirementJudge {
     } else {
       ofPersons.addAll(written);
     }
-    for (Copy copy : copies.values()) {
-      written.forEach(copy.lost::remove);
-      written.forEach(copy.lostAtReport::remove);
-    }
+    written.forEach(lost::remove);
   }
 
   private void judgePermission(DomainName zone, DomainName owner) {
@@ -170,26 +143,22 @@ final class RetirementJudge {
 
   private void judgeFiles(DomainName zone, DomainName owner, View before) {
     Retirement.Terms terms = permissions.get(zone).terms;
-    Instant last = lastInFiles.getOrDefault(owner, Instant.MIN);
-    if (last.plus(terms.delay()).isAfter(world.now())) {
+    Instant last = inFiles.contains(owner) ? world.now() : lastInFiles.get(owner);
+    if (last == null || last.plus(terms.delay()).isAfter(world.now())) {
       throw Property.RETIREMENT.broken(
-          "a name is retired that a planner had within the delay", owner, last);
+          "a name is retired that has not left the files a delay ago", owner, last);
     }
     reports.forEach((planner, report) -> {
-      if (isSilent(report) || report.folder == Folder.BROKEN) {
+      if (!isSilent(report) && report.folder == Folder.BROKEN) {
         throw Property.RETIREMENT.broken(
-            "a name is retired while a planner is silent or has broken files",
-            owner,
-            planner,
-            report);
-      }
-      List<DomainName> lost =
-          copyOf(planner).lostAtReport.stream().filter(it -> it.isWithin(zone)).toList();
-      if (lost.size() > terms.budget() || 2 * lost.size() >= before.size(zone)) {
-        throw Property.RETIREMENT.broken(
-            "a name is retired although the files may be truncated", owner, planner, lost);
+            "a name is retired while a planner reports broken files", owner, planner, report);
       }
     });
+    List<DomainName> ofZone = lost.stream().filter(it -> it.isWithin(zone)).toList();
+    if (ofZone.size() > terms.budget() || 2 * ofZone.size() >= before.size(zone)) {
+      throw Property.RETIREMENT.broken(
+          "a name is retired although the files may be truncated", owner, ofZone);
+    }
   }
 
   private static void judgeUse(DomainName zone, DomainName owner, View after) {

@@ -12,6 +12,7 @@ import dev.holdfast.guard.GuardOverride;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.plans.PlanPreview;
 import dev.holdfast.protocol.refresh.AnswerIndex;
+import dev.holdfast.protocol.sources.RetirementTransitions;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Reply;
@@ -24,6 +25,7 @@ import dev.holdfast.server.drift.DrainSurvey;
 import dev.holdfast.server.drift.DriftSurvey;
 import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.refresh.NameConditions;
+import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.UndrainedName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,6 +59,7 @@ final class Store {
   private State state = State.EMPTY;
   private AnswerIndex index = new AnswerIndex();
   private long events;
+  private long revisionBefore;
   private View view = View.EMPTY;
 
   Store(World world, EventLog story) {
@@ -137,6 +140,7 @@ final class Store {
 
   Reply apply(String caller, Command command) {
     State before = state;
+    revisionBefore = state.revision();
     Request request = new Request(Optional.empty(), caller, "simulated", command);
     Step step = Protocol.apply(before, request, world.now());
     state = step.state();
@@ -154,7 +158,7 @@ final class Store {
     world.count(Situation.COMMAND);
     events += isEvent(act) ? 1 : 0;
     world.follow(command, act.outcome());
-    retirements.judge(caller, act);
+    retirements.judge(act);
     promises.forEach(promise -> promise.judge(before, request, step));
     limits.forEach(judge -> judge.judge(act));
     edits.judge(act);
@@ -178,7 +182,8 @@ final class Store {
     return act.isEnactment()
         ? act.outcome().refusals().isEmpty() || !act.edited().isEmpty()
         : !(act.command() instanceof Command.ReportPlanner
-            || act.command() instanceof Command.ReportOrphans && act.retired().isEmpty()
+            || act.command() instanceof Command.OfferVersions
+            || act.command() instanceof Command.Retire && act.retired().isEmpty()
             || act.command() instanceof Command.ReportBackends report && report.unchanged());
   }
 
@@ -234,6 +239,24 @@ final class Store {
       apply("leader", command);
     });
     return refresh.isPresent();
+  }
+
+  /// Proposes the retirements that are due, as the leader does.
+  void retire(Runnable beforeWrite) {
+    for (Command.Retire command : RetirementTransitions.due(state, world.now())) {
+      beforeWrite.run();
+      apply("leader", command);
+    }
+  }
+
+  /// The zones whose heads the last command has moved.
+  List<DomainName> movedHeads() {
+    return state
+        .sources()
+        .all()
+        .filter(it -> it.head().movedAt() > revisionBefore)
+        .map(SourceZone::zone)
+        .toList();
   }
 
   /// The new leader has only the state.

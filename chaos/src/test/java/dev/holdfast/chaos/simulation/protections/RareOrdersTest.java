@@ -223,7 +223,7 @@ public class RareOrdersTest {
   }
 
   @Test
-  public void aNameStaysIfTheLastPlannerThatHadItLosesItsFiles() {
+  public void aLatePlannerNeitherKeepsNorRestoresARetiredName() {
     Script run = new Script(2);
     run.operator.allowRetiring(SHOP, 1);
     run.agents.interruptDelivery(1, false);
@@ -232,10 +232,7 @@ public class RareOrdersTest {
     run.world.pass(Commands.RETIREMENT_DELAY);
     run.agents.round();
 
-    run.agents.interruptDelivery(1, true);
-    run.world.pass(Commands.RETIREMENT_DELAY.minusSeconds(1));
     run.agents.round();
-
-    assertThat(run.addresses("n1")).containsExactlyElementsOf(site(1, 2));
+    assertThat(run.addresses("n1")).isEmpty();
   }
 }
