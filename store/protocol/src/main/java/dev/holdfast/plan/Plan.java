@@ -91,7 +91,7 @@ public sealed interface Plan {
     /// Whether a planner has made it that states all that its files want, and leaves health to the
     /// store.
     public boolean isOfDefiningPlanner() {
-      return statesDefinitions() && origin().isPlanner();
+      return statesDefinitions() && origin().followsFiles();
     }
 
     /// Whether the plan claims to follow health checks. The store checks that claim name by name.

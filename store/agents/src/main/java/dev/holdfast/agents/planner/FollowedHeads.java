@@ -85,6 +85,7 @@ final class FollowedHeads {
   private long base;
 
   private int headCount;
+  private long acceptedOffers;
   private Instant askAt = Instant.MIN;
   private Instant retryAt = Instant.MIN;
 
@@ -167,7 +168,15 @@ final class FollowedHeads {
     }
   }
 
+  /// Files that are submitted once have no planner, and therefore no reports and no later attempt.
+  private boolean isSubmission() {
+    return planner.name().isEmpty();
+  }
+
   private void note(NotAcceptedException failure) {
+    if (isSubmission()) {
+      throw failure;
+    }
     String text =
         "The store does not take the version of this planner's files. " + failure.getMessage();
     if (!refusal.equals(Optional.of(text))) {
@@ -282,8 +291,10 @@ final class FollowedHeads {
       return false;
     }
     Instant lateSince = clock.instant().minus(USUAL_LAG);
-    unoffered.removeIf(
-        zone -> !zone.needsMove() && !zone.needsReport(lateSince) && !hasLostFiles(zone));
+    unoffered.removeIf(zone ->
+        !zone.needsMove()
+            && (isSubmission() || !zone.needsReport(lateSince))
+            && !hasLostFiles(zone));
     // Files that are behind may only lack a zone that a later commit has added.
     List<FollowedZone> due =
         unoffered.stream()
@@ -295,6 +306,52 @@ final class FollowedHeads {
             .toList();
     attempt(() -> byCheckout(due, Offer.MOST_ZONES).forEach(this::send));
     return !due.isEmpty();
+  }
+
+  long acceptedOffers() {
+    return acceptedOffers;
+  }
+
+  FollowedZone zone(DomainName name) {
+    return zones.get(name);
+  }
+
+  /// Reports the zones that a submission lacks, and returns them. A submission never had their
+  /// heads, so only a later commit or a higher number shows that the files were removed.
+  List<DomainName> offerLostZones() {
+    List<Checkout> own =
+        files.folder().zones().values().stream()
+            .flatMap(it -> it.checkout().stream())
+            .filter(Checkout::isOrdered)
+            .distinct()
+            .toList();
+    if (own.size() != 1) {
+      return List.of();
+    }
+    Checkout checkout = own.getFirst();
+    List<FollowedZone> lacking =
+        zones.values().stream()
+            .filter(zone ->
+                zone.version().isEmpty()
+                    && zone.head()
+                        .filter(it ->
+                            it.extent() != HeadProgress.Extent.NO_FILES
+                                && it.version().checkout().isComparableWith(checkout)
+                                && !it.version().checkout().key().equals(checkout.key()))
+                        .isPresent())
+            .sorted(Comparator.comparing(FollowedZone::name))
+            .toList();
+    for (List<FollowedZone> group : byCheckout(lacking, Offer.MOST_ZONES)) {
+      var _ = store.offer(offer(checkout, group, _ -> Optional.of(Set.of())));
+    }
+    if (!lacking.isEmpty()) {
+      readHeads();
+    }
+    return lacking.stream()
+        .filter(zone ->
+            zone.head().filter(it -> it.extent() == HeadProgress.Extent.NO_FILES).isPresent())
+        .map(FollowedZone::name)
+        .toList();
   }
 
   private boolean hasLostFiles(FollowedZone zone) {
@@ -310,6 +367,7 @@ final class FollowedHeads {
     unjudged.addAll(group);
     long revision = store.offer(offer);
     if (revision > 0) {
+      acceptedOffers++;
       offer
           .zones()
           .forEach(it -> zones.get(it.zone()).accepted(it, Set.of(), offer.base(), revision));
@@ -392,7 +450,13 @@ final class FollowedHeads {
   /// @param moving gives the planned names of each zone whose head is to move
   private Offer offer(
       List<FollowedZone> group, Function<FollowedZone, Optional<Set<DomainName>>> moving) {
-    Checkout checkout = offered(group.getFirst()).checkout();
+    return offer(offered(group.getFirst()).checkout(), group, moving);
+  }
+
+  private Offer offer(
+      Checkout checkout,
+      List<FollowedZone> group,
+      Function<FollowedZone, Optional<Set<DomainName>>> moving) {
     Map<Commit, Checkout.Ancestry> known = new HashMap<>();
     List<Offer.OfZone> parts = new ArrayList<>();
     int room = Offer.MOST_NAMES;

@@ -48,6 +48,7 @@ final class FollowedZone {
   private final Set<DomainName> added = new TreeSet<>();
   private final Set<DomainName> left = new TreeSet<>();
   private Optional<Listed> listed = Optional.empty();
+  private boolean isListNew;
   private boolean hasDeferred;
   private boolean hasReported;
   private boolean hasReportedLoss;
@@ -108,7 +109,9 @@ final class FollowedZone {
   /// The changes of the planner's own files are not enough. If it gets a commit and its revert in
   /// one pull, its files stay as they are, although another planner has made the commit live.
   Set<DomainName> suspects(long base) {
-    Set<DomainName> names = new TreeSet<>(left);
+    // A long list takes many offers, and is compared only before the first.
+    Set<DomainName> names = new TreeSet<>(isListNew ? left : Set.of());
+    isListNew = false;
     agreed.ifPresent(it -> names.addAll(it.files.differences(files)));
     boolean knowsAllChanges =
         agreed.isPresent()
@@ -166,12 +169,18 @@ final class FollowedZone {
           .forEach(owner -> list(owner.plain(), ofHead.contains(owner.plain())));
     }
     listed = next;
+    isListNew = true;
   }
 
   private void list(DomainName owner, boolean isInHead) {
     if (files.has(owner, name) != isInHead) {
       (isInHead ? left : added).add(owner);
     }
+  }
+
+  /// How many names have left the files, and are still in the head.
+  int leftCount() {
+    return left.size();
   }
 
   void settle(DomainName owner) {

@@ -247,7 +247,7 @@ public final class Planner {
     FolderContents read = folder.look();
     Set<DomainName> cuts = new HashSet<>(delegations.toOtherZones(read.contents()));
     cuts.addAll(innerZones);
-    Set<DomainName> apexes = apexes(cuts);
+    Set<DomainName> apexes = apexes(store, cuts);
     hasNewZone = false;
     PlannedContents contents = Delegation.besideZones(read.contents(), apexes);
     FilesDigest digest = before.digest().next(contents);
@@ -269,7 +269,7 @@ public final class Planner {
   }
 
   /// Those of these names at which the store has a zone.
-  private Set<DomainName> apexes(Set<DomainName> cuts) {
+  static Set<DomainName> apexes(PlannerStore store, Set<DomainName> cuts) {
     List<DomainName> names = cuts.stream().sorted().toList();
     Set<DomainName> apexes = new HashSet<>();
     for (int from = 0; from < names.size(); from += Proposer.BATCH) {

@@ -213,7 +213,7 @@ final class Proposer {
             false,
             true,
             Optional.of(source));
-    String reason = source.checkout().isOrdered() ? source.text() : "plan files in " + folder;
+    String reason = reason(source, folder);
     PlannerStore.Opened plan = store.open(origin, reason);
     if (!listener.confirms(plan.generation(), owners.size())) {
       listener.postponed(owners);
@@ -309,6 +309,10 @@ final class Proposer {
       }
     }
     return left;
+  }
+
+  static String reason(SourceFiles source, String folder) {
+    return source.checkout().isOrdered() ? source.text() : "plan files in " + folder;
   }
 
   private static Action.Propose proposal(Verdict verdict) {

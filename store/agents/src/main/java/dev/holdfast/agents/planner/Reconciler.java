@@ -100,7 +100,8 @@ record Reconciler(FilesInForce files, Known known, Set<DomainName> repeatedZones
             it.source().equals(known.heads().source())
                 && known.heads().isPast(owner, plan.generation()))
         .orElseGet(() ->
-            plan.origin().planner().equals(known.planner()) || earlierPlanners().isPast(plan));
+            (!known.planner().isEmpty() && plan.origin().planner().equals(known.planner()))
+                || earlierPlanners().isPast(plan));
   }
 
   private EarlierPlanners earlierPlanners() {

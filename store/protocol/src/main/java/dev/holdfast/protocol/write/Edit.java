@@ -40,7 +40,7 @@ public record Edit(Wanted wanted, Pools pools, Optional<Provenance> handEdit) {
     }
     Intent intent = plan.contents().intent(owner);
     Wanted live = name.wanted();
-    Provenance mark = plan.origin().isPlanner() ? name.provenance() : Provenance.UNKNOWN;
+    Provenance mark = plan.origin().followsFiles() ? name.provenance() : Provenance.UNKNOWN;
     return HandEdits.merged(stated, intent, mark, live)
         .map(wanted ->
             new Edit(

@@ -179,7 +179,7 @@ public final class OverrideUse {
           .plans()
           .find(plan)
           .flatMap(Plan::stated)
-          .filter(it -> it.statesDefinitions() && it.isPlanner())
+          .filter(it -> it.statesDefinitions() && it.followsFiles())
           .map(it -> it.files().digest());
     }
 
