@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `plan`, `deploy`, `submit`, `checks` and `refresh` stand for [several commands][ScriptAgents].
 /// In every line, `.1` is short for `192.0.2.1`.
 ///
+/// [ScriptSources] has the lines for planners that have a source.
+///
 /// After an intended change: run with `-Dgolden.rewrite=true` and read the difference.
 final class GoldenScriptTest {
 
@@ -42,6 +44,7 @@ final class GoldenScriptTest {
 
   private final ScriptStore store = new ScriptStore();
   private final ScriptAgents agents = new ScriptAgents(store);
+  private final ScriptSources sources = new ScriptSources(store);
 
   static Stream<Path> scripts() throws IOException {
     List<Path> scripts;
@@ -105,6 +108,16 @@ final class GoldenScriptTest {
               store.state(), (Command.EnactPlan) ScriptCommand.parse(store.state(), parts[1]));
       case "status" -> ScriptViews.status(store.state(), DomainName.of(parts[1]));
       case "checks" -> agents.checks(parts[1]);
+      case "join" -> sources.join(List.of(parts[1].split(" ")));
+      case "files" -> sources.files(parts[1]);
+      case "finish" -> sources.finish(List.of(parts[1].split(" ")));
+      case "accept" -> sources.accept(parts[1]);
+      case "heads" -> sources.heads();
+      case "review" -> sources.review(List.of(parts[1].split(" ")));
+      case "restore" -> {
+        store.restore();
+        yield List.of();
+      }
       case "refresh" -> agents.refresh();
       case "preview-orphans" ->
           ScriptRetirement.preview(store.state(), List.of(parts[1].split(" ")));

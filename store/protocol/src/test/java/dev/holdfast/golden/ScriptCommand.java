@@ -7,6 +7,7 @@ import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Backend;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Limits;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.Clients;
 import dev.holdfast.record.Digest;
@@ -22,6 +23,7 @@ import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,6 +90,9 @@ final class ScriptCommand {
       case "backends" -> backends();
       case "planner" -> ScriptPlanners.report(words);
       case "forget-planner" -> new Command.ForgetPlanner(words.get(0));
+      case "forget-source" ->
+          new Command.ForgetSource(
+              words.get(0), words.stream().skip(1).map(DomainName::of).findFirst());
       case "retire" -> ScriptRetirement.permission(words);
       case "orphans" ->
           new Command.ReportOrphans(words.removeFirst(), ScriptRetirement.report(words));
@@ -333,9 +338,17 @@ final class ScriptCommand {
   static Rdata rdata(RecordType type, String value) {
     return switch (type.toString()) {
       case "A", "AAAA" -> Rdata.of(InetAddress.ofLiteral(value).getAddress());
+      case "MX", "HTTPS", "SVCB" -> host(2, value);
+      case "SRV" -> host(6, value);
       case "CNAME", "DNAME", "NS" -> Rdata.of(DomainName.of(value).toWire());
       default -> Rdata.of(value.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     };
+  }
+
+  /// A value that points to a host, with zeros in the fields before it.
+  private static Rdata host(int offset, String name) {
+    byte[] wire = DomainName.of(name).toWire();
+    return Rdata.of(ByteBuffer.allocate(offset + wire.length).put(offset, wire).array());
   }
 
   /// A number, the `newest` plan, or the `current` step of the zone's roll-out.
@@ -354,7 +367,9 @@ final class ScriptCommand {
   }
 
   static Duration duration(String text) {
-    return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
+    return text.equals("ever")
+        ? Limits.WITHOUT_END
+        : Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
   }
 
   private DomainName name(int at) {

@@ -61,8 +61,7 @@ final class ScriptRetirement {
     return fates(report.names(), OldOrphanVotes.preview(state, report));
   }
 
-  private static List<String> fates(
-      List<DomainName> names, Map<DomainName, OrphanSurvey.Fate> fates) {
+  static List<String> fates(List<DomainName> names, Map<DomainName, OrphanSurvey.Fate> fates) {
     return names.stream()
         .map(name ->
             name + " " + (fates.containsKey(name) ? text(fates.get(name)) : "is not missing"))
@@ -72,6 +71,7 @@ final class ScriptRetirement {
   private static String text(OrphanSurvey.Fate fate) {
     return switch (fate) {
       case OrphanSurvey.Fate.Due due -> "is due at " + due.at();
+      case OrphanSurvey.Fate.Waits waits -> "waits: " + StepText.word(waits.reason());
       case OrphanSurvey.Fate.Kept kept -> "stays: " + StepText.word(kept.reason());
       case OrphanSurvey.Fate.Refused refused -> "stays: " + refused.refusal().message();
     };

@@ -3,6 +3,7 @@ package dev.holdfast.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.Protocol;
+import dev.holdfast.protocol.Restoration;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Limit;
 import dev.holdfast.protocol.state.Outcome;
@@ -32,6 +33,10 @@ final class ScriptStore {
   /// Begins the log in a format, or upgrades to that format.
   void format(int version) {
     state = state.isEmpty() ? State.begunIn(version) : Protocol.reaching(state, version);
+  }
+
+  void restore() {
+    state = Restoration.of(state(), 1_000, "ada", "a backup");
   }
 
   void limit(Limit limit, long most) {

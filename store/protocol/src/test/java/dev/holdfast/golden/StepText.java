@@ -186,6 +186,8 @@ final class StepText {
       return switch (set.type().toString()) {
         case "A", "AAAA" -> InetAddress.getByAddress(value.toBytes()).getHostAddress();
         case "CNAME", "DNAME", "NS" -> DomainName.fromWire(value.toBytes()).toString();
+        case "MX", "HTTPS", "SVCB" -> DomainName.fromWire(value.toBytes(), 2).toString();
+        case "SRV" -> DomainName.fromWire(value.toBytes(), 6).toString();
         default -> new String(value.toBytes(), java.nio.charset.StandardCharsets.US_ASCII);
       };
     } catch (UnknownHostException impossible) {

@@ -30,6 +30,10 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Network;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.rollout.GateAnswer;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.Version;
 import dev.holdfast.zone.Serial;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,6 +68,8 @@ class PermissionsTest {
               Command.AbandonPlan.class,
               Command.ReportBackends.class,
               Command.ReportPlanner.class,
+              Command.JoinSource.class,
+              Command.OfferVersions.class,
               Command.ReportOrphans.class),
           ENACTOR,
           List.of(
@@ -83,6 +89,8 @@ class PermissionsTest {
               Command.Undrain.class,
               Command.GiveBack.class,
               Command.SetRetirement.class,
+              Command.AcceptVersions.class,
+              Command.ForgetSource.class,
               Command.ApproveStage.class,
               Command.AbortRollOut.class,
               Command.ResumeRollOut.class,
@@ -177,6 +185,20 @@ class PermissionsTest {
         new Command.Undrain(drain),
         new Command.GiveBack(List.of(INSIDE)),
         new Command.SetRetirement(INSIDE, Optional.empty()),
+        new Command.JoinSource("p", "dns", new FilesSample("", "", List.of(), 0)),
+        new Command.OfferVersions(
+            new Offer(
+                "dns",
+                "p",
+                0,
+                Checkout.NONE,
+                List.of(),
+                List.of(
+                    new Offer.OfZone(
+                        ZONE, 1, false, Checkout.Ancestry.UNKNOWN, false, Optional.empty())))),
+        new Command.AcceptVersions(
+            "dns", List.of(new Command.ZoneVersion(ZONE, new Version(1, Checkout.NONE, false)))),
+        new Command.ForgetSource("dns", Optional.of(ZONE)),
         new Command.ReportOrphans("p", Orphans.Report.of(ZONE, List.of(), false)),
         new Command.SetRollOutPolicy(ZONE, Optional.empty()),
         new Command.ReportGate(
@@ -227,9 +249,11 @@ class PermissionsTest {
 
   @Test
   void theTablesAndTheTestCoverEveryCommand() {
-    // Only the leader proposes a refresh, and no call of the API leads to one.
+    // Only the leader proposes a refresh or a retirement, and no call of the API leads to one.
     assertThat(
-            Stream.concat(commands.stream(), Stream.of(new Command.Refresh(List.of())))
+            Stream.concat(
+                    commands.stream(),
+                    Stream.of(new Command.Refresh(List.of()), new Command.Retire("dns", ZONE)))
                 .map(Object::getClass))
         .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
     assertThat(
@@ -280,6 +304,8 @@ class PermissionsTest {
             .getKey();
     boolean anywhere =
         command instanceof Command.OpenPlan
+            || command instanceof Command.JoinSource
+            || command instanceof Command.OfferVersions
             || command instanceof Command.ReportOrphans
             || command instanceof Command.ClaimEnactment
             || command instanceof Command.ReportBackends

@@ -1,6 +1,7 @@
 package dev.holdfast.agents.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
@@ -12,12 +13,16 @@ import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.drift.Drift.Cause;
 import dev.holdfast.plan.PlanOrigin.Source;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.Standing;
 import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.AccessScope;
 import dev.holdfast.v1.ClaimEnactmentRequest;
 import dev.holdfast.v1.DeleteRecordSetsRequest;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.ForgetTargetRequest;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.GetRollOutRequest;
@@ -289,8 +294,8 @@ class PlannerTest {
       planner.losesChanges = true;
       planner.publish(a("www", ONE));
       planner.runAfter(A_WHILE);
-      zone.enact(planOfReleasedPlanner("www", TWO));
-      planner.publish(a("www", ONE) + a("api", ONE));
+      put("www", "A", TWO);
+      giveBack("www");
       assertThat(planner.runAfter(A_WHILE)).isEmpty();
 
       assertThat(labels(planner.runAfter(Planner.FULL_COMPARISON_PAUSE))).containsExactly("www");
@@ -448,9 +453,7 @@ class PlannerTest {
       awaitAnswer("www", ONE, THREE);
       assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
 
-      client
-          .recordSets()
-          .giveBack(GiveBackRequest.newBuilder().addNames(zone.endpoint("www")).build());
+      giveBack("www");
       settle();
       awaitAnswer("www", ONE, FOUR);
     }
@@ -934,53 +937,125 @@ class PlannerTest {
     }
 
     @Test
-    void leavesANameToThePlannerWithTheNewerFiles() throws Exception {
-      planner.publish(a("www", ONE));
+    void leavesTheZoneToThePlannerWithTheNewerFiles() throws Exception {
+      bothHave(a("www", ONE));
       other.publish(a("www", TWO));
 
-      eventually(() -> planner.run().isEmpty() && !planner.drift().isEmpty());
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.runAfter(A_WHILE.multipliedBy(2))).isEmpty();
 
-      assertThat(planner.drift()).containsOnly(entry("www", Cause.NEWER_FILES));
+      assertThat(planner.standing()).isEqualTo(Standing.BEHIND);
       assertThat(planner.publish(a("www", TWO))).isEmpty();
-      assertThat(planner.drift()).isEmpty();
+      assertThat(planner.standing()).isEqualTo(Standing.AT_HEAD);
+    }
+
+    private void bothHave(String yaml) throws Exception {
+      planner.publish(yaml);
+      assertThat(other.publish(yaml)).isEmpty();
     }
 
     @Test
-    void doesNotBringOldFilesBackAfterARestart(@TempDir Path own) throws Exception {
-      planner.restart();
-      planner.publish(a("www", ONE));
+    void doesNotBringOldFilesBackAfterARestart() throws Exception {
+      bothHave(a("www", ONE));
       other.publish(a("www", TWO));
 
       planner.restart();
 
       assertThat(planner.run()).isEmpty();
-      assertThat(planner.drift()).containsOnly(entry("www", Cause.NEWER_FILES));
+      assertThat(planner.standing()).isEqualTo(Standing.BEHIND);
     }
 
     @Test
-    void plansFilesThatWereRevertedWhileItWasStopped(@TempDir Path own) throws Exception {
-      planner.restart();
-      planner.publish(a("www", ONE));
-      other.publish(a("www", TWO));
-      planner.publish(a("www", TWO));
+    void plansFilesThatWereRevertedEverywhereWhileItWasStopped() throws Exception {
+      bothHave(a("www", ONE));
+      bothHave(a("www", TWO));
+      assertThat(other.publish(a("www", ONE))).isEmpty();
 
-      planner.restart();
-
-      assertThat(planner.publish(a("www", ONE))).hasSize(1);
-    }
-
-    @Test
-    void plansAndReportsTroubleIfItCannotWriteItsStateFile(@TempDir Path own) throws Exception {
       planner.restart();
 
       assertThat(planner.publish(a("www", ONE))).hasSize(1);
-      assertThat(planner.trouble).contains("cannot write its state file");
     }
 
     @Test
-    void failsOverWhereAPlannerWithOlderFilesHasMadeTheLastPlan() throws Exception {
-      other.publish(pool("", ONE, TWO, THREE, FOUR));
-      planner.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE));
+    void sealsNothingIfTheOtherPlannerMovesTheHeadWhileItsPlanIsOpen() throws Exception {
+      bothHave(a("www", ONE));
+      other.write(a("www", THREE));
+      planner.afterOpen = () -> assertThatNoException().isThrownBy(other::publish);
+
+      assertThat(planner.publish(a("www", TWO))).isEmpty();
+
+      assertThat(zone.addresses("www")).containsExactly(THREE);
+    }
+
+    @Test
+    void undoesAVersionThatItHasSkippedAlthoughItsOwnFilesStayTheSame() throws Exception {
+      planner.losesChanges = true;
+      bothHave(a("www", ONE));
+      other.checkout = Checkout.of(2);
+      other.publish(a("www", TWO) + a("api", TWO));
+
+      planner.checkout = Checkout.of(3);
+
+      assertThat(labels(planner.publish(a("www", ONE)))).containsExactly("www");
+      assertThat(planner.marked()).containsExactly("api");
+    }
+
+    @Test
+    void comparesOnlyWhatHasChangedWhenItGetsAVersionAfterTheOtherPlanner() throws Exception {
+      other.losesChanges = true;
+      bothHave(many(50));
+      other.inspected = 0;
+
+      bothHave(many(50) + a("www", ONE));
+
+      assertThat(other.inspected).isEqualTo(1);
+    }
+
+    @Test
+    void takesOverAndMarksMoreNamesThanOneCommandHolds() throws Exception {
+      planner.source = zone.name() + "first";
+      planner.restart();
+      planner.publish(many(2_500));
+      client.sources().forget(ForgetSourceRequest.newBuilder().setSource(planner.source).build());
+      assertThat(other.publish(many(2_500))).isEmpty();
+
+      other.publish(many(100));
+
+      assertThat(other.marked()).hasSize(2_400);
+      assertThat(other.head().extent()).isEqualTo(Extent.PLANNED);
+    }
+
+    @Test
+    void leavesANameToTheSourceThatHadItFirstUntilThatSourceDropsIt() throws Exception {
+      planner.publish(a("www", ONE) + a("api", ONE));
+      other.publish(a("shop", TWO));
+
+      assertThat(other.publish(a("shop", TWO) + a("www", TWO))).isEmpty();
+      assertThat(other.drift()).containsOnly(entry("www", Cause.NOT_PROPOSED));
+      assertThat(other.head().extent()).isEqualTo(Extent.PARTLY_PLANNED);
+
+      planner.publish(a("api", ONE));
+      assertThat(labels(other.runAfter(A_WHILE))).containsExactly("www");
+      assertThat(other.head().extent()).isEqualTo(Extent.PLANNED);
+    }
+
+    @Test
+    void asksForItsSourceIfItSharesOnlyAFewNames() throws Exception {
+      planner.publish(many(5));
+
+      assertThat(other.publish(many(1) + a("cart", TWO) + a("pay", TWO))).isEmpty();
+      assertThat(other.trouble).contains("--source");
+
+      other.source = zone.name() + "shop";
+      other.restart();
+      assertThat(labels(other.publish())).containsExactly("cart", "pay");
+      assertThat(planner.marked()).isEmpty();
+    }
+
+    @Test
+    void votesOnBackendsWhileItIsBehind() throws Exception {
+      bothHave(pool("", ONE, TWO, THREE, FOUR));
+      other.publish(pool("", ONE, TWO, THREE, FOUR) + a("api", ONE));
       other.down(THREE, FOUR);
 
       planner.down(THREE, FOUR);
@@ -993,7 +1068,7 @@ class PlannerTest {
     void comesToRestIfOnlyTheirPoliciesDiffer() throws Exception {
       planner.down(TWO, THREE);
       other.down(TWO, THREE);
-      planner.publish(pool("policy: fail-open", ONE, TWO, THREE));
+      bothHave(pool("policy: fail-open", ONE, TWO, THREE));
       other.publish(pool("policy: fail-closed", ONE, TWO, THREE));
 
       assertThat(planner.runAfter(A_WHILE)).isEmpty();
@@ -1078,6 +1153,12 @@ class PlannerTest {
 
   private void put(String label, String type, String value) {
     putAt(zone.endpoint(label), type, value);
+  }
+
+  private void giveBack(String label) {
+    client
+        .recordSets()
+        .giveBack(GiveBackRequest.newBuilder().addNames(zone.endpoint(label)).build());
   }
 
   private void putAt(String name, String type, String value) {

@@ -14,8 +14,12 @@ import dev.holdfast.protocol.reports.EndpointStatus;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.TestCluster;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.HeadStatus;
 import dev.holdfast.source.Offer;
+import dev.holdfast.source.Standing;
 import dev.holdfast.v1.BackendReport;
+import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
 import java.io.IOException;
@@ -66,6 +70,11 @@ final class SteppedPlanner implements AutoCloseable {
   /// The trouble in its last report.
   String trouble = "";
 
+  /// The source of the next start, and the number of the next files.
+  String source = "";
+
+  Checkout checkout = Checkout.NONE;
+
   int opened;
   int inspected;
   long missed;
@@ -88,7 +97,7 @@ final class SteppedPlanner implements AutoCloseable {
     health.pools = SortedTable.empty();
     planner =
         new Planner(
-            new Planner.Identity(name, "plans", ""),
+            new Planner.Identity(name, "plans", source),
             () -> files,
             FilesHistory.NONE,
             health,
@@ -99,7 +108,8 @@ final class SteppedPlanner implements AutoCloseable {
   /// Replaces the zone's file, without a step of the planner.
   void write(String yaml) throws IOException {
     Files.writeString(folder.resolve(zone.name() + "yaml"), yaml);
-    FolderContents.Zone read = new FolderContents.Zone(true, Optional.empty());
+    FolderContents.Zone read =
+        new FolderContents.Zone(true, Optional.empty(), Optional.of(checkout), false);
     files =
         new FolderContents(
             PlanFolder.read(folder),
@@ -169,6 +179,30 @@ final class SteppedPlanner implements AutoCloseable {
   /// What the store has from its reports, by label.
   Map<String, Drift.Cause> drift() {
     return drift;
+  }
+
+  /// The head of the zone, as the store shows it to this planner.
+  HeadStatus head() {
+    return store.sources().heads(name, "", 0).changed().getFirst();
+  }
+
+  Standing standing() {
+    return head().ownCopy().orElseThrow().standing();
+  }
+
+  /// The labels of the names that have left the head.
+  List<String> marked() {
+    String joined = store.sources().heads(name, "", 0).membership().orElseThrow().source();
+    return new ClusterSources(client)
+            .names(
+                ListSourceNamesRequest.newBuilder()
+                    .setSource(joined)
+                    .setZone(zone.name())
+                    .setLeft(true)
+                    .build())
+            .stream()
+            .map(this::label)
+            .toList();
   }
 
   private String label(DomainName owner) {

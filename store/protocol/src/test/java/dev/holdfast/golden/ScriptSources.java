@@ -1,0 +1,276 @@
+package dev.holdfast.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.drift.Orphans;
+import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.Provenance;
+import dev.holdfast.plan.PlanOrigin;
+import dev.holdfast.protocol.reports.EndpointStatus;
+import dev.holdfast.protocol.sources.HeadLiveness;
+import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.PlannerHeads;
+import dev.holdfast.protocol.sources.RetirementTransitions;
+import dev.holdfast.protocol.sources.VersionOrder;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Request;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.protocol.state.Step;
+import dev.holdfast.protocol.write.AnswerWriter;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.HeadProgress.Extent;
+import dev.holdfast.source.Offer;
+import dev.holdfast.source.SourceFiles;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Version;
+import dev.holdfast.zone.Zones;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Acts as planners with sources in a golden script. Their files are those of the zone `example.`
+///
+/// `files one c2 after: www.example. A 60 .1` lets the planner `one` offer commit 2, with a plan of
+/// the names that differ, and enacts that plan. The version can also be a number such as `#2`, or
+/// `plain`. The planner `ci` submits files once.
+///
+/// | word | meaning |
+/// |---|---|
+/// | `after`, `before`, `apart` | what the clone knows of the head's commit |
+/// | `had` | the planner has had the head while it ran |
+/// | `report` | it only reports its version |
+/// | `partly`, `lost` | it leaves something unplanned, or has lost the zone's files |
+/// | `slowly` | its last command is sent by a later line `finish one` |
+/// | `held` | the plan is not enacted |
+final class ScriptSources {
+
+  private static final DomainName ZONE = DomainName.of("example.");
+  private static final String SUBMITTER = "ci";
+
+  private final ScriptStore store;
+  private final Map<String, String> sources = new HashMap<>();
+  private final Map<String, Command> unsent = new HashMap<>();
+
+  ScriptSources(ScriptStore store) {
+    this.store = store;
+  }
+
+  private static String key(String planner) {
+    return planner.equals(SUBMITTER) ? "" : planner;
+  }
+
+  /// `one dns`, or `one with a.example.,b.example.`, optionally with `at REPOSITORY`
+  List<String> join(List<String> words) {
+    String planner = words.getFirst();
+    boolean isNamed = !words.contains("with");
+    FilesSample files =
+        FilesSample.of(
+            "zones",
+            words.contains("at") ? words.getLast() : "",
+            isNamed ? List.of() : ScriptCommand.names(words.get(2)),
+            Set.of(ZONE));
+    Step step =
+        apply(planner, new Command.JoinSource(key(planner), isNamed ? words.get(1) : "", files));
+    if (step.reply().outcome() instanceof Outcome.SourceJoined joined) {
+      sources.put(planner, joined.source());
+    }
+    return StepText.lines(step);
+  }
+
+  List<String> files(String line) {
+    String[] parts = line.split(": ", 2);
+    List<String> words = List.of(parts[0].split(" "));
+    String planner = words.getFirst();
+    List<Command.Desired> entries = ScriptFiles.parse(parts[1]);
+    Offer offer =
+        offer(words, parts[1].hashCode(), entries.stream().map(Command.Desired::owner).toList());
+    List<Command.Desired> differing = entries.stream().filter(this::differs).toList();
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                StepText.word(
+                    VersionOrder.judge(store.state(), planner, offer, offer.zones().getFirst()))));
+    unsent.put(
+        planner,
+        differing.isEmpty() || words.contains("report")
+            ? new Command.OfferVersions(offer)
+            : staged(planner, offer, differing));
+    if (!words.contains("slowly")) {
+      lines.addAll(finish(words));
+    }
+    return lines;
+  }
+
+  private Offer offer(List<String> words, long digest, List<DomainName> names) {
+    String source = sources.get(words.getFirst());
+    List<DomainName> left =
+        store.state().sources().find(source, ZONE).stream()
+            .flatMap(it -> it.names().keySet().stream())
+            .filter(it -> !names.contains(it))
+            .toList();
+    Extent extent =
+        words.contains("lost")
+            ? Extent.NO_FILES
+            : words.contains("partly") ? Extent.PARTLY_PLANNED : Extent.PLANNED;
+    Checkout.Ancestry ancestry =
+        Stream.of(Checkout.Ancestry.values())
+            .filter(it -> words.contains(StepText.word(it)))
+            .findAny()
+            .orElse(Checkout.Ancestry.UNKNOWN);
+    Offer.OfZone zone =
+        new Offer.OfZone(
+            ZONE,
+            digest,
+            words.contains("edited"),
+            ancestry,
+            words.contains("had"),
+            Optional.empty());
+    return new Offer(
+        source,
+        key(words.getFirst()),
+        PlannerHeads.ofSource(store.state(), words.getFirst(), source, 0).revision(),
+        checkout(words.get(1)),
+        List.of(),
+        List.of(words.contains("report") ? zone : zone.with(new Offer.Move(extent, names, left))));
+  }
+
+  private static Checkout checkout(String word) {
+    String digit = word.substring(1);
+    return switch (word.charAt(0)) {
+      case 'c' ->
+          Checkout.of(
+              new Commit(
+                  digit.repeat(40),
+                  Instant.ofEpochSecond(Long.parseLong(digit)),
+                  "ada",
+                  "Edit " + digit));
+      case '#' -> Checkout.of(Long.parseLong(digit));
+      default -> Checkout.NONE;
+    };
+  }
+
+  private boolean differs(Command.Desired entry) {
+    EndpointStatus status = EndpointStatus.reader(store.state(), store.now()).apply(entry.owner());
+    return !entry
+        .contents()
+        .equals(
+            status
+                .waiting()
+                .map(EndpointStatus.Waiting::contents)
+                .orElse(
+                    status.provenance() instanceof Provenance.ByHand edit
+                        ? edit.planned()
+                        : status.live()));
+  }
+
+  /// Opens and stages a plan, and returns the command that seals it.
+  private Command staged(String planner, Offer offer, List<Command.Desired> entries) {
+    Offer.OfZone zone = offer.zones().getFirst();
+    PlanOrigin origin =
+        new PlanOrigin(
+            planner.equals(SUBMITTER) ? PlanOrigin.Source.OTHER : PlanOrigin.Source.FILES,
+            offer.planner(),
+            new FilesVersion(zone.digest(), offer.base()),
+            false,
+            true,
+            Optional.of(new SourceFiles(offer.source(), offer.checkout(), zone.isEdited())));
+    long plan =
+        store.accept(planner, new Command.OpenPlan(Optional.of(origin))).state().lastGeneration();
+    var staged =
+        (Outcome.RecordSetsStaged)
+            store.accept(planner, new Command.StageRecordSets(plan, 0, entries)).reply().outcome();
+    return new Command.SealPlan(
+        plan, staged.digest(), staged.endpoints(), staged.recordSets(), Optional.of(offer));
+  }
+
+  List<String> finish(List<String> words) {
+    Command command = unsent.remove(words.getFirst());
+    Step step = apply(words.getFirst(), command);
+    if (command instanceof Command.SealPlan seal
+        && step.reply().outcome() instanceof Outcome.Refused) {
+      store.accept(words.getFirst(), new Command.AbandonPlan(seal.generation()));
+    } else if (command instanceof Command.SealPlan seal && !words.contains("held")) {
+      step =
+          apply(
+              "enactor",
+              ScriptCommand.parse(
+                  store.state(), "enact %d all independent".formatted(seal.generation())));
+    }
+    return StepText.lines(step);
+  }
+
+  /// Accepts the version that a planner has reported.
+  List<String> accept(String planner) {
+    Version version =
+        PlannerHeads.read(store.state(), planner, 0)
+            .changed()
+            .getFirst()
+            .ownCopy()
+            .orElseThrow()
+            .version();
+    return StepText.lines(
+        apply(
+            "ada",
+            new Command.AcceptVersions(
+                sources.get(planner), List.of(new Command.ZoneVersion(ZONE, version)))));
+  }
+
+  /// Applies what the leader would propose, and shows the heads with the fates of their marked
+  /// names.
+  List<String> heads() {
+    List<String> lines = new ArrayList<>();
+    for (Command.Retire retire : RetirementTransitions.due(store.state(), store.now())) {
+      if (store.accept(AnswerWriter.AUTHOR, retire).reply().outcome() instanceof Outcome.Retired it
+          && !it.names().isEmpty()) {
+        lines.add("retired " + it.names());
+      }
+    }
+    State state = store.state();
+    assertThat(RetirementTransitions.due(state, store.now())).isEmpty();
+    assertThat(state.zones().hosts()).isEqualTo(Zones.of(state.zones().byName()).hosts());
+    for (SourceZone stored : state.sources().all().toList()) {
+      lines.add(
+          "%s: %s; edition %d, %d names, %s%s"
+              .formatted(
+                  stored.source(),
+                  stored.head().version().text(),
+                  stored.head().edition(),
+                  stored.names().size(),
+                  HeadLiveness.obstacle(state, stored).map(StepText::word).orElse("wholly live"),
+                  stored.head().progress().isMixed() ? ", mixed" : ""));
+      lines.addAll(
+          ScriptRetirement.fates(
+              List.copyOf(stored.marks().keySet()),
+              OrphanSurvey.of(
+                      state, stored, new Change("", "", state.clock(), state.revision() + 1))
+                  .fates()));
+    }
+    return lines;
+  }
+
+  /// `dns example. a.example.,b.example.`
+  List<String> review(List<String> words) {
+    Orphans.Report lacking = ScriptRetirement.report(words.subList(1, words.size()));
+    return ScriptRetirement.fates(
+        lacking.names(),
+        OrphanSurvey.preview(
+            store.state(),
+            store.state().sources().find(words.getFirst(), ZONE).orElseThrow(),
+            lacking,
+            !words.contains("held")));
+  }
+
+  private Step apply(String caller, Command command) {
+    return store.apply(new Request(Optional.empty(), caller, "", command));
+  }
+}
