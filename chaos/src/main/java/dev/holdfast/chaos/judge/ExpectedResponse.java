@@ -63,6 +63,9 @@ final class ExpectedResponse {
               (long) reported.reported(),
               "already_reported_count",
               (long) reported.alreadyReported());
+      case Outcome.SourceJoined joined -> Map.of("certain", joined.isCertain() ? 1L : 0L);
+      case Outcome.VersionsOffered offered -> Map.of("refused_count", (long) offered.refused());
+      case Outcome.SourceForgotten forgotten -> Map.of("zone_count", (long) forgotten.zones());
       case Outcome.Frozen frozen -> Map.of("frozen_count", (long) frozen.subjects());
       case Outcome.Unfrozen unfrozen -> Map.of("unfrozen_count", (long) unfrozen.subjects());
       case Outcome.ZoneCreated created -> Map.of("generation", created.generation());

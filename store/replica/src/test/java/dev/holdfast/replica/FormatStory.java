@@ -81,6 +81,9 @@ final class FormatStory {
     if (format >= 7) {
       new FormatSevenStory(this).run();
     }
+    if (format >= 8) {
+      new FormatEightStory(this).run();
+    }
   }
 
   private void zonesAndRecordSets() {

@@ -109,6 +109,15 @@ class FormatTest {
               .map(Class::getSimpleName)
               .filter(name -> format >= 5 || !name.equals("ChangeKeys"))
               .filter(name ->
+                  format >= 8
+                      || !Set.of(
+                              "JoinSource",
+                              "OfferVersions",
+                              "AcceptVersions",
+                              "ForgetSource",
+                              "Retire")
+                          .contains(name))
+              .filter(name ->
                   format >= 7
                       || !Set.of("Refresh", "GiveBack", "SetRetirement", "ReportOrphans")
                           .contains(name))

@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.plan.PlanTotals;
 import dev.holdfast.zone.Aliases;
+import dev.holdfast.zone.Hosts;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +33,7 @@ final class Listing {
 
   private void add(String path, Object value) {
     switch (value) {
-      case Aliases _, PlanTotals _ -> {
+      case Aliases _, Hosts _, PlanTotals _ -> {
         // Derived too.
       }
       case OptionalInt maybe -> maybe.ifPresent(it -> add(path, it));

@@ -6,6 +6,7 @@ import dev.holdfast.access.Role;
 import dev.holdfast.access.Scope;
 import dev.holdfast.protocol.Protocol;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.Request;
 import dev.holdfast.protocol.state.State;
@@ -117,6 +118,11 @@ public final class Story {
   private static Command alias(DomainName owner, DomainName target) {
     RecordSet cname = RecordSet.of(RecordType.CNAME, 60, Rdata.of(target.toWire()));
     return new Command.PutRecordSets(List.of(new Command.Put(owner, cname)), List.of(), List.of());
+  }
+
+  /// All states that the story of the newest format passes through.
+  public static List<State> ofNewestFormat() {
+    return new FormatLog(Formats.NEWEST).states();
   }
 
   /// A zone with this many endpoints of A and AAAA, enacted by one plan that is still there.

@@ -289,7 +289,12 @@ public final class HeadMoves {
   /// A name that is in any files loses its mark, whichever source has set it.
   private void add(SourceZone stored, Stream<DomainName> owners) {
     List<DomainName> added =
-        owners.filter(it -> !stored.names().containsKey(it)).sorted().distinct().toList();
+        owners
+            .filter(it -> !stored.names().containsKey(it))
+            .sorted()
+            .distinct()
+            .map(this::shared)
+            .toList();
     if (added.isEmpty()) {
       return;
     }
@@ -307,6 +312,17 @@ public final class HeadMoves {
         }
       }
     }
+  }
+
+  /// The zone's own object for a name, if it has one, so that the name is in memory only once.
+  private DomainName shared(DomainName owner) {
+    return state
+        .zones()
+        .enclosing(owner)
+        .flatMap(zone -> zone.endpoints().firstFrom(owner, _ -> true))
+        .map(Map.Entry::getKey)
+        .filter(owner::equals)
+        .orElse(owner);
   }
 
   private void mark(SourceZone stored, DomainName owner) {

@@ -193,8 +193,11 @@ final class StateBuilder {
 
   /// The zone's own object for a name, so that the name is in memory only once.
   private DomainName shared(DomainName zone, DomainName owner) {
-    List<DomainName> owners =
-        zones.containsKey(zone) ? zones.get(zone).endpoints().owners() : List.of();
+    if (!zones.containsKey(zone)) {
+      // Plan files may be named after a part of a zone.
+      return zone.parent().map(above -> shared(above, owner)).orElse(owner);
+    }
+    List<DomainName> owners = zones.get(zone).endpoints().owners();
     int place = Collections.binarySearch(owners, owner);
     return place < 0 ? owner : owners.get(place);
   }

@@ -33,6 +33,9 @@ record HeapNeed(long now, long later, int endpoints) {
   /// An endpoint that a drain or a refresh changes, with new contents of a few addresses.
   private static final long DRAINED = HeapSizes.LIVE + WRITING + 100;
 
+  /// A name that enters a head, with its places in the lists by which it is sorted into its zone.
+  private static final long IN_HEAD = HeapSizes.SLOT + 24;
+
   /// For each octet of a request that brings its record sets along.
   private static final int PER_OCTET = 8;
 
@@ -84,8 +87,9 @@ record HeapNeed(long now, long later, int endpoints) {
               octets);
       case Command.DeleteZone gone ->
           new HeapNeed(simple(octets) + GONE * endpoints(gone.zone(), state), 0, 0);
+      case Command.SealPlan seal ->
+          new HeapNeed(simple(octets) + IN_HEAD * namesForHeads(seal, state), 0, 0);
       case Command.OpenPlan _,
-          Command.SealPlan _,
           Command.PutRecordSets _,
           Command.DeleteRecordSets _,
           Command.Transact _,
@@ -124,6 +128,13 @@ record HeapNeed(long now, long later, int endpoints) {
             .mapToLong(Zone::answering)
             .sum();
     return Math.min(endpoints, Drain.MOST_NAMES_AT_ONCE);
+  }
+
+  private static int namesForHeads(Command.SealPlan seal, State state) {
+    return seal.offer().isPresent()
+            && state.plans().find(seal.generation()).orElse(null) instanceof Plan.Open plan
+        ? plan.contents().endpoints().size()
+        : 0;
   }
 
   private static int planned(long generation, State state) {

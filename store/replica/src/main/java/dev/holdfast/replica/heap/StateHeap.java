@@ -34,8 +34,15 @@ public final class StateHeap {
   /// A name, a mark or the key of a commit, with its place in a list.
   private static final long SMALL_ITEM = 80;
 
+  /// A head or the copy of a planner, with the id, author and subject of its commit.
+  private static final long VERSION = 2L * HeapSizes.ITEM;
+
   private State state = State.EMPTY;
   private long endpointsAndPlans;
+
+  /// The number of names in heads, less that of names in zones and plans. A head shares its names
+  /// with those, so only an excess takes memory of its own.
+  private long excessOfHeads;
 
   /// How many endpoints and names in plans have each object. Many names share their pools.
   private final Map<Object, Integer> poolUsers = new IdentityHashMap<>();
@@ -51,7 +58,7 @@ public final class StateHeap {
       endpointsAndPlans += difference(state, next);
       state = next;
     }
-    return endpointsAndPlans + others(next);
+    return endpointsAndPlans + SMALL_ITEM * Math.max(0, excessOfHeads) + others(next);
   }
 
   private long difference(State before, State after) {
@@ -68,6 +75,7 @@ public final class StateHeap {
                     .differences(
                         endpoints(is),
                         (owner, gone, added) -> {
+                          excessOfHeads += (gone.isPresent() ? 1 : 0) - (added.isPresent() ? 1 : 0);
                           gone.ifPresent(it -> count.octets -= endpoint(owner, it, sharedBefore));
                           added.ifPresent(it -> count.octets += endpoint(owner, it, sharedAfter));
                           count.octets +=
@@ -95,7 +103,10 @@ public final class StateHeap {
         .byZone()
         .differences(
             after.sources().byZone(),
-            (_, gone, added) -> count.octets += heads(added) - heads(gone));
+            (_, gone, added) -> {
+              count.octets += heads(added) - heads(gone);
+              excessOfHeads += names(added) - names(gone);
+            });
     before
         .sources()
         .byName()
@@ -161,6 +172,7 @@ public final class StateHeap {
             });
     SortedTable<DomainName, RecordSets> then = contents(before.plans().find(generation));
     SortedTable<DomainName, RecordSets> now = contents(after.plans().find(generation));
+    excessOfHeads += then.size() - now.size();
     then.differences(
         now,
         (owner, gone, added) -> {
@@ -172,12 +184,18 @@ public final class StateHeap {
     }
   }
 
-  /// The names of a head are mostly the objects that its plans have brought.
+  private static long names(Optional<SortedTable<String, SourceZone>> ofZone) {
+    return ofZone.stream()
+        .flatMap(it -> it.values().stream())
+        .mapToLong(it -> it.names().size())
+        .sum();
+  }
+
   private static long heads(Optional<SortedTable<String, SourceZone>> ofZone) {
     return ofZone.stream()
         .flatMap(it -> it.values().stream())
         .mapToLong(it ->
-            (1L + it.head().copies().size()) * HeapSizes.ITEM
+            (1L + it.head().copies().size()) * VERSION
                 + (long) HeapSizes.SLOT * it.names().size()
                 + SMALL_ITEM
                     * (it.marks().size()
@@ -281,7 +299,7 @@ public final class StateHeap {
       items += 1 + zone.settings().guardsAt().size();
       items += zone.rollOut().map(it -> 1 + it.copies().size()).orElse(0);
     }
-    return items * HeapSizes.ITEM;
+    return items * HeapSizes.ITEM + SMALL_ITEM * state.zones().hosts().uses().size();
   }
 
   private static final class Count {

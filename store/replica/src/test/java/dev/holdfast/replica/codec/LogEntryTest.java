@@ -82,7 +82,7 @@ class LogEntryTest {
 
   @Test
   void anEntryUsesTheOldestSufficientVersion() {
-    EncodedRequest old = EncodedRequest.of(request(3, Command.SealPlan.class));
+    EncodedRequest old = EncodedRequest.of(request(3, Command.RevokeOverride.class));
     EncodedRequest young = EncodedRequest.of(request(3, Command.GrantRole.class));
 
     assertThat(version(List.of())).isEqualTo(1);

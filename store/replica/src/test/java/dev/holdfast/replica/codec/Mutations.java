@@ -116,10 +116,9 @@ final class Mutations {
     return ofEntries(path, entries, entries::minus, entries::plus);
   }
 
-  /// The keys of every table here are names.
   @SuppressWarnings("unchecked")
   private static List<Mutant> ofTable(String path, SortedTable<?, ?> table) {
-    SortedTable<DomainName, Object> entries = (SortedTable<DomainName, Object>) table;
+    var entries = (SortedTable<Comparable<Object>, Object>) table;
     return ofEntries(path, entries, entries::minus, entries::plus);
   }
 

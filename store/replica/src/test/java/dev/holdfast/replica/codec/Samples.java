@@ -21,6 +21,9 @@ import dev.holdfast.rollout.Gate;
 import dev.holdfast.rollout.RollOutPolicy;
 import dev.holdfast.signing.Dnskey;
 import dev.holdfast.signing.SigningPolicy;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.FilesSample;
 import dev.holdfast.wanted.Alias;
 import dev.holdfast.wanted.Definition;
 import dev.holdfast.wanted.FailurePolicy;
@@ -38,6 +41,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -149,6 +153,13 @@ final class Samples {
           (Duration) of(Duration.class),
           gates.get(random.nextInt(gates.size())));
     }
+    if (type == Checkout.class) {
+      return checkout();
+    }
+    if (type == FilesSample.class) {
+      return new FilesSample(
+          (String) of(String.class), (String) of(String.class), List.of(name()), 1 + weight());
+    }
     if (type == DomainName.class) {
       return name();
     }
@@ -223,10 +234,25 @@ final class Samples {
   private Object component(RecordComponent component) {
     return switch (component.getName()) {
       case "target" -> "bind-" + random.nextInt(100);
+      case "source" ->
+          component.getType() == String.class
+              ? "team-" + random.nextInt(100)
+              : of(component.getGenericType());
+      case "ancestors" -> List.of(HexFormat.of().formatHex(octets(Commit.KEY_DIGITS / 2)));
       case "token" -> "ci-" + random.nextInt(100);
       case "weight" -> random.nextInt(Limits.WEIGHT + 1);
       default -> of(component.getGenericType());
     };
+  }
+
+  private Checkout checkout() {
+    Commit commit =
+        new Commit(
+            HexFormat.of().formatHex(octets(20)),
+            (Instant) of(Instant.class),
+            (String) of(String.class),
+            (String) of(String.class));
+    return random.nextBoolean() ? Checkout.of(commit) : Checkout.of(random.nextInt(3));
   }
 
   private Definition definition() {

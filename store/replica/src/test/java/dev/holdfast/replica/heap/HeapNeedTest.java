@@ -3,6 +3,7 @@ package dev.holdfast.replica.heap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.Digest;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordType;
@@ -40,6 +41,18 @@ class HeapNeedTest {
     assertThat(written(new Command.AbortRollOut(Plans.ZONE, id))).isEqualTo(NAMES);
     assertThat(written(report(GateAnswer.Verdict.FAILED))).isEqualTo(NAMES);
     assertThat(written(report(GateAnswer.Verdict.PASSED))).isZero();
+  }
+
+  @Test
+  void sealingThePlanOfASourceNeedsRoomForItsNamesInTheHead() {
+    long plan = plans.open(0, NAMES);
+    Digest digest = Digest.ofContent(new byte[0]);
+    Command plain = new Command.SealPlan(plan, digest, NAMES, NAMES);
+    Command ofSource =
+        new Command.SealPlan(plan, digest, NAMES, NAMES, Optional.of(plans.offer(List.of())));
+
+    assertThat(HeapNeed.of(ofSource, 100, plans.state()).now())
+        .isGreaterThan(HeapNeed.of(plain, 100, plans.state()).now() + NAMES * HeapSizes.SLOT);
   }
 
   private int written(Command command) {

@@ -11,12 +11,17 @@ import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.HeadProgress;
+import dev.holdfast.source.Offer;
 import dev.holdfast.zone.Serial;
 import dev.holdfast.zone.Soa;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A state that is filled by plans, each endpoint with one address.
 final class Plans {
@@ -70,6 +75,31 @@ final class Plans {
         new Command.SealPlan(
             generation, contents.digest(), contents.endpoints().size(), contents.recordSets()));
     return generation;
+  }
+
+  /// Adds names to a head without a plan, as the first planner of a zone that has its records does.
+  void addToHead(int from, int to) {
+    apply(new Command.JoinSource("", "team", new FilesSample("", "", List.of(), 0)));
+    for (int at = from; at < to; at += Offer.MOST_NAMES) {
+      apply(
+          new Command.OfferVersions(
+              offer(
+                  chunk(1, 0, at, Math.min(at + Offer.MOST_NAMES, to)).endpoints().stream()
+                      .map(Command.Desired::owner)
+                      .toList())));
+    }
+  }
+
+  Offer offer(List<DomainName> added) {
+    Offer.Move move = new Offer.Move(HeadProgress.Extent.PLANNED, added, List.of());
+    return new Offer(
+        "team",
+        "",
+        state.revision(),
+        Checkout.NONE,
+        List.of(),
+        List.of(
+            new Offer.OfZone(ZONE, 1, false, Checkout.Ancestry.UNKNOWN, false, Optional.of(move))));
   }
 
   static Command.ImportZone zoneFrom(DomainName zone, long plan) {

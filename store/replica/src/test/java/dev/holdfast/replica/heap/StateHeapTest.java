@@ -17,6 +17,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StateHeapTest {
 
@@ -105,6 +107,24 @@ class StateHeapTest {
     State live = plans.state();
     assertThat((double) StateHeap.of(live) / (used() - before)).isBetween(0.95, 1.15);
     Reference.reachabilityFence(live);
+  }
+
+  /// Without live names, the head has nothing to share its names with.
+  @ParameterizedTest
+  @ValueSource(ints = {100_000, 0})
+  @Tag("thorough")
+  void coversTheNamesOfAHead(int liveNames) {
+    new Plans().addToHead(0, 1);
+    Plans plans = new Plans();
+    plans.importInto(Plans.ZONE, plans.seal(0, liveNames));
+    long countedBefore = StateHeap.of(plans.state());
+    long before = used();
+
+    plans.addToHead(0, 100_000);
+
+    long counted = StateHeap.of(plans.state()) - countedBefore;
+    assertThat((double) counted / (used() - before)).isBetween(0.8, 2.0);
+    Reference.reachabilityFence(plans);
   }
 
   /// The serial collector leaves dead objects in place, but for each fourth collection.
