@@ -79,14 +79,6 @@ public record PlanOrigin(
     return new PlanOrigin(source, "", new FilesVersion(digest, opened.revision()), false);
   }
 
-  /// The reason of a planner's plan, in the form that planners of earlier releases understand.
-  ///
-  /// @param folder the name of the folder with the plan files
-  public static String reason(Source source, String folder, long digest) {
-    return "%s in %s, version %016x"
-        .formatted(source == Source.HEALTH ? "health checks" : "plan files", folder, digest);
-  }
-
   /// Whether the plan states what plan files want, so that it is no change by hand.
   public boolean followsFiles() {
     return isPlanner() || sourceFiles.isPresent();

@@ -11,6 +11,7 @@
 ///
 /// - `state` has the state, commands, outcomes and refusals.
 /// - `write` makes contents live, behind the fence, the freezes and the guards.
+/// - `sources` orders plan files, and retires the names that leave them.
 /// - `plans` opens, enacts, previews, rolls back and cleans up plans.
 /// - `controls` has freezes, guards, overrides, drains, roll-outs and access.
 /// - `zones` has zones, direct writes and signing.

@@ -405,7 +405,11 @@ class ProtectionsTest {
   }
 
   private List<String> enactWithoutOrigin(PlanOrigin.Source source, RecordSets contents) {
-    store.apply("planner", PlanOrigin.reason(source, "plans", 1), new Command.OpenPlan());
+    store.apply(
+        "planner",
+        (source == PlanOrigin.Source.HEALTH ? "health checks" : "plan files")
+            + " in plans, version 0000000000000001",
+        new Command.OpenPlan());
     long plan = store.state().lastGeneration();
     store.seal(
         plan,

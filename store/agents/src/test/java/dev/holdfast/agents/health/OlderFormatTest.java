@@ -82,7 +82,7 @@ class OlderFormatTest {
   }
 
   @Test
-  void onlyVotesUntilTheStoreHasDefinitions() throws Exception {
+  void onlyVotesUntilTheStoreHasSources() throws Exception {
     Path plans = Files.createDirectory(folder.resolve("plans"));
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         TestCluster cluster = startInFormat(6);
@@ -110,7 +110,7 @@ class OlderFormatTest {
                   .drift(ListDriftRequest.getDefaultInstance())
                   .getPlanners(0)
                   .getTrouble())
-          .contains("format 7");
+          .contains("format 8");
 
       PlannedContents files = PlanFolder.read(plans);
       zone.enact(
