@@ -96,6 +96,7 @@
     <google-common-protos.version>2.64.1</google-common-protos.version>
     <playwright.version>1.64.0</playwright.version>
     <preact.version>10.26.4</preact.version>
+    <jgit.version>7.8.0.202609011348-r</jgit.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -403,6 +404,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -33,6 +33,10 @@ final class Completeness {
     return stamps.getOrDefault(file, FileStamp.MISSING);
   }
 
+  Map<Path, FileStamp> stamps() {
+    return stamps;
+  }
+
   /// The files that exist.
   Set<Path> files() {
     return stamps.keySet();

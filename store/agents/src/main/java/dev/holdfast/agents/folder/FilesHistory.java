@@ -26,7 +26,10 @@ public interface FilesHistory {
         }
       };
 
-  /// A repository that cannot be read gives `APART`, so that it changes nothing.
+  /// No answer is safe as a guess: from a planner that had the head, `APART` means a forced push.
+  ///
+  /// @throws dev.holdfast.agents.git.UnreadableRepositoryException if the repository gives no
+  ///   answer
   Checkout.Ancestry ancestry(Commit own, Commit head);
 
   /// The keys of the nearest ancestors, as many as an [dev.holdfast.source.Offer] takes.

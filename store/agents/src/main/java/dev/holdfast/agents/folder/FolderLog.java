@@ -39,6 +39,10 @@ final class FolderLog {
         zone);
   }
 
+  static void checkout(String problem) {
+    log.warn("Plan files change nothing while their commit or number is not known. {}", problem);
+  }
+
   static void waiting(List<Path> files) {
     if (!files.isEmpty()) {
       log.info(

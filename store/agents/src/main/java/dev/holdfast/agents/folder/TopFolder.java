@@ -1,5 +1,6 @@
 package dev.holdfast.agents.folder;
 
+import dev.holdfast.agents.planfile.NumberFile;
 import dev.holdfast.agents.planfile.PlanLayout;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
@@ -144,7 +145,7 @@ final class TopFolder implements AutoCloseable {
   private List<Place> place(Path entry, List<Path> others, List<String> misnamed) {
     try {
       List<Place> place = places(entry);
-      if (place.isEmpty()) {
+      if (place.isEmpty() && !NumberFile.isNamedAsOne(entry)) {
         others.add(entry);
       }
       return place;

@@ -40,6 +40,9 @@ public final class WatchedFolder implements AutoCloseable {
   /// How long a look waits for the checks that it has started.
   private static final Duration LONGEST_LOOK = Duration.ofSeconds(1);
 
+  /// How long a look waits for the commit or number, even if the checks have used up its time.
+  private static final Duration SHORTEST_SEARCH = Duration.ofMillis(200);
+
   /// A check that takes longer is a problem.
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
@@ -57,6 +60,7 @@ public final class WatchedFolder implements AutoCloseable {
   private final Path folder;
   private final Surroundings around;
   private final WatchedSource source;
+  private final WatchedCheckouts checkouts;
   private final Wakeup wakeup = new Wakeup();
   private final Readers readers = new Readers();
   private final ExecutorService lister =
@@ -132,6 +136,7 @@ public final class WatchedFolder implements AutoCloseable {
     this.folder = plans.path().toAbsolutePath();
     this.around = around;
     this.source = new WatchedSource(plans.absolute(), around, wakeup::signal);
+    this.checkouts = new WatchedCheckouts(plans.absolute(), around, wakeup::signal, touched::add);
     this.scannedAt = around.clock().instant();
   }
 
@@ -150,6 +155,8 @@ public final class WatchedFolder implements AutoCloseable {
       scanSome();
       takeReports(awaited, endNanos);
       findOverdue();
+      combine();
+      findCheckouts(endNanos);
       publish();
       planWakeup();
     }
@@ -158,6 +165,11 @@ public final class WatchedFolder implements AutoCloseable {
       result = new FolderContents(result.contents(), result.zones(), problem);
     }
     return result;
+  }
+
+  /// The history of the commits that [#look] returns. A call takes a few seconds at most.
+  public FilesHistory history() {
+    return checkouts;
   }
 
   /// Returns after `longest`, or earlier when another look is worth it. Any thread may call it.
@@ -171,7 +183,9 @@ public final class WatchedFolder implements AutoCloseable {
   public boolean isReading() {
     return listing.isPresent()
         || problem.isEmpty()
-            && running.stream().anyMatch(check -> !check.isScan || due.contains(check.zone.name));
+            && (checkouts.isSearching()
+                || running.stream()
+                    .anyMatch(check -> !check.isScan || due.contains(check.zone.name)));
   }
 
   /// How many entries of YAML files have been parsed, for tests of the cost of a change.
@@ -407,7 +421,12 @@ public final class WatchedFolder implements AutoCloseable {
         state.hasFiles() ? state.contents().or(before::contents) : Optional.empty();
     zone.state =
         new WatchedZone.State(
-            state.hasFiles(), contents, state.problems(), state.awaited(), state.ignored());
+            state.hasFiles(),
+            contents,
+            state.problems(),
+            state.awaited(),
+            state.ignored(),
+            state.reading());
     touched.add(zone.name);
     if (state.hasFiles() && !before.hasFiles()) {
       combined.expect(zone.name);
@@ -466,8 +485,31 @@ public final class WatchedFolder implements AutoCloseable {
     return "reading it failed unexpectedly: " + cause;
   }
 
-  private void publish() {
+  private void combine() {
     touched.addAll(combined.combine());
+    for (DomainName name : touched) {
+      Zone zone = zones.get(name);
+      if (zone == null || !combined.isRead(name)) {
+        checkouts.remove(name);
+      } else if (combined.conflict(name).isEmpty()) {
+        zone.state.contents().ifPresent(it -> checkouts.put(name, it, zone.state.reading()));
+      }
+    }
+  }
+
+  /// The search waits while many zones are being read, as after a change of the configuration. They
+  /// then get their commit in one look, which costs the store one command.
+  private void findCheckouts(long endNanos) throws InterruptedException {
+    boolean hasQueue =
+        running.stream()
+            .anyMatch(check -> !check.isScan && !check.hasStarted && !isOverdue(check.since));
+    if (isListed && !(hasQueue && checkouts.isOrdered())) {
+      long now = System.nanoTime();
+      checkouts.look(layout, now + Math.max(endNanos - now, SHORTEST_SEARCH.toNanos()));
+    }
+  }
+
+  private void publish() {
     SortedTable<DomainName, FolderContents.Zone> table = result.zones();
     for (DomainName name : touched) {
       Zone zone = zones.get(name);
@@ -507,7 +549,8 @@ public final class WatchedFolder implements AutoCloseable {
       zone.logged = problems;
       FolderLog.zone(zone.name, problems, isRead);
     }
-    return new FolderContents.Zone(
+    return checkouts.describe(
+        zone.name,
         isRead,
         problems.stream().findFirst().or(() -> zone.state.ignored().map(PlanProblem::toString)));
   }
@@ -613,6 +656,7 @@ public final class WatchedFolder implements AutoCloseable {
   @Override
   public void close() {
     lister.shutdownNow();
+    checkouts.close();
     readers.close();
     around.events().close();
   }

@@ -51,19 +51,22 @@ final class WatchedZone implements AutoCloseable {
   /// @param awaited a file that was written in place or deleted, and has not settled
   /// @param ignored a file whose names may be live, and that is not read. The other files are in
   ///   force
+  /// @param reading the files of `contents`; empty while a write could have left their stamps as
+  ///   they are
   record State(
       boolean hasFiles,
       Optional<PlannedContents> contents,
       List<String> problems,
       Optional<Path> awaited,
-      Optional<PlanProblem> ignored) {
+      Optional<PlanProblem> ignored,
+      Optional<Reading> reading) {
 
     State(
         boolean hasFiles,
         Optional<PlannedContents> contents,
         List<String> problems,
         Optional<Path> awaited) {
-      this(hasFiles, contents, problems, awaited, Optional.empty());
+      this(hasFiles, contents, problems, awaited, Optional.empty(), Optional.empty());
     }
 
     static final State UNREAD = new State(true, Optional.empty(), List.of(), Optional.empty());
@@ -75,7 +78,8 @@ final class WatchedZone implements AutoCloseable {
           && contents.orElse(null) == other.contents.orElse(null)
           && problems.equals(other.problems)
           && awaited.equals(other.awaited)
-          && ignored.equals(other.ignored);
+          && ignored.equals(other.ignored)
+          && reading.equals(other.reading);
     }
   }
 
@@ -107,6 +111,7 @@ final class WatchedZone implements AutoCloseable {
 
   private boolean isReadDue;
   private Optional<PlannedContents> contents = Optional.empty();
+  private Optional<Reading> reading = Optional.empty();
   private List<String> errors = List.of();
   private Optional<Instant> waitingSince = Optional.empty();
   private Optional<Instant> retryAt = Optional.empty();
@@ -253,6 +258,7 @@ final class WatchedZone implements AutoCloseable {
       reader = new ZoneReader(zone, layout);
       changed.clear();
       keepIncludes(Set.of());
+      reading = Optional.empty();
       finish(Optional.empty(), List.of(), Duration.ZERO);
       return;
     }
@@ -278,12 +284,19 @@ final class WatchedZone implements AutoCloseable {
       problems = List.of(describe(e.getCause()));
     }
     inputs.files.forEach(this::observe);
-    if (changed.isEmpty() && completeness.incomplete().isEmpty()) {
+    boolean isComplete = changed.isEmpty() && completeness.incomplete().isEmpty();
+    if (isComplete) {
       finish(read, problems, Duration.between(start, Instant.now()));
     }
     inputs.files.stream()
         .filter(file -> completeness.stamp(file).isRecentAt(start))
         .forEach(changed::add);
+    if (isComplete && problems.isEmpty()) {
+      reading =
+          changed.isEmpty()
+              ? Optional.of(new Reading(layout, completeness.stamps()))
+              : Optional.empty();
+    }
   }
 
   private long bytes(Set<Path> files) {
@@ -351,7 +364,8 @@ final class WatchedZone implements AutoCloseable {
               "%s: it has kept changing for more than %d s; write it under another name, then rename it"
                   .formatted(awaited.orElse(accessed), longest.toSeconds()));
     }
-    return new State(true, contents, problems.isEmpty() ? errors : problems, awaited, ignored);
+    return new State(
+        true, contents, problems.isEmpty() ? errors : problems, awaited, ignored, reading);
   }
 
   private Optional<Duration> again() {

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class PlanFolder {
   private final PlanLayout layout;
   private final boolean isConfigured;
   private final Map<DomainName, SortedSet<Path>> files = new LinkedHashMap<>();
+  private final Map<DomainName, Set<Path>> inputs = new HashMap<>();
   private final PlanProblems problems = new PlanProblems();
   private final List<PlanProblem> remarks = new ArrayList<>();
   private final List<Path> included = new ArrayList<>();
@@ -94,7 +96,25 @@ public final class PlanFolder {
     again.listAll();
     return (!isConfigured || layout.equals(again.layout))
         && files.equals(again.files)
-        && checksums.entrySet().stream().allMatch(it -> it.getValue() == checksum(it.getKey()));
+        && hasSameBytes();
+  }
+
+  /// Whether the files that were read still have the same bytes.
+  public boolean hasSameBytes() {
+    return checksums.entrySet().stream().allMatch(it -> it.getValue() == checksum(it.getKey()));
+  }
+
+  public PlanSource source() {
+    return source;
+  }
+
+  public PlanLayout layout() {
+    return layout;
+  }
+
+  /// The plan files and included files of each zone that was read.
+  public Map<DomainName, Set<Path>> inputs() {
+    return inputs;
   }
 
   /// Returns -1 for a file that cannot be read. The reading itself reports that.
@@ -155,9 +175,12 @@ public final class PlanFolder {
   private Optional<PlannedContents> readZone(DomainName zone, SortedSet<Path> own)
       throws IOException {
     try {
+      int firstInclude = included.size();
       PlannedContents contents =
           ZoneFiles.read(zone, own, layout.rules(zone, own), Map.of(), observer).contents();
-
+      Set<Path> read = new HashSet<>(own);
+      read.addAll(included.subList(firstInclude, included.size()));
+      inputs.put(zone, read);
       return Optional.of(contents);
     } catch (InvalidPlanException invalid) {
       problems.addAll(invalid);
@@ -201,7 +224,7 @@ public final class PlanFolder {
             "the name of the %s is not that of a zone: %s"
                 .formatted(isFolder ? "folder" : "file", noZone.getMessage()));
       }
-    } else if (Files.isRegularFile(entry)) {
+    } else if (Files.isRegularFile(entry) && !NumberFile.isNamedAsOne(entry)) {
       ignored.add(entry.toString());
     } else if (isFolder && !isConfigured) {
       SplitZone.remarkIfMisnamed(entry)

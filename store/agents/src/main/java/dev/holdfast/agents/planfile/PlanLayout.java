@@ -1,7 +1,6 @@
 package dev.holdfast.agents.planfile;
 
 import dev.holdfast.record.DomainName;
-import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +26,11 @@ public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
   ///   more than one zone is not supported
   public static PlanLayout ofConfiguration(PlanSource source) throws IOException {
     return new OctodnsLayout(OctodnsConfiguration.read(source));
+  }
+
+  /// Whether the layout is that of a configuration file of octoDNS.
+  public boolean isConfigured() {
+    return this instanceof OctodnsLayout;
   }
 
   /// The folders whose entries may be places. Without a configuration, the only path in the list

@@ -2,6 +2,7 @@ package dev.holdfast.agents.planfile;
 
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /// The plan files that a user has named, with the flags that decide how they are read.
 ///
@@ -11,16 +12,18 @@ import java.util.OptionalInt;
 /// @param skipsInvalid whether a YAML entry with an error is left out with a remark
 /// @param keepsNameServers whether the NS records of an apex are left out, so that the live ones
 ///   stay
+/// @param number gives the files their order, in place of a [NumberFile] or a commit
 public record PlanSource(
     Path path,
     Path octodnsRoot,
     OptionalInt defaultTtlSeconds,
     boolean skipsInvalid,
-    boolean keepsNameServers) {
+    boolean keepsNameServers,
+    OptionalLong number) {
 
   public PlanSource(
       Path path, Path octodnsRoot, OptionalInt defaultTtlSeconds, boolean skipsInvalid) {
-    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, false);
+    this(path, octodnsRoot, defaultTtlSeconds, skipsInvalid, false, OptionalLong.empty());
   }
 
   public static PlanSource of(Path path) {
@@ -33,7 +36,8 @@ public record PlanSource(
         octodnsRoot.toAbsolutePath(),
         defaultTtlSeconds,
         skipsInvalid,
-        keepsNameServers);
+        keepsNameServers,
+        number);
   }
 
   YamlOptions options() {

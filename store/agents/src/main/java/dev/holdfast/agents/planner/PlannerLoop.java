@@ -1,7 +1,7 @@
 package dev.holdfast.agents.planner;
 
-import dev.holdfast.agents.folder.FilesHistory;
 import dev.holdfast.agents.folder.WatchedFolder;
+import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.health.HealthChecks;
 import dev.holdfast.agents.health.PoolHealth;
 import dev.holdfast.agents.health.ReportedHealth;
@@ -119,7 +119,7 @@ public final class PlannerLoop implements AutoCloseable {
         new Planner(
             new Planner.Identity(name, folderName, source),
             folder::look,
-            FilesHistory.NONE,
+            folder.history(),
             health,
             store,
             clock);
@@ -220,7 +220,9 @@ public final class PlannerLoop implements AutoCloseable {
         if (!hasMore) {
           pause.run();
         }
-      } catch (HoldfastException | PlannerStore.NotAcceptedException failure) {
+      } catch (HoldfastException
+          | PlannerStore.NotAcceptedException
+          | UnreadableRepositoryException failure) {
         Interruption.check();
         if (!trouble.equals(failure.getMessage())) {
           trouble = failure.getMessage();

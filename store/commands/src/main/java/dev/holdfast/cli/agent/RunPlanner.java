@@ -7,6 +7,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.cli.plan.PlanFileOptions;
 import dev.holdfast.cli.plan.ResolverOptions;
 import dev.holdfast.client.HoldfastClient;
@@ -127,6 +128,7 @@ public final class RunPlanner extends ClusterCommand {
 
   @Option(
       names = "--source",
+      converter = SourceName.class,
       paramLabel = "NAME",
       description =
           "The name of the source, which is one team's files. All planners of these files need the same one. Default: the store recognises the files by their repository or their names.")

@@ -1,10 +1,14 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planfile.NumberFile;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.cli.console.Seconds;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /// The flags of the commands that read plan files.
 public final class PlanFileOptions {
@@ -39,12 +43,30 @@ public final class PlanFileOptions {
           "Leave out the NS records at the apex of each file, so that each zone keeps its live name servers.")
   private boolean keepsNameServers;
 
+  @Option(
+      names = "--files-number",
+      paramLabel = "NUMBER",
+      converter = FilesNumber.class,
+      description =
+          "The number of this version of the plan files, such as that of the build that generated them. Files with a higher number are newer. Default: the number in the file holdfast.version beside them, or else their git commit decides.")
+  private Long filesNumber;
+
+  static final class FilesNumber implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return NumberFile.parse(text)
+          .orElseThrow(
+              () -> new TypeConversionException("'%s' is not %s".formatted(text, NumberFile.FORM)));
+    }
+  }
+
   public PlanSource source(Path path) {
     return new PlanSource(
         path,
         octodnsRoot,
         defaultTtlSeconds == null ? OptionalInt.empty() : OptionalInt.of(defaultTtlSeconds),
         skipsInvalid,
-        keepsNameServers);
+        keepsNameServers,
+        filesNumber == null ? OptionalLong.empty() : OptionalLong.of(filesNumber));
   }
 }

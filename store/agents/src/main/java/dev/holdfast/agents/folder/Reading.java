@@ -1,0 +1,40 @@
+package dev.holdfast.agents.folder;
+
+import dev.holdfast.agents.planfile.PlanLayout;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The files from which the contents of one zone were read. Each reading is an object of its own.
+final class Reading {
+  private final PlanLayout layout;
+  private final Map<Path, FileStamp> stamps;
+
+  /// The ids of the bytes that were read, as far as [#isOf] has found them.
+  private final Map<Path, String> ids = new ConcurrentHashMap<>(0);
+
+  /// @param stamps of the plan files and their includes. Any later write must change the stamp
+  Reading(PlanLayout layout, Map<Path, FileStamp> stamps) {
+    this.layout = layout;
+    this.stamps = new HashMap<>(stamps);
+  }
+
+  PlanLayout layout() {
+    return layout;
+  }
+
+  Set<Path> files() {
+    return stamps.keySet();
+  }
+
+  /// Whether the file has the bytes that were read. It may be a copy, as after git-sync or
+  /// Kubernetes has switched a link.
+  boolean isOf(Path file, DiskFile present) {
+    if (present.stamp().equals(stamps.get(file))) {
+      ids.putIfAbsent(file, present.id());
+    }
+    return present.id().equals(ids.get(file));
+  }
+}

@@ -1,0 +1,307 @@
+package dev.holdfast.agents.git;
+
+import dev.holdfast.source.Checkout.Ancestry;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.Offer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.eclipse.jgit.dircache.DirCache;
+import org.eclipse.jgit.dircache.DirCacheTree;
+import org.eclipse.jgit.errors.AmbiguousObjectException;
+import org.eclipse.jgit.errors.IncorrectObjectTypeException;
+import org.eclipse.jgit.errors.MissingObjectException;
+import org.eclipse.jgit.errors.RevisionSyntaxException;
+import org.eclipse.jgit.lib.Config;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectReader;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.treewalk.CanonicalTreeParser;
+
+/// An open repository, for one thread at a time. Each method that reads it may throw an
+/// [UnreadableRepositoryException]. Ids are in hexadecimal digits.
+public final class GitRepository implements AutoCloseable {
+
+  static {
+    FixedSettings.install();
+  }
+
+  /// One name in a folder of a commit.
+  public record Entry(Kind kind, String id) {}
+
+  public enum Kind {
+    FILE,
+    LINK,
+    FOLDER,
+    SUBMODULE
+  }
+
+  /// A commit that git has noted in a file such as `ORIG_HEAD`, and when it did so.
+  public record Noted(String id, Instant at) {}
+
+  private interface Read<T> {
+    T from(ObjectReader reader) throws IOException;
+  }
+
+  private final GitFolder folder;
+  private final Repository repository;
+  private final List<Object> identity;
+
+  private GitRepository(GitFolder folder, Repository repository) throws IOException {
+    this.folder = folder;
+    this.repository = repository;
+    this.identity = identity();
+  }
+
+  /// Opens the repository in which a file or folder lies, if there is one.
+  public static Optional<GitRepository> around(Path path) throws IOException {
+    return GitFolder.around(path.toRealPath()).map(GitRepository::open);
+  }
+
+  public static GitRepository open(GitFolder folder) {
+    try {
+      Path metadata = folder.metadata();
+      // JGit would report a missing permission as a missing repository.
+      Files.newInputStream(metadata.resolve(Constants.HEAD)).close();
+      Repository repository =
+          new FileRepositoryBuilder()
+              .setGitDir(metadata.toFile())
+              .setWorkTree(folder.root().toFile())
+              .setMustExist(true)
+              .build();
+      String format = repository.getConfig().getString("extensions", null, "objectformat");
+      if (format != null && !format.equals("sha1")) {
+        repository.close();
+        throw new IOException(
+            "its object format is %s, and only sha1 is supported".formatted(format));
+      }
+      return new GitRepository(folder, repository);
+    } catch (IOException | RuntimeException e) {
+      throw new UnreadableRepositoryException(folder.root(), e);
+    }
+  }
+
+  public GitFolder folder() {
+    return folder;
+  }
+
+  /// Whether the repository has to be opened again, because it was replaced, configured or
+  /// deepened.
+  public boolean isOutdated() {
+    return read(_ -> !identity.equals(identity()));
+  }
+
+  private List<Object> identity() throws IOException {
+    List<Object> parts = new ArrayList<>();
+    parts.add(folder.metadata());
+    for (Path file : List.of(common("config"), common("shallow"), common("reftable/tables.list"))) {
+      if (Files.exists(file)) {
+        parts.add(Files.readAttributes(file, "fileKey,lastModifiedTime,size"));
+      }
+    }
+    return parts;
+  }
+
+  private Path common(String name) {
+    return repository.getCommonDirectory().toPath().resolve(name);
+  }
+
+  /// The id of the commit that is checked out; empty on a branch that has no commit yet.
+  public Optional<String> head() {
+    return read(_ -> {
+      Ref head = repository.exactRef(Constants.HEAD);
+      if (head == null || (head.getObjectId() == null && !isUnborn(head.getLeaf().getName()))) {
+        throw new IOException("HEAD names no commit");
+      }
+      return Optional.ofNullable(head.getObjectId()).map(ObjectId::name);
+    });
+  }
+
+  /// JGit gives no id for a branch whose file is lost, empty or unreadable either.
+  private boolean isUnborn(String branch) {
+    return Files.exists(common("reftable"))
+        || (Files.notExists(common(branch)) && Files.notExists(common("logs/" + branch)));
+  }
+
+  public Commit commit(String id) {
+    return read(reader -> new RawCommit(reader, ObjectId.fromString(id)).describe());
+  }
+
+  /// Finds the commit of a revision such as `HEAD`, `origin/main~2`, a tag or the start of an id.
+  /// It is empty unless the revision names exactly one commit of this clone.
+  public Optional<Commit> resolve(String revision) {
+    Optional<ObjectId> found =
+        read(_ -> {
+          try {
+            return Optional.ofNullable(repository.resolve(revision + "^{commit}"));
+          } catch (RevisionSyntaxException
+              | AmbiguousObjectException
+              | IncorrectObjectTypeException
+              | MissingObjectException _) {
+            return Optional.empty();
+          }
+        });
+    return found.map(id -> commit(id.name()));
+  }
+
+  /// How `own` stands to `head`. As in git, a commit counts as its own ancestor.
+  public Ancestry ancestry(String own, String head) {
+    if (own.equals(head)) {
+      return Ancestry.AFTER;
+    }
+    if (!ObjectId.isId(own) || !ObjectId.isId(head)) {
+      return Ancestry.APART;
+    }
+    return read(reader ->
+        new AncestryWalk(reader, Files.exists(common("shallow")))
+            .between(ObjectId.fromString(own), ObjectId.fromString(head)));
+  }
+
+  /// The [keys][Commit#key] of as many ancestors as an [Offer] takes, the nearest first.
+  public List<String> ancestors(String id) {
+    return read(reader -> {
+      Set<ObjectId> found = new LinkedHashSet<>();
+      Deque<ObjectId> queue = new ArrayDeque<>(List.of(ObjectId.fromString(id)));
+      while (!queue.isEmpty() && found.size() < Offer.MOST_ANCESTORS) {
+        ObjectId next = queue.remove();
+        if (reader.has(next)) {
+          new RawCommit(reader, next).parents().stream().filter(found::add).forEach(queue::add);
+        }
+      }
+      return found.stream()
+          .limit(Offer.MOST_ANCESTORS)
+          .map(it -> it.name().substring(0, Commit.KEY_DIGITS))
+          .toList();
+    });
+  }
+
+  /// Names a path of the work tree in the same way in all clones of one origin. It is empty without
+  /// a remote.
+  public String location(Path real) {
+    Config config = read(_ -> repository.getConfig());
+    return Stream.concat(Stream.of("origin"), config.getSubsections("remote").stream().sorted())
+        .map(remote -> config.getString("remote", remote, "url"))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(url -> hostAndPath(url) + "//" + folder.root().relativize(real))
+        .orElse("");
+  }
+
+  /// Leaves out the scheme, the credentials, the port and the query, which differ between clones.
+  private static String hostAndPath(String url) {
+    String rest = url.replaceFirst("^.*?://", "");
+    if (!rest.startsWith("/")) {
+      String[] parts =
+          rest.substring(rest.lastIndexOf('@') + 1)
+              .replaceFirst("[?#].*", "")
+              .split(url.contains("://") ? "(:\\d*)?/+" : ":/*", 2);
+      parts[0] = parts[0].toLowerCase(Locale.ROOT);
+      rest = String.join("/", parts);
+    }
+    return rest.replace("/./", "/").replaceFirst("/*(\\.git)?/*$", "");
+  }
+
+  /// Whether the index is missing, or has exactly the files of another commit than `head`.
+  ///
+  /// Git writes the files, then the index, and moves `HEAD` last, with no lock between the last two
+  /// steps. A checkout leaves the id of its tree in the index, whereas `git add` removes that id.
+  /// So a staged edit does not count here.
+  public boolean hasIndexOfOtherCommit(String head) {
+    String tree = treeOf(head);
+    return read(_ -> {
+      DirCacheTree cached = index().getCacheTree(false);
+      return !repository.getIndexFile().exists()
+          || (cached != null && cached.isValid() && !cached.getObjectId().name().equals(tree));
+    });
+  }
+
+  private DirCache index() {
+    try {
+      return repository.readDirCache();
+    } catch (IOException e) {
+      throw new UnreadableRepositoryException(
+          "%s: git's index is damaged, split or sparse, so edited files are not supported; commit or restore them"
+              .formatted(folder.root()),
+          e);
+    }
+  }
+
+  /// Reads `ORIG_HEAD` or `FETCH_HEAD`. It is empty if the file or its commit is gone.
+  public Optional<Noted> noted(String name) {
+    return read(_ -> {
+      Path file = repository.getDirectory().toPath().resolve(name);
+      String id = Files.exists(file) ? GitFolder.firstLine(file).split("\t", 2)[0] : "";
+      Optional<Commit> commit = ObjectId.isId(id) ? resolve(id) : Optional.empty();
+      return commit.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Noted(commit.get().id(), Files.getLastModifiedTime(file).toInstant()));
+    });
+  }
+
+  boolean has(String id) {
+    return read(reader -> reader.has(ObjectId.fromString(id)));
+  }
+
+  String treeOf(String commit) {
+    return read(reader -> new RawCommit(reader, ObjectId.fromString(commit)).tree().name());
+  }
+
+  Map<String, Entry> entries(String tree) {
+    return read(reader -> {
+      Map<String, Entry> entries = new HashMap<>();
+      for (var parser = new CanonicalTreeParser(null, reader, ObjectId.fromString(tree));
+          !parser.eof();
+          parser.next(1)) {
+        Kind kind =
+            switch (parser.getEntryRawMode() & FileMode.TYPE_MASK) {
+              case FileMode.TYPE_TREE -> Kind.FOLDER;
+              case FileMode.TYPE_SYMLINK -> Kind.LINK;
+              case FileMode.TYPE_GITLINK -> Kind.SUBMODULE;
+              default -> Kind.FILE;
+            };
+        entries.put(
+            new String(
+                parser.getEntryPathBuffer(),
+                0,
+                parser.getEntryPathLength(),
+                StandardCharsets.UTF_8),
+            new Entry(kind, parser.getEntryObjectId().name()));
+      }
+      return entries;
+    });
+  }
+
+  /// JGit reports some kinds of damage with unchecked exceptions.
+  private <T> T read(Read<T> read) {
+    try (ObjectReader reader = repository.newObjectReader()) {
+      return read.from(reader);
+    } catch (UnreadableRepositoryException described) {
+      throw described;
+    } catch (IOException | RuntimeException e) {
+      throw new UnreadableRepositoryException(folder.root(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    repository.close();
+  }
+}
