@@ -252,7 +252,9 @@ final class FollowedHeads {
     for (List<FollowedZone> group : byCheckout(unjudged, Offer.MOST_ZONES)) {
       Iterator<Standing> standings = store.judge(offer(group, _ -> Optional.empty())).iterator();
       for (FollowedZone zone : group) {
-        Standing standing = standings.next();
+        Standing judged = standings.next();
+        Standing standing =
+            judged.mayPlan() && isWithinRefusedZone(zone) ? Standing.HEAD_MOVED : judged;
         if (standing != zone.standing()
             && !standing.mayPlan()
             && standing != Standing.HEAD_MOVED
@@ -273,6 +275,14 @@ final class FollowedHeads {
         unjudged.remove(zone);
       }
     }
+  }
+
+  /// Whether the zone has no head with files, and newer files of the zone around it may have its
+  /// names. Without commits or numbers, only the planner can see that.
+  private boolean isWithinRefusedZone(FollowedZone zone) {
+    return zone.head().filter(it -> it.extent() != HeadProgress.Extent.NO_FILES).isEmpty()
+        && zonesOver(zone.name()).stream()
+            .anyMatch(outer -> refused.contains(outer) && outer.standing() != Standing.FORBIDDEN);
   }
 
   private void admit(FollowedZone zone) {

@@ -62,6 +62,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The planner against a real node. The tests enact its plans, so that they decide when.
 class PlannerTest {
@@ -1037,6 +1039,24 @@ class PlannerTest {
       planner.publish(a("api", ONE));
       assertThat(labels(other.runAfter(A_WHILE))).containsExactly("www");
       assertThat(other.head().extent()).isEqualTo(Extent.PLANNED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void doesNotBringBackAFileWhoseNamesHaveMovedToAnother(boolean hasNumbers) throws Exception {
+      for (SteppedPlanner one : planners) {
+        one.checkout = Checkout.of(hasNumbers ? 1 : 0);
+        Files.writeString(one.fileOfPart("apps"), a("www", ONE));
+      }
+      bothHave(many(3));
+      Files.delete(other.fileOfPart("apps"));
+      other.checkout = Checkout.of(hasNumbers ? 2 : 0);
+      other.publish(many(3) + a("www.apps", TWO));
+
+      planner.restart();
+
+      assertThat(planner.publish()).isEmpty();
+      assertThat(zone.addresses("www.apps")).containsExactly(TWO);
     }
 
     @Test

@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -110,12 +112,16 @@ final class SteppedPlanner implements AutoCloseable {
     Files.writeString(folder.resolve(zone.name() + "yaml"), yaml);
     FolderContents.Zone read =
         new FolderContents.Zone(true, Optional.empty(), Optional.of(checkout), false);
-    files =
-        new FolderContents(
-            PlanFolder.read(folder),
-            SortedTable.<DomainName, FolderContents.Zone>empty()
-                .plus(DomainName.of(zone.name()), read),
-            Optional.empty());
+    PlannedContents contents = PlanFolder.read(folder);
+    SortedMap<DomainName, FolderContents.Zone> zones =
+        new TreeMap<>(Map.of(DomainName.of(zone.name()), read));
+    contents.zones().forEach(it -> zones.put(it, read));
+    files = new FolderContents(contents, SortedTable.copyOf(zones), Optional.empty());
+  }
+
+  /// The file for the names below one label of the zone. It is read with the next [#write].
+  Path fileOfPart(String label) {
+    return folder.resolve(zone.endpoint(label) + "yaml");
   }
 
   /// Sets which backends are down, and which have no result yet. All others are up.

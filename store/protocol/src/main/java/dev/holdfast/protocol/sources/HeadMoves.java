@@ -1,5 +1,6 @@
 package dev.holdfast.protocol.sources;
 
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.plan.Plan;
@@ -232,6 +233,14 @@ public final class HeadMoves {
             SourceZone.of(
                     offer.source(), zone.zone(), Head.first(version, change), change.revision())
                 .withMarks(OldOrphanVotes.agreedMarks(state, offer.planner(), zone.zone())));
+    if (stored.extent() == Extent.NO_FILES) {
+      // Another source may have taken the names over meanwhile, and must keep them.
+      stored =
+          stored.withNames(
+              SortedTable.ofSorted(
+                  List.copyOf(stored.names().keySet()),
+                  Collections.nCopies(stored.names().size(), change.revision())));
+    }
     Head head = stored.head();
     if (standing != Standing.AT_HEAD) {
       replaced.merge(head.version().checkout(), standing == Standing.CHOSEN, Boolean::logicalOr);
@@ -264,7 +273,8 @@ public final class HeadMoves {
     sources =
         sources.with(
             stored.with(
-                head.with(head.progress().reaching(Extent.NO_FILES, change.at()))
+                head.moved(change.revision(), 0)
+                    .with(head.progress().reaching(Extent.NO_FILES, change.at()))
                     .withCopies(otherCopies(head).toList()),
                 change));
   }

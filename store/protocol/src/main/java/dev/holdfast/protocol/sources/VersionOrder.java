@@ -5,8 +5,10 @@ import dev.holdfast.access.Role;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.PlannerScope;
 import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Head;
+import dev.holdfast.source.HeadProgress;
 import dev.holdfast.source.Offer;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
@@ -51,6 +53,9 @@ public final class VersionOrder {
         || stored.filter(it -> !plansAll(state, caller, it)).isPresent()) {
       return Standing.FORBIDDEN;
     }
+    if (isOutdatedElsewhere(state, offer, offered.zone(), stored)) {
+      return Standing.BEHIND;
+    }
     if (stored.isEmpty()) {
       return Standing.NEWER;
     }
@@ -58,6 +63,23 @@ public final class VersionOrder {
     return head.movedAt() > offer.base()
         ? Standing.HEAD_MOVED
         : new VersionOrder(state, offer, offered, head).standing();
+  }
+
+  /// A later commit may have removed the zone's file, and moved its names into the file of the zone
+  /// around it. The zone has no head then that would show this, so the source's other heads decide.
+  private static boolean isOutdatedElsewhere(
+      State state, Offer offer, DomainName zone, Optional<SourceZone> stored) {
+    Source source = state.sources().byName().get(offer.source());
+    String key = offer.checkout().key();
+    if (stored.isPresent()) {
+      return stored.get().extent() == HeadProgress.Extent.NO_FILES
+          && stored.get().head().accepted().isEmpty()
+          && source.lineages().stream().anyMatch(it -> it.ancestors().contains(key));
+    }
+    return state.sources().over(state.zones().at(zone)).stream()
+        .anyMatch(it ->
+            it.source().equals(offer.source())
+                && source.ancestorsOf(it.head().version().checkout()).contains(key));
   }
 
   /// Whether the caller may plan all names of a head, except for those that another zone has taken
