@@ -63,6 +63,7 @@ final class NewerFields {
           field("OpenPlanRequest.states_definitions", ANY),
           field("PlannedEndpoint.pools", ANY),
           field("ReportEnactmentRequest.delay", ANY),
+          field("ReportPlannerRequest.knows_sources", ANY),
           field("SaveBackupRequest.newest_format_version", ANY),
           field("StatusRequest.with_drift", ANY),
           field("StatusRequest.with_zone_replies", ANY),

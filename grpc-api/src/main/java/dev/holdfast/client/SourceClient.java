@@ -2,6 +2,8 @@ package dev.holdfast.client;
 
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptVersionsResponse;
+import dev.holdfast.v1.CheckCommitRequest;
+import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.FindSourceRequest;
 import dev.holdfast.v1.FindSourceResponse;
 import dev.holdfast.v1.FollowHeadsRequest;
@@ -12,6 +14,8 @@ import dev.holdfast.v1.JoinSourceRequest;
 import dev.holdfast.v1.JoinSourceResponse;
 import dev.holdfast.v1.JudgeVersionsRequest;
 import dev.holdfast.v1.JudgeVersionsResponse;
+import dev.holdfast.v1.ListHeadsRequest;
+import dev.holdfast.v1.ListHeadsResponse;
 import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ListSourceNamesResponse;
 import dev.holdfast.v1.OfferVersionsRequest;
@@ -49,6 +53,15 @@ public final class SourceClient {
 
   public ListSourceNamesResponse names(ListSourceNamesRequest request) {
     return calls.read(SourceServiceGrpc.getListSourceNamesMethod(), request);
+  }
+
+  /// One page of the heads that the caller may read.
+  public ListHeadsResponse list(ListHeadsRequest request) {
+    return calls.read(SourceServiceGrpc.getListHeadsMethod(), request);
+  }
+
+  public CheckCommitResponse check(CheckCommitRequest request) {
+    return calls.read(SourceServiceGrpc.getCheckCommitMethod(), request);
   }
 
   public AcceptVersionsResponse accept(AcceptVersionsRequest request) {

@@ -302,6 +302,7 @@ record ExampleData(HoldfastClient client) {
         .planners()
         .report(
             ReportPlannerRequest.newBuilder()
+                .setKnowsSources(true)
                 .setPlanner("planner-1")
                 .addZones(ReportedZone.newBuilder().setName("eu.example."))
                 .addZones(

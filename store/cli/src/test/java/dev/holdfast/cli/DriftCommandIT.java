@@ -91,6 +91,7 @@ class DriftCommandIT {
   private static void report(String caller, String problem, int changedByHand) {
     ReportPlannerRequest.Builder report =
         ReportPlannerRequest.newBuilder()
+            .setKnowsSources(true)
             .setPlanner(PLANNER)
             .addZones(ReportedZone.newBuilder().setName(ZONE).setProblem(problem));
     IntStream.range(0, changedByHand)

@@ -32,6 +32,7 @@ import dev.holdfast.cli.plan.PlanCommands;
 import dev.holdfast.cli.records.RecordCommands;
 import dev.holdfast.cli.retire.RetireCommands;
 import dev.holdfast.cli.rollout.RollOutCommands;
+import dev.holdfast.cli.source.SourceCommands;
 import dev.holdfast.cli.zone.ZoneCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +100,7 @@ final class Holdfast {
                 ZoneCommands.class,
                 RecordCommands.class,
                 PlanCommands.class,
+                SourceCommands.class,
                 TargetCommands.class)),
         new Task(
             "See what is going on",

@@ -26,7 +26,16 @@ public record PlannerStatus(
   /// @param trouble what hinders it in all its zones, such as a missing folder; empty if nothing
   /// @param unlisted drifting names beyond those that a report may list
   /// @param missed differences that only its full comparison has found, since its start
-  public record Summary(String trouble, long unlisted, long missed) {
+  /// @param knowsSources false for the planners of release 0.3.0 and earlier
+  public record Summary(
+      String trouble,
+      long unlisted,
+      long missed,
+      @Since(value = Feature.SOURCES, dispensable = true) boolean knowsSources) {
+
+    public Summary(String trouble, long unlisted, long missed) {
+      this(trouble, unlisted, missed, false);
+    }
 
     public Summary {
       trouble = Drift.line(trouble);

@@ -152,6 +152,7 @@ class OverviewTest {
     PlannerServiceGrpc.newBlockingStub(one.node().channel())
         .reportPlanner(
             ReportPlannerRequest.newBuilder()
+                .setKnowsSources(true)
                 .setPlanner(planner)
                 .addZones(ReportedZone.newBuilder().setName("example."))
                 .build());

@@ -394,6 +394,7 @@ public final class ClusterStore implements PlannerStore {
             .setTrouble(report.summary().trouble())
             .setUnlistedCount(report.summary().unlisted())
             .setMissedCount(report.summary().missed())
+            .setKnowsSources(report.summary().knowsSources())
             .addAllZonesGone(texts(report.zonesGone()))
             .addAllResolved(texts(report.resolved()));
     for (Command.ReportedZone zone : report.zones()) {

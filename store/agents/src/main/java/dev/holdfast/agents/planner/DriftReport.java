@@ -108,7 +108,7 @@ final class DriftReport {
 
   private synchronized Optional<Command.ReportPlanner> nextPart(String trouble) {
     listWhatFits();
-    var summary = new PlannerStatus.Summary(trouble, unlisted.size(), missed);
+    var summary = new PlannerStatus.Summary(trouble, unlisted.size(), missed, true);
     if (sent.isEmpty()) {
       unsentNames.addAll(listed.keySet());
       unsentZones.addAll(zones.keySet());

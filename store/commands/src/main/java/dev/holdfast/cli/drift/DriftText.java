@@ -5,12 +5,14 @@ import dev.holdfast.cli.condition.ConditionText;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.v1.DriftCount;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PlannerState;
+import dev.holdfast.v1.SourceSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -70,10 +72,32 @@ public final class DriftText {
             : names(drift.getEntriesList()) + "\n\n" + nextSteps(drift.getEntriesList());
     String planners =
         drift.getPlannersCount() == 0
-            ? "No planner reports%s, so only names that wait for a planner's plan can be listed."
+            ? "No planner reports%s, so the store lists only the drift that it finds itself."
                 .formatted(zone.isEmpty() ? "" : " on zone " + zone)
             : planners(drift.getPlannersList());
-    return names + ConditionText.inShort(drift.getSummary()) + "\n\n" + planners;
+    return names
+        + unlisted(drift.getSummary())
+        + ConditionText.inShort(drift.getSummary())
+        + "\n\n"
+        + planners
+        + sources(drift.getSourcesList());
+  }
+
+  private static String unlisted(DriftSummary summary) {
+    return summary.getUnlistedCount() == 0
+        ? ""
+        : "\n\nThe store only counts %s, because the lists are full."
+            .formatted(Texts.counted(summary.getUnlistedCount(), "further name"));
+  }
+
+  private static String sources(List<SourceSummary> sources) {
+    Table table = Table.of("SOURCE", "WHOLLY LIVE IN", "VERSION");
+    sources.forEach(it ->
+        table.row(
+            it.getFiles().getSource(),
+            it.getLiveZoneCount() + " of " + Texts.counted(it.getZoneCount(), "zone"),
+            SourceText.of(it.getFiles())));
+    return table.isEmpty() ? "" : "\n\n" + table;
   }
 
   private static String nothing(DriftSummary summary) {
@@ -147,6 +171,11 @@ public final class DriftText {
             Restart it. If it has stopped for good, run: holdfast drift --forget '%s'\
           """
               .formatted(name, zones(planner, ZONES_IN_NOTE), name.replace("'", "'\\''")));
+    }
+    if (planner.getEarlierRelease()) {
+      notes.add(
+          "Planner %s is of an earlier release, so its zones are not protected against outdated plan files. Upgrade it."
+              .formatted(name));
     }
     if (!planner.getTrouble().isEmpty()) {
       notes.add("Planner %s reports: %s".formatted(name, planner.getTrouble()));

@@ -7,14 +7,17 @@ import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.ReadingOptions;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
+import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PageRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,13 +31,14 @@ import picocli.CommandLine.Parameters;
     name = "drift",
     description = {
       "Lists the names whose live records differ from what their planner wants, and" + " why.",
-      "It also shows the next step for each cause, and the state of each planner. A"
+      "It also shows the next step for each cause, the commit of each source, and the state of each planner. A"
           + " planner that has not reported for a minute counts as stuck or gone. Drift"
           + " changes the exit code only if you give --check."
     },
     footer = {
       "  holdfast drift",
       "  holdfast drift eu.example. --check",
+      "  holdfast drift --wait 3f2a9c1e --for 30m",
       "  holdfast drift --limit 5000 --output json",
       "  holdfast drift --forget planner-2 --reason 'its machine is gone'"
     })
@@ -70,11 +74,38 @@ public final class ShowDrift extends ClusterCommand {
               + " ends its alert. No record changes.")
   private Optional<String> forget = Optional.empty();
 
+  @Option(
+      names = "--wait",
+      paramLabel = "COMMIT",
+      description =
+          "Wait until this commit or a later one is wholly live in all zones of its source, or in ZONE. Give at least 7 digits of its id, or the number of a version. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
+  private Optional<String> commit = Optional.empty();
+
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      converter = Durations.class,
+      description = "With --wait: give up after this time. 0s checks once. Default: 10m.")
+  private Optional<Duration> time = Optional.empty();
+
+  @Option(
+      names = "--source",
+      paramLabel = "NAME",
+      description =
+          "With --wait: wait only for this source. Default: all sources that share a history with the commit.")
+  private Optional<String> source = Optional.empty();
+
   @Mixin private ReadingOptions reading = new ReadingOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override
-  protected ExitCode run(HoldfastClient client, Console console) {
+  protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
+    if (commit.isPresent()) {
+      return await(client, console, commit.get());
+    }
+    if (time.isPresent() || source.isPresent()) {
+      throw CommandException.usage("--for and --source belong to --wait; add --wait COMMIT.");
+    }
     if (limit < 1) {
       throw CommandException.usage("--limit is %d; give at least 1.".formatted(limit));
     }
@@ -100,6 +131,23 @@ public final class ShowDrift extends ClusterCommand {
               .formatted(limit, all, all, zone.isEmpty() ? ", or name a zone" : ""));
     }
     return check && !isInOrder(drift.getSummary()) ? ExitCode.REFUSED : ExitCode.DONE;
+  }
+
+  private ExitCode await(HoldfastClient client, Console console, String wanted)
+      throws InterruptedException {
+    if (check || forget.isPresent()) {
+      throw CommandException.usage(
+          "--wait has an exit code of its own; give it without --check and --forget.");
+    }
+    return new CommitWait(client, console)
+        .run(
+            CheckCommitRequest.newBuilder()
+                .setCommit(wanted)
+                .setZone(zone)
+                .setSource(source.orElse(""))
+                .setRead(reading.message())
+                .build(),
+            time.orElse(Duration.ofMinutes(10)));
   }
 
   private static boolean isInOrder(DriftSummary summary) {

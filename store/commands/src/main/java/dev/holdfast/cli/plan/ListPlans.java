@@ -93,7 +93,7 @@ final class ListPlans extends ClusterCommand {
                 Times.print(plan.getOpenedAt()),
                 PlanTexts.source(plan),
                 plan.getAuthor(),
-                plan.getReason()));
+                PlanTexts.reason(plan)));
     return table.toString();
   }
 }

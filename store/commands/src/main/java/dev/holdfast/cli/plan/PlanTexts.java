@@ -1,5 +1,7 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.planner.VersionMessages;
+import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.v1.Plan;
 
 /// Prints the states and sources of plans.
@@ -17,14 +19,30 @@ final class PlanTexts {
     };
   }
 
-  /// The source, with the planner and the version of its files where they are known.
+  /// The source, with the planner if that is known.
   static String origin(Plan plan) {
     String planner = plan.getPlanner().isEmpty() ? "" : ", planner " + plan.getPlanner();
-    String files =
-        plan.hasFilesVersion()
-            ? ", version %016x of the plan files".formatted(plan.getFilesVersion().getDigest())
-            : "";
-    return source(plan) + planner + files;
+    return source(plan) + planner;
+  }
+
+  /// A line for `plan show`; empty if the plan belongs to no source.
+  static String files(Plan plan) {
+    return plan.hasFiles()
+        ? "\nfiles       source %s, %s"
+            .formatted(plan.getFiles().getSource(), SourceText.of(plan.getFiles()))
+        : "";
+  }
+
+  /// The plan's commit and its reason. A planner gives the commit as its reason, but a person may
+  /// give another.
+  static String reason(Plan plan) {
+    if (!VersionMessages.checkout(plan.getFiles().getCheckout()).isOrdered()) {
+      return plan.getReason();
+    }
+    String files = SourceText.of(plan.getFiles());
+    return plan.getReason().isEmpty() || plan.getReason().equals(files)
+        ? files
+        : "%s (%s)".formatted(files, plan.getReason());
   }
 
   static String state(Plan plan) {

@@ -72,7 +72,7 @@ final class ShowPlan extends ClusterCommand {
         opened      %s
         sealed      %s
         cleaned     %s
-        digest      %s\
+        digest      %s (SHA-256 of the contents)\
         """
             .formatted(
                 plan.getGeneration(),
@@ -80,7 +80,7 @@ final class ShowPlan extends ClusterCommand {
                 plan.getEndpointCount(),
                 response.getLiveEndpointCount(),
                 plan.getRecordSetCount(),
-                PlanTexts.origin(plan),
+                PlanTexts.origin(plan) + PlanTexts.files(plan),
                 plan.getAuthor(),
                 plan.getReason().isEmpty() ? "-" : plan.getReason(),
                 Times.print(plan.getOpenedAt()),

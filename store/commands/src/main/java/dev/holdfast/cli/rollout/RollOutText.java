@@ -1,12 +1,15 @@
 package dev.holdfast.cli.rollout;
 
+import dev.holdfast.agents.planner.VersionMessages;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.Table;
 import dev.holdfast.cli.console.Times;
+import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.drift.Drift;
 import dev.holdfast.v1.GateAnswer;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.PendingPlan;
+import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.RollOut;
 import dev.holdfast.v1.RollOutPhase;
 import dev.holdfast.v1.RollOutPolicy;
@@ -166,9 +169,19 @@ final class RollOutText {
     return zone.getPendingPlansList().stream()
             .limit(PLANS_LISTED)
             .map(plan ->
-                "plan %d at %s".formatted(plan.getGeneration(), names(plan.getEndpointCount())))
+                "plan %d at %s%s"
+                    .formatted(
+                        plan.getGeneration(),
+                        names(plan.getEndpointCount()),
+                        commit(plan.getFiles())))
             .collect(Collectors.joining(", "))
         + (more > 0 ? ", and %d more".formatted(more) : "");
+  }
+
+  private static String commit(PlanFiles files) {
+    return VersionMessages.checkout(files.getCheckout()).isOrdered()
+        ? " (%s)".formatted(SourceText.of(files))
+        : "";
   }
 
   /// Plans may count the same name twice, so the total is cut to the size of the zone.

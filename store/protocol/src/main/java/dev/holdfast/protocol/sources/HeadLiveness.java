@@ -16,6 +16,7 @@ import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Finds out whether a head is wholly live: no part of it is unsealed, waits, or was abandoned,
 /// overtaken or undone.
@@ -51,6 +52,17 @@ public final class HeadLiveness {
 
   /// The result is empty if the head is wholly live.
   public static Optional<Obstacle> obstacle(State state, SourceZone stored) {
+    return obstacle(
+        stored,
+        () ->
+            state.plans().sealedNewestFirst().stream()
+                .anyMatch(plan -> waitsIn(state, plan, stored)));
+  }
+
+  /// For a caller that has found the waiting names already, and need not read all plans again.
+  ///
+  /// @param planWaits whether a sealed plan can still go live at a name that the source has or had
+  public static Optional<Obstacle> obstacle(SourceZone stored, BooleanSupplier planWaits) {
     if (stored.extent() == Extent.NO_FILES) {
       return Optional.of(Obstacle.NO_FILES);
     }
@@ -61,10 +73,7 @@ public final class HeadLiveness {
       return Optional.of(Obstacle.NOT_PLANNED);
     }
     // Each plan of the source stops the clock, so the plans need not be read while it runs.
-    boolean waits =
-        stored.head().progress().liveSince().isEmpty()
-            && state.plans().sealedNewestFirst().stream()
-                .anyMatch(plan -> waitsIn(state, plan, stored));
+    boolean waits = stored.head().progress().liveSince().isEmpty() && planWaits.getAsBoolean();
     return waits ? Optional.of(Obstacle.PLAN_WAITS) : Optional.empty();
   }
 

@@ -24,10 +24,13 @@ import dev.holdfast.server.translation.DriftMessages;
 import dev.holdfast.server.translation.RefusalText;
 import dev.holdfast.server.translation.RetirementMessages;
 import dev.holdfast.server.translation.Times;
+import dev.holdfast.source.Membership;
+import dev.holdfast.source.SourceZone;
 import dev.holdfast.v1.DriftCause;
 import dev.holdfast.v1.DriftEntry;
 import dev.holdfast.v1.DriftSummary;
 import dev.holdfast.v1.PlannerState;
+import dev.holdfast.v1.SourceSummary;
 import dev.holdfast.wanted.NameCondition;
 import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
@@ -55,20 +58,32 @@ public final class DriftSurvey {
   private static final int LISTED_ZONES = 10_000;
 
   /// What drifts: one name, or all names of a zone. A zone stands before its apex.
-  public record Key(DomainName name, boolean isZone) implements Comparable<Key> {
+  ///
+  /// @param subject distinguishes the entries of one zone
+  public record Key(DomainName name, boolean isZone, String subject) implements Comparable<Key> {
+    private static final Comparator<Key> ORDER =
+        Comparator.comparing(Key::name)
+            .thenComparing(key -> !key.isZone)
+            .thenComparing(Key::subject);
+
+    static Key of(DomainName owner) {
+      return new Key(owner, false, "");
+    }
+
     @Override
     public int compareTo(Key other) {
-      int byName = name.compareTo(other.name);
-      return byName != 0 ? byName : Boolean.compare(other.isZone, isZone);
+      return ORDER.compare(this, other);
     }
 
     /// The form for page tokens.
     public String text() {
-      return (isZone ? "z" : "n") + name;
+      return isZone ? "z" + name + "\n" + subject : "n" + name;
     }
 
     public static Key parse(String text) {
-      return new Key(DomainName.ofEndpoint(text.replaceFirst("^.", "")), text.startsWith("z"));
+      String[] parts = text.replaceFirst("^.", "").split("\n", 2);
+      return new Key(
+          DomainName.ofEndpoint(parts[0]), text.startsWith("z"), parts.length == 1 ? "" : parts[1]);
     }
   }
 
@@ -92,14 +107,29 @@ public final class DriftSurvey {
   /// A freeze or a guard keeps the answer from following health checks and drains.
   private record Held(Key key, Instant since, NameCondition condition) implements Entry {}
 
-  private record Orphaned(Key key, Instant since, OrphanSurvey.Fate fate, String planner)
+  /// @param planner of an earlier release that lists the name, if no source has marked it
+  private record Orphaned(
+      Key key, Instant since, OrphanSurvey.Fate fate, String planner, String source)
       implements Entry {}
+
+  private record OfSource(Key key, Instant since, SourceDrift.Finding finding) implements Entry {
+    OfSource(SourceDrift.Finding finding) {
+      this(
+          new Key(
+              finding.stored().zone(),
+              true,
+              "source %s %s".formatted(finding.stored().source(), finding.planner())),
+          finding.since(),
+          finding);
+    }
+  }
 
   private final NameConditions conditions;
   private final State state;
   private final Instant now;
   private final Optional<DomainName> zone;
   private final PlanTrials trials;
+  private final HeadSurvey heads;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Planned> differing = new ArrayList<>();
   private long unlistedOrphans;
@@ -120,18 +150,23 @@ public final class DriftSurvey {
     this.trials = new PlanTrials(state, this.now);
     this.waitingSince = this.now;
     this.unfrozenWaitingSince = this.now;
-    List<Entry> found = planned(names.in(state));
+    List<Waiting> waiting = names.in(state);
+    List<Entry> found = planned(waiting);
+    this.heads = new HeadSurvey(state.at(this.now), waiting, zone);
     state.planners().byKey().forEach((planner, status) -> addReported(planner, status, found));
     addOrphans(found);
+    state
+        .sources()
+        .all()
+        .filter(it -> !it.marks().isEmpty() && heads.isWanted(it.zone()))
+        .forEach(it -> addMarked(it, found));
     conditions
         .heldSince()
         .forEach((owner, since) -> {
           if (isWanted(owner)) {
             found.add(
                 new Held(
-                    new Key(owner, false),
-                    earlier(this.now, since),
-                    conditions.abnormal().get(owner)));
+                    Key.of(owner), earlier(this.now, since), conditions.abnormal().get(owner)));
           }
         });
     found.sort(
@@ -143,6 +178,55 @@ public final class DriftSurvey {
         entries.add(entry);
       }
     }
+    SourceDrift ofSources = new SourceDrift(heads);
+    entries.addAll(
+        Stream.concat(ofSources.ofPlanners(), ofSources.ofHeads(this::isExplained))
+            .map(OfSource::new)
+            .toList());
+    entries.sort(Comparator.comparing(Entry::key));
+  }
+
+  /// Whether the entry of one of its names shows why a head is not wholly live.
+  private boolean isExplained(SourceZone stored) {
+    return HeadSurvey.within(stored.zone(), entries, entry -> entry.key().name())
+        .filter(entry -> !entry.key().isZone() && stored.hasOrHad(entry.key().name()))
+        .anyMatch(entry ->
+            switch (entry) {
+              case Planned _ -> true;
+              case Reported reported ->
+                  switch (reported.drift().cause()) {
+                    case NEWER_FILES, FILE_ERROR, NOT_PROPOSED -> true;
+                    case CHANGED_BY_HAND -> stored.rolledBack().containsKey(entry.key().name());
+                    case HEALTH_UNKNOWN, REMOVAL_LIMITED, LOOKUP_FAILED -> false;
+                  };
+              case Held _, Orphaned _, OfSource _ -> false;
+            });
+  }
+
+  /// A name that has moved to the files of another source is no drift.
+  private void addMarked(SourceZone stored, List<Entry> found) {
+    OrphanSurvey.of(heads.state(), stored, new Change("", "", now, state.revision() + 1))
+        .fates()
+        .forEach((owner, fate) -> {
+          if (isWanted(owner)
+              && !fate.equals(new OrphanSurvey.Fate.Kept(OrphanSurvey.Reason.OTHER_SOURCE))) {
+            found.add(
+                new Orphaned(
+                    Key.of(owner), stored.marks().get(owner).at(), fate, "", stored.source()));
+          }
+        });
+    unlistedOrphans += Math.max(0, stored.marks().size() - Orphans.MOST_LISTED);
+  }
+
+  /// The name of the planner, if the entry is about files that cannot become the head.
+  public static Optional<String> refusedPlanner(Entry entry) {
+    return entry instanceof OfSource it && !it.finding().planner().isEmpty()
+        ? Optional.of(Reporter.of(it.finding().planner()).planner())
+        : Optional.empty();
+  }
+
+  public List<SourceSummary> sources() {
+    return heads.summaries();
   }
 
   /// Of several entries for one name, the one with the lowest rank is listed.
@@ -150,7 +234,7 @@ public final class DriftSurvey {
     return switch (entry) {
       case Planned _ -> 0;
       case Held _ -> 1;
-      case Orphaned _ -> 2;
+      case Orphaned _, OfSource _ -> 2;
       case Reported reported when reported.isSilent() -> 4;
       case Reported reported -> reported.drift().cause() == Drift.Cause.NEWER_FILES ? 3 : 2;
     };
@@ -181,7 +265,7 @@ public final class DriftSurvey {
     if (newest.differs()) {
       Instant since = differsSince(plans);
       waitingSince = earlier(waitingSince, since);
-      differing.add(new Planned(new Key(newest.owner(), false), since, newest, newest, slice));
+      differing.add(new Planned(Key.of(newest.owner()), since, newest, newest, slice));
       if (!isFrozen(newest.name()) && rollOutCause(newest).isEmpty()) {
         unfrozenWaitingSince = earlier(unfrozenWaitingSince, since);
       }
@@ -191,7 +275,7 @@ public final class DriftSurvey {
       if (waiting.plan().origin().isPlanner()) {
         if (waiting.differs()) {
           Instant since = differsSince(plans.subList(i, plans.size()));
-          found.add(new Planned(new Key(waiting.owner(), false), since, waiting, newest, slice));
+          found.add(new Planned(Key.of(waiting.owner()), since, waiting, newest, slice));
         }
         return;
       }
@@ -224,7 +308,13 @@ public final class DriftSurvey {
               && scope.map(it -> it.reaches(apex)).orElse(true)
               && !(isSilent && hasReportingPlanner(apex))) {
             Drift drift = new Drift(Drift.Cause.FILE_ERROR, files.problem());
-            found.add(new Reported(new Key(apex, true), files.since(), drift, planner, isSilent));
+            found.add(
+                new Reported(
+                    new Key(apex, true, "error " + files.problem()),
+                    files.since(),
+                    drift,
+                    planner,
+                    isSilent));
           }
         });
     status
@@ -234,7 +324,7 @@ public final class DriftSurvey {
           if (isWanted(owner, apex)
               && scope.map(it -> it.covers(owner)).orElse(true)
               && !(isSilent && apex.filter(this::hasReportingPlanner).isPresent())) {
-            Key key = new Key(owner, false);
+            Key key = Key.of(owner);
             found.add(new Reported(key, drifting.since(), drifting.drift(), planner, isSilent));
           }
         });
@@ -261,10 +351,11 @@ public final class DriftSurvey {
                     fates.forEach((owner, fate) ->
                         found.add(
                             new Orphaned(
-                                new Key(owner, false),
+                                Key.of(owner),
                                 list.find(owner).orElseThrow().since(),
                                 fate,
-                                planner)));
+                                planner,
+                                "")));
                     unlistedOrphans += fates.size() == list.names().size() ? list.unlisted() : 0;
                   }
                 }));
@@ -332,7 +423,14 @@ public final class DriftSurvey {
       case Orphaned orphan ->
           message
               .setDetail(RetirementMessages.text(orphan.fate()))
-              .setPlanner(Reporter.of(orphan.planner()).planner());
+              .setPlanner(Reporter.of(orphan.planner()).planner())
+              .setSource(orphan.source());
+      case OfSource(_, _, SourceDrift.Finding finding) ->
+          message
+              .setDetail(finding.detail())
+              .setPlanner(Reporter.of(finding.planner()).planner())
+              .setSource(finding.stored().source())
+              .setGeneration(finding.generation());
       case Planned planned -> explain(planned, message);
       case Held held ->
           message
@@ -388,8 +486,10 @@ public final class DriftSurvey {
               : DriftCause.DRIFT_CAUSE_REMOVAL_LIMITED;
       case Orphaned orphan ->
           orphan.fate() instanceof OrphanSurvey.Fate.Due
+                  || orphan.fate() instanceof OrphanSurvey.Fate.Waits
               ? DriftCause.DRIFT_CAUSE_RETIRING
               : DriftCause.DRIFT_CAUSE_NOT_IN_FILES;
+      case OfSource ofSource -> ofSource.finding().cause();
       case Planned planned ->
           obviousCause(planned.newest().name()).orElseGet(() -> triedCause(planned));
     };
@@ -503,11 +603,20 @@ public final class DriftSurvey {
     return ofZone()
         .map(planner ->
             DriftMessages.planner(
-                planner.getKey(),
-                planner.getValue(),
-                zone.map(Stream::of)
-                    .orElseGet(() -> planner.getValue().zones().keySet().stream().limit(each)),
-                now))
+                    planner.getKey(),
+                    planner.getValue(),
+                    zone.map(Stream::of)
+                        .orElseGet(() -> planner.getValue().zones().keySet().stream().limit(each)),
+                    now)
+                .setSource(
+                    state
+                        .sources()
+                        .membershipOf(planner.getKey())
+                        .map(Membership::source)
+                        .orElse(""))
+                .setEarlierRelease(
+                    HeadSurvey.isOfEarlierRelease(state, planner.getKey(), planner.getValue()))
+                .build())
         .toList();
   }
 

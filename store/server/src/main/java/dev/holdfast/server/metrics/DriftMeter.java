@@ -58,8 +58,7 @@ public final class DriftMeter {
     Tags tags = Tags.of("cause", word.toLowerCase(Locale.ROOT).replace('_', '-'));
     gauge(
         "holdfast.drift.names",
-        "Names whose live records differ from what their planner wants. A zone with an"
-            + " error in its plan files counts as one name",
+        "Names whose live records differ from what their planner wants. Each problem with the plan files of a whole zone counts as one name",
         tags,
         result -> count(cause, result).map(DriftCount::getCount).orElse(0L));
     gauge(

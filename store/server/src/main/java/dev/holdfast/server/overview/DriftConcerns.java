@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The concerns about drift, and the plans that wait.
 record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
@@ -36,7 +37,7 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
                 "Drift at %s: %s"
                     .formatted(
                         entries.getFirst().key().isZone()
-                            ? Concerns.counted(entries.size(), "zone", "zones")
+                            ? Concerns.counted(names(entries).count(), "zone", "zones")
                             : Concerns.counted(entries.size(), "name", "names"),
                         DriftMessages.why(cause)),
                 cause,
@@ -94,11 +95,7 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
         concerns
             .add(kind, severity(cause, first.since()), title)
             .setSince(Times.message(first.since()))
-            .addAllNames(
-                entries.stream()
-                    .limit(Concerns.EXAMPLES)
-                    .map(entry -> entry.key().name().toString())
-                    .toList());
+            .addAllNames(names(entries).limit(Concerns.EXAMPLES).toList());
     if (cause == DriftCause.DRIFT_CAUSE_NOT_EXAMINED) {
       return Optional.of(concern.setNextStep("'holdfast drift' shows the causes."));
     }
@@ -106,7 +103,8 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
     // The detail can mention names of other zones.
     return Optional.of(
         concern
-            .setCause(viewer.seesAll() ? example.getDetail() : example.getRule())
+            .setCause(
+                planners(entries) + (viewer.seesAll() ? example.getDetail() : example.getRule()))
             .setGeneration(example.getGeneration())
             .setNextStep(example.getNextStep()));
   }
@@ -117,9 +115,26 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
           DRIFT_CAUSE_HEALTH_UNKNOWN,
           DRIFT_CAUSE_NEWER_FILES,
+          DRIFT_CAUSE_FILES_BEHIND,
+          DRIFT_CAUSE_FILES_CONTESTED,
           DRIFT_CAUSE_NOT_EXAMINED ->
           since.plus(USUAL_WAIT).isAfter(viewer.now()) ? SEVERITY_NOTICE : SEVERITY_WARNING;
       default -> SEVERITY_WARNING;
     };
+  }
+
+  /// A zone can have several entries.
+  private static Stream<String> names(List<DriftSurvey.Entry> entries) {
+    return entries.stream().map(entry -> entry.key().name().toString()).distinct();
+  }
+
+  /// Names the planners whose files the store does not take, because the next step is about them.
+  private static String planners(List<DriftSurvey.Entry> entries) {
+    List<String> names =
+        entries.stream()
+            .flatMap(entry -> DriftSurvey.refusedPlanner(entry).stream())
+            .distinct()
+            .toList();
+    return names.isEmpty() ? "" : "This concerns %s. ".formatted(Concerns.few(names));
   }
 }

@@ -41,7 +41,8 @@ public final class Overview {
               Command.ClaimEnactment.class,
               Command.ReportEnactment.class,
               Command.ReportBackends.class,
-              Command.ForgetPlanner.class)
+              Command.ForgetPlanner.class,
+              Command.JoinSource.class)
           .map(Class::getSimpleName)
           .collect(Collectors.toUnmodifiableSet());
 

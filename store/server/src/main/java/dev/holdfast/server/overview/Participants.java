@@ -9,11 +9,16 @@ import static dev.holdfast.v1.Severity.SEVERITY_WARNING;
 import dev.holdfast.backend.Reporter;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.HeadSurvey;
 import dev.holdfast.server.signing.MemberReports;
 import dev.holdfast.server.translation.TargetMessages;
 import dev.holdfast.server.translation.Times;
 import dev.holdfast.v1.Alarm;
 import dev.holdfast.v1.Claim;
+import dev.holdfast.v1.Concern;
 import dev.holdfast.v1.Participant;
 import dev.holdfast.v1.Severity;
 import dev.holdfast.v1.StatusResponse;
@@ -22,7 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The nodes, planners and enactors. Each method also adds the concerns about those that it
 /// returns.
@@ -157,7 +164,55 @@ record Participants(Viewer viewer, Concerns concerns) {
         planners.add(planner(Reporter.of(key).planner(), status));
       }
     });
+    addUnprotectedZones();
     return planners;
+  }
+
+  /// A silent planner counts too, because it may only be paused.
+  private void addUnprotectedZones() {
+    State state = viewer.state();
+    SortedSet<DomainName> zones = new TreeSet<>();
+    SortedSet<String> planners = new TreeSet<>();
+    state
+        .planners()
+        .byKey()
+        .forEach((key, status) -> {
+          if (!state.has(Feature.SOURCES) || HeadSurvey.isOfEarlierRelease(state, key, status)) {
+            status.zones().keySet().stream()
+                .filter(PlannerScope.of(state, key)::reachesFilesOf)
+                .filter(viewer::seesZone)
+                .forEach(zone -> {
+                  zones.add(zone);
+                  planners.add(Reporter.of(key).planner());
+                });
+          }
+        });
+    if (zones.isEmpty()) {
+      return;
+    }
+    Concern.Builder concern =
+        concerns
+            .add(
+                CONCERN_KIND_PLANNER,
+                SEVERITY_WARNING,
+                Concerns.counted(zones.size(), "zone is", "zones are")
+                    + " not protected against outdated plan files")
+            .addAllNames(
+                zones.stream().limit(Concerns.EXAMPLES).map(DomainName::toString).toList());
+    if (state.has(Feature.SOURCES)) {
+      concern
+          .setCause(
+              "Planners of an earlier release send no version of their files: %s."
+                  .formatted(Concerns.few(planners)))
+          .setNextStep(
+              "Upgrade these planners. If one has stopped for good, run 'holdfast drift --forget PLANNER'.");
+    } else {
+      concern
+          .setCause(
+              "The store checks the versions of files only from format %d on."
+                  .formatted(Feature.SOURCES.format()))
+          .setNextStep("Upgrade all nodes, and then all planners.");
+    }
   }
 
   private Participant planner(String name, PlannerStatus status) {

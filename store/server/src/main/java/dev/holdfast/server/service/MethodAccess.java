@@ -219,6 +219,8 @@ final class MethodAccess {
     put(RollOutServiceGrpc.getListRollOutsMethod(), ANYTHING);
     put(RetirementServiceGrpc.getListRetirementsMethod(), ANYTHING);
     put(RetirementServiceGrpc.getListLiveNamesMethod(), ANYTHING);
+    put(SourceServiceGrpc.getListHeadsMethod(), ANYTHING);
+    put(SourceServiceGrpc.getCheckCommitMethod(), ANYTHING);
     put(SourceServiceGrpc.getFindSourceMethod(), ANYTHING);
     put(SourceServiceGrpc.getListSourceNamesMethod(), ANYTHING);
     put(

@@ -128,7 +128,10 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
         new DriftSurvey(waiting, refresher.currentConditions(), moment.state(), moment.now(), zone);
     var response = ListDriftResponse.newBuilder().setHeader(headers.of(moment));
     if (after.isEmpty()) {
-      response.setSummary(survey.summary()).addAllPlanners(survey.planners());
+      response
+          .setSummary(survey.summary())
+          .addAllPlanners(survey.planners())
+          .addAllSources(survey.sources());
       if (response.getSummary().equals(DriftSummary.getDefaultInstance())) {
         zone.ifPresent(apex -> requireZone(moment.state(), apex));
       }
@@ -144,7 +147,7 @@ final class PlannerService extends PlannerServiceGrpc.PlannerServiceImplBase {
   }
 
   /// A misspelt zone must not look like one without drift.
-  private static void requireZone(State state, DomainName apex) {
+  static void requireZone(State state, DomainName apex) {
     if (state.zones().find(apex).isEmpty()) {
       throw new Failure.NotFound(
               Rule.NO_SUCH_ZONE,

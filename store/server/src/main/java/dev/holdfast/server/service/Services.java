@@ -23,6 +23,7 @@ import dev.holdfast.server.watch.WatchRegistry;
 import dev.holdfast.v1.ClusterServiceGrpc;
 import dev.holdfast.v1.OverviewServiceGrpc;
 import dev.holdfast.v1.PlanServiceGrpc;
+import dev.holdfast.v1.SourceServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
@@ -123,7 +124,7 @@ public final class Services {
             new ConditionService(reads, headers, node.refresher()),
             new RollOutService(changes, reads, headers),
             new RetirementService(changes, reads, headers),
-            new SourceService(changes, reads, headers),
+            new SourceService(changes, reads, headers, node.waiting()),
             new GuardService(changes, reads, headers),
             new TargetService(changes, reads, headers, node.targetDelays()),
             new BackendService(changes, reads, headers, node.backends()),
@@ -191,6 +192,7 @@ public final class Services {
             MembershipService.CHANGING,
             List.of(
                 PlanServiceGrpc.getRollBackMethod(),
+                SourceServiceGrpc.getAcceptVersionsMethod(),
                 ClusterServiceGrpc.getStatusMethod(),
                 OverviewServiceGrpc.getGetOverviewMethod(),
                 ClusterServiceGrpc.getConfirmMethod(),

@@ -1,14 +1,21 @@
 package dev.holdfast.server.service;
 
+import dev.holdfast.access.Area;
+import dev.holdfast.contract.Failure;
 import dev.holdfast.contract.Limits;
+import dev.holdfast.protocol.controls.Permissions;
 import dev.holdfast.protocol.sources.PlannerHeads;
 import dev.holdfast.protocol.sources.SourceTransitions;
 import dev.holdfast.protocol.sources.VersionOrder;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
+import dev.holdfast.protocol.state.Rule;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.server.call.CallerInterceptor;
+import dev.holdfast.server.drift.CommitProgress;
+import dev.holdfast.server.drift.HeadSurvey;
+import dev.holdfast.server.drift.WaitingNames;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.SourceMessages;
@@ -17,6 +24,8 @@ import dev.holdfast.source.FilesSample;
 import dev.holdfast.source.Offer;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptVersionsResponse;
+import dev.holdfast.v1.CheckCommitRequest;
+import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.FindSourceRequest;
 import dev.holdfast.v1.FindSourceResponse;
 import dev.holdfast.v1.FollowHeadsRequest;
@@ -27,6 +36,8 @@ import dev.holdfast.v1.JoinSourceRequest;
 import dev.holdfast.v1.JoinSourceResponse;
 import dev.holdfast.v1.JudgeVersionsRequest;
 import dev.holdfast.v1.JudgeVersionsResponse;
+import dev.holdfast.v1.ListHeadsRequest;
+import dev.holdfast.v1.ListHeadsResponse;
 import dev.holdfast.v1.ListSourceNamesRequest;
 import dev.holdfast.v1.ListSourceNamesResponse;
 import dev.holdfast.v1.OfferVersionsRequest;
@@ -36,6 +47,7 @@ import dev.holdfast.v1.SourceServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -57,11 +69,13 @@ final class SourceService extends SourceServiceGrpc.SourceServiceImplBase {
   private final Changes changes;
   private final Reads reads;
   private final ResponseHeaders headers;
+  private final WaitingNames waiting;
 
-  SourceService(Changes changes, Reads reads, ResponseHeaders headers) {
+  SourceService(Changes changes, Reads reads, ResponseHeaders headers, WaitingNames waiting) {
     this.changes = changes;
     this.reads = reads;
     this.headers = headers;
+    this.waiting = waiting;
   }
 
   @Override
@@ -207,6 +221,62 @@ final class SourceService extends SourceServiceGrpc.SourceServiceImplBase {
             .setHeader(headers.of(moment))
             .addAllNames(names)
             .setLast(names.size() < Limits.NAMES_PER_CALL ? "" : names.getLast())
+            .build());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void listHeads(ListHeadsRequest request, StreamObserver<ListHeadsResponse> observer) {
+    Optional<String> source = SourceRequests.optionalName(request.getSource());
+    Optional<DomainName> zone = SourceRequests.optionalZone(request.getZone());
+    Pagination page = Pagination.of(request);
+    Optional<HeadSurvey.Place> after = page.afterAs(HeadSurvey.Place::parse);
+    ReadState moment = reads.at(request.getRead());
+    HeadSurvey heads = HeadSurvey.of(waiting, moment.state(), moment.now(), zone);
+    NavigableSet<HeadSurvey.Place> places = heads.places();
+    places.removeIf(
+        heads
+            .visibleTo(CallerInterceptor.name())
+            .and(it -> source.map(it.source()::equals).orElse(true))
+            .negate());
+    if (places.isEmpty()) {
+      zone.filter(RetirementService.readable(moment.state()))
+          .ifPresent(apex -> PlannerService.requireZone(moment.state(), apex));
+      if (source.isPresent()) {
+        throw new Failure.NotFound(
+                Rule.NO_SUCH_SOURCE,
+                "There is no source %s%s that you may read; 'holdfast source list' shows the sources"
+                    .formatted(source.get(), zone.map(it -> " in zone " + it).orElse("")))
+            .toException();
+      }
+    }
+    var filled =
+        page.fill(
+            after.map(last -> places.tailSet(last, false)).orElse(places).iterator(),
+            HeadSurvey.Place::text,
+            it -> Optional.of(heads.message(it)));
+    observer.onNext(
+        ListHeadsResponse.newBuilder()
+            .setHeader(headers.of(moment))
+            .addAllHeads(filled.messages())
+            .setNextPageToken(filled.nextToken())
+            .setPartial(
+                !Permissions.mayRead(moment.state(), CallerInterceptor.name(), Area.store()))
+            .build());
+    observer.onCompleted();
+  }
+
+  /// An unknown source or zone is no error, because the commit may bring it.
+  @Override
+  public void checkCommit(
+      CheckCommitRequest request, StreamObserver<CheckCommitResponse> observer) {
+    Optional<DomainName> zone = SourceRequests.optionalZone(request.getZone());
+    ReadState moment = reads.at(request.getRead());
+    HeadSurvey heads = HeadSurvey.of(waiting, moment.state(), moment.now(), zone);
+    observer.onNext(
+        new CommitProgress(heads, request, CallerInterceptor.name())
+            .response()
+            .setHeader(headers.of(moment))
             .build());
     observer.onCompleted();
   }

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /// Drift and planners as messages.
 public final class DriftMessages {
+  private static final String ACCEPT =
+      "run 'holdfast source accept SOURCE --planner PLANNER --reason TEXT'.";
+
   private DriftMessages() {}
 
   public static DriftCause cause(Drift.Cause cause) {
@@ -38,6 +41,11 @@ public final class DriftMessages {
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR -> "waiting for an enactor";
       case DRIFT_CAUSE_NOT_IN_FILES -> "not in the files";
       case DRIFT_CAUSE_RETIRING -> "being retired";
+      case DRIFT_CAUSE_FILES_BEHIND -> "files are behind";
+      case DRIFT_CAUSE_FILES_DIVERGED -> "files have diverged";
+      case DRIFT_CAUSE_FILES_NOT_COMPARABLE -> "files not comparable";
+      case DRIFT_CAUSE_FILES_CONTESTED -> "planners disagree";
+      case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not wholly live";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";
       case DRIFT_CAUSE_ROLLOUT_ABORTED -> "roll-out aborted";
@@ -55,7 +63,21 @@ public final class DriftMessages {
           "To keep the change, write it into the name's entry in its plan file. To return to the"
               + " file, run 'holdfast records give-back NAME'.";
       case DRIFT_CAUSE_NEWER_FILES ->
-          "Give this planner the same plan files as the others, or stop it.";
+          "Give all planners the newest plan files, and upgrade those of earlier releases.";
+      case DRIFT_CAUSE_FILES_BEHIND ->
+          "Update this planner's files; until then it only checks backends in the zone. To go back to its files on purpose, "
+              + ACCEPT;
+      case DRIFT_CAUSE_FILES_DIVERGED ->
+          "Bring this planner's clone to the newest commit of the source's branch. If the history was rewritten and this planner is right, "
+              + ACCEPT;
+      case DRIFT_CAUSE_FILES_NOT_COMPARABLE ->
+          "Give this planner's files a commit or a number, as the source has. To change how the source is ordered, "
+              + ACCEPT;
+      case DRIFT_CAUSE_FILES_CONTESTED ->
+          "Give all planners of the source the same files. If this planner's files are the right ones and cannot wait, "
+              + ACCEPT;
+      case DRIFT_CAUSE_FILES_NOT_LIVE ->
+          "If a plan waits, 'holdfast plan diff PLAN' shows why. Correct the entries of names that were rolled back, or give them back. Otherwise read the log of the source's planner, or submit the files again.";
       case DRIFT_CAUSE_HEALTH_UNKNOWN ->
           "This ends when the planner has checked each backend once. If it lasts, read the"
               + " planner's log.";
@@ -92,7 +114,7 @@ public final class DriftMessages {
   }
 
   /// @param zones those of its zones to list by name
-  public static PlannerState planner(
+  public static PlannerState.Builder planner(
       String key, PlannerStatus status, Stream<DomainName> zones, Instant now) {
     Reporter reporter = Reporter.of(key);
     return PlannerState.newBuilder()
@@ -104,7 +126,6 @@ public final class DriftMessages {
         .setUnlistedCount(status.summary().unlisted())
         .setMissedCount(status.summary().missed())
         .setZoneCount(status.zones().size())
-        .addAllZones(zones.map(DomainName::toString).toList())
-        .build();
+        .addAllZones(zones.map(DomainName::toString).toList());
   }
 }

@@ -187,7 +187,8 @@ public final class PlannerMessages {
         new PlannerStatus.Summary(
             request.getTrouble(),
             Field.of("unlisted_count").number(request.getUnlistedCount(), 0, Integer.MAX_VALUE),
-            Field.of("missed_count").number(request.getMissedCount(), 0, Long.MAX_VALUE)),
+            Field.of("missed_count").number(request.getMissedCount(), 0, Long.MAX_VALUE),
+            request.getKnowsSources()),
         request.getPart(),
         each(
             "zones",
@@ -235,6 +236,11 @@ public final class PlannerMessages {
       case DRIFT_CAUSE_WAITING_FOR_ENACTOR,
           DRIFT_CAUSE_NOT_IN_FILES,
           DRIFT_CAUSE_RETIRING,
+          DRIFT_CAUSE_FILES_BEHIND,
+          DRIFT_CAUSE_FILES_DIVERGED,
+          DRIFT_CAUSE_FILES_NOT_COMPARABLE,
+          DRIFT_CAUSE_FILES_CONTESTED,
+          DRIFT_CAUSE_FILES_NOT_LIVE,
           DRIFT_CAUSE_FROZEN,
           DRIFT_CAUSE_REFUSED_BY_GUARD,
           DRIFT_CAUSE_NO_SUCH_ZONE,

@@ -13,6 +13,7 @@ import dev.holdfast.v1.AbortRollOutRequest;
 import dev.holdfast.v1.ApproveStageRequest;
 import dev.holdfast.v1.GateKind;
 import dev.holdfast.v1.GateVerdict;
+import dev.holdfast.v1.PendingPlan;
 import dev.holdfast.v1.ResumeRollOutRequest;
 import dev.holdfast.v1.RollOutPhase;
 import dev.holdfast.v1.RollOutResult;
@@ -126,10 +127,8 @@ public final class RollOutMessages {
           .effect(generation, zone.name())
           .filter(effect -> effect.waiting() > 0)
           .ifPresent(effect ->
-              message
-                  .addPendingPlansBuilder()
-                  .setGeneration(generation)
-                  .setEndpointCount(effect.waiting()));
+              message.addPendingPlans(
+                  pending(state, generation).setEndpointCount(effect.waiting())));
     }
     return message.build();
   }
@@ -219,5 +218,16 @@ public final class RollOutMessages {
       case ABORTED -> RollOutPhase.ROLL_OUT_PHASE_ABORTED;
       case RESUMED -> RollOutPhase.ROLL_OUT_PHASE_RESUMED;
     };
+  }
+
+  private static PendingPlan.Builder pending(State state, long generation) {
+    PendingPlan.Builder message = PendingPlan.newBuilder().setGeneration(generation);
+    state
+        .plans()
+        .find(generation)
+        .flatMap(plan -> plan.origin().sourceFiles())
+        .map(SourceMessages::message)
+        .ifPresent(message::setFiles);
+    return message;
   }
 }

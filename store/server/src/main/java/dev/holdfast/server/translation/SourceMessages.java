@@ -11,6 +11,7 @@ import dev.holdfast.source.Version;
 import dev.holdfast.v1.FilesCheckout;
 import dev.holdfast.v1.FollowedHead;
 import dev.holdfast.v1.HeadExtent;
+import dev.holdfast.v1.HeadState;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.PlannerCopy;
 import dev.holdfast.v1.VersionStanding;
@@ -78,6 +79,7 @@ public final class SourceMessages {
   public static PlannerCopy message(Head.Copy copy) {
     return PlannerCopy.newBuilder()
         .setPlanner(Reporter.of(copy.planner()).planner())
+        .setCaller(Reporter.of(copy.planner()).caller())
         .setVersion(message(copy.version()))
         .setStanding(message(copy.standing()))
         .setHadHead(copy.hadHead())
@@ -100,5 +102,18 @@ public final class SourceMessages {
             .setContested(head.isContested());
     head.ownCopy().map(SourceMessages::message).ifPresent(message::setOwnCopy);
     return message.build();
+  }
+
+  /// The state of a head in a few words.
+  public static String text(HeadState state) {
+    return switch (state) {
+      case HEAD_STATE_LIVE -> "wholly live";
+      case HEAD_STATE_NO_FILES -> "no files";
+      case HEAD_STATE_NOT_PLANNED -> "not wholly planned";
+      case HEAD_STATE_ROLLED_BACK -> "names rolled back";
+      case HEAD_STATE_PLAN_WAITS -> "a plan waits";
+      case HEAD_STATE_NOT_OFFERED -> "files new or broken";
+      case HEAD_STATE_UNSPECIFIED, UNRECOGNIZED -> "unknown";
+    };
   }
 }

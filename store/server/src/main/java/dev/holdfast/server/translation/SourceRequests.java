@@ -2,6 +2,7 @@ package dev.holdfast.server.translation;
 
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command;
+import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import dev.holdfast.source.FilesSample;
@@ -11,6 +12,7 @@ import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.Version;
 import dev.holdfast.v1.AcceptVersionsRequest;
+import dev.holdfast.v1.AcceptedVersion;
 import dev.holdfast.v1.FilesCheckout;
 import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.JoinSourceRequest;
@@ -45,6 +47,16 @@ public final class SourceRequests {
         });
   }
 
+  public static Optional<String> optionalName(String text) {
+    return Optional.of(text).filter(it -> !it.isEmpty()).map(it -> name(Field.of("source"), it));
+  }
+
+  public static Optional<DomainName> optionalZone(String text) {
+    return Optional.of(text)
+        .filter(it -> !it.isEmpty())
+        .map(it -> Names.read(Field.of("zone"), it));
+  }
+
   /// The key of a planner, or nothing for files that are submitted once.
   public static String planner(String name, String caller) {
     return name.isEmpty() ? "" : PlannerMessages.key(name, caller);
@@ -53,7 +65,7 @@ public final class SourceRequests {
   public static Command.JoinSource join(JoinSourceRequest request, String caller) {
     return new Command.JoinSource(
         planner(request.getPlanner(), caller),
-        request.getSource().isEmpty() ? "" : name(Field.of("source"), request.getSource()),
+        optionalName(request.getSource()).orElse(""),
         sample(request.getFiles()));
   }
 
@@ -90,7 +102,7 @@ public final class SourceRequests {
                             Times.instant(field.child("commit.time"), it.getTime()),
                             it.getAuthor(),
                             it.getSubject())),
-                message.getNumber()));
+                field.child("number").number(message.getNumber(), 0, Long.MAX_VALUE)));
   }
 
   public static Offer offer(VersionOffer message, String caller) {
@@ -146,23 +158,23 @@ public final class SourceRequests {
     Field.of("versions").count(request.getVersionsCount(), 1, Limits.NAMES_PER_CALL, "versions");
     return new Command.AcceptVersions(
         name(Field.of("source"), request.getSource()),
-        PlannerMessages.each(
-            "versions",
-            request.getVersionsList(),
-            (field, one) ->
-                new Command.ZoneVersion(
-                    Names.read(field.child("zone"), one.getZone()),
-                    new Version(
-                        one.getVersion().getDigest(),
-                        checkout(field.child("version.checkout"), one.getVersion().getCheckout()),
-                        one.getVersion().getEdited()))));
+        PlannerMessages.each("versions", request.getVersionsList(), SourceRequests::accepted));
+  }
+
+  private static Command.ZoneVersion accepted(Field field, AcceptedVersion message) {
+    if (!message.hasVersion()) {
+      throw field.child("version").invalid("is missing; give one that ListHeads returns");
+    }
+    return new Command.ZoneVersion(
+        Names.read(field.child("zone"), message.getZone()),
+        new Version(
+            message.getVersion().getDigest(),
+            checkout(field.child("version.checkout"), message.getVersion().getCheckout()),
+            message.getVersion().getEdited()));
   }
 
   public static Command.ForgetSource forget(ForgetSourceRequest request) {
     return new Command.ForgetSource(
-        name(Field.of("source"), request.getSource()),
-        Optional.of(request.getZone())
-            .filter(it -> !it.isEmpty())
-            .map(it -> Names.read(Field.of("zone"), it)));
+        name(Field.of("source"), request.getSource()), optionalZone(request.getZone()));
   }
 }

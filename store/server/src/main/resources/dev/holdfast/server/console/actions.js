@@ -1,7 +1,7 @@
 // Approve, abort, resume, drain, undrain and the roll-back of a plan. The node computes each preview.
 import { call, change } from './api.js';
 import { offer } from './dialog.js';
-import { counted, cut, difference, grid, problem, tags } from './parts.js';
+import { counted, cut, difference, grid, problem, tags, version } from './parts.js';
 const { div, input, label, p } = tags;
 
 const SHOWN = 20;
@@ -25,6 +25,7 @@ async function coming({ rollout: { pendingPlans: [newest] = [] } }) {
   const request = { generation: newest.generation, changesOnly: true, mode: 'ENACT_MODE_INDEPENDENT', page: { pageSize: SHOWN } };
   return [
     p({}, `Plan ${newest.generation} waits at ${counted(newest.endpointCount, 'name')}, unless a newer plan replaces it:`),
+    version(newest.files) && p({ class: 'quiet' }, version(newest.files)),
     // The plan may also have names that the caller may not read.
     await call('PlanService/DiffPlan', request).then(({ endpoints = [], nextPageToken }) =>
       changeTable(endpoints.map(({ name, live, planned }) => [live, { ...planned, name }]), nextPageToken), problem),

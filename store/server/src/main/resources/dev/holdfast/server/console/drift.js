@@ -1,7 +1,7 @@
 // The names that are not as their planners want, and the planners. `#/drift/eu.example.` shows one zone.
 import { LOCAL, call, poll } from './api.js';
 import { conditionCounts } from './conditions.js';
-import { badge, cut, endpointLink, grid, loaded, part, planLink, tags, when } from './parts.js';
+import { badge, counted, cut, endpointLink, grid, loaded, part, planLink, tags, version, when } from './parts.js';
 const { a, div, h1, li, p, strong, ul } = tags;
 
 const SHOWN = 100;
@@ -18,6 +18,11 @@ const CAUSES = {
   DRIFT_CAUSE_WAITING_FOR_ENACTOR: 'waiting for an enactor',
   DRIFT_CAUSE_NOT_IN_FILES: 'not in the files',
   DRIFT_CAUSE_RETIRING: 'being retired',
+  DRIFT_CAUSE_FILES_BEHIND: 'files are behind',
+  DRIFT_CAUSE_FILES_DIVERGED: 'files have diverged',
+  DRIFT_CAUSE_FILES_NOT_COMPARABLE: 'files not comparable',
+  DRIFT_CAUSE_FILES_CONTESTED: 'planners disagree',
+  DRIFT_CAUSE_FILES_NOT_LIVE: 'files not wholly live',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
   DRIFT_CAUSE_ROLLOUT_ABORTED: 'roll-out aborted',
@@ -69,11 +74,15 @@ const planner = report => [
   zones(report),
   div({},
     report.silent && div({}, "Restart it. If it has stopped for good, remove it with 'holdfast drift --forget PLANNER'."),
+    report.earlierRelease && div({}, 'It is of an earlier release, so its zones are not protected against outdated plan files. Upgrade it.'),
     report.trouble && div({}, report.trouble),
     report.missedCount && div({}, `Differences that only its full comparison found: ${report.missedCount}.`)),
 ];
 
-function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [] }) {
+const source = ({ files, zoneCount, liveZoneCount = 0 }) =>
+  [files.source, `${liveZoneCount} of ${counted(zoneCount, 'zone')}`, version(files) || 'files without a commit or number'];
+
+function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [], sources = [] }) {
   const total = (counts.causes || []).reduce((sum, { count }) => sum + Number(count), 0);
   const steps = new Map(entries.map(entry => [entry.cause, entry.nextStep]));
   return [
@@ -84,6 +93,7 @@ function lists({ entries = [], nextPageToken, summary: counts = {}, planners = [
       grid('Drifting names', ['name', 'since', 'why', 'detail', 'plan', 'planner'], entries.map(name), nothing(counts))),
     steps.size > 0 && part('Next steps', ul({}, [...steps].map(([cause, step]) => li({}, strong({}, why(cause)), ': ', step)))),
     part('Planners', grid('Reports of planners', ['planner', 'state', 'last report', 'zones', 'notes'], planners.map(planner), 'None')),
+    sources.length > 0 && part('Sources', grid('Versions of sources', ['source', 'wholly live in', 'version'], sources.map(source))),
   ];
 }
 

@@ -3,7 +3,7 @@ import { LOCAL, all, call, findPlan, stream } from './api.js';
 import { explanation } from './conditions.js';
 import { confirmation, offer, outcome } from './dialog.js';
 import { freeze, override, rollBack, unfreeze } from './changes.js';
-import { badge, cut, difference, endpointLink, generationLink, grid, loaded, part, planLink, problem, records, tags, when } from './parts.js';
+import { badge, cut, difference, endpointLink, generationLink, grid, loaded, part, planLink, planReason, problem, records, tags, when } from './parts.js';
 const { button, div, form, h1, input, label, p } = tags;
 
 const SHOWN = 50;
@@ -133,7 +133,7 @@ function origin({ plan, author, reason, enactedAt }) {
   const enactment = text => div({ class: 'quiet' }, text);
   return [
     div({}, plan.author, author !== plan.author && enactment(`enacted by ${author}`)),
-    div({}, plan.reason, reason && reason !== plan.reason && enactment(`enacted with the reason: ${reason}`)),
+    div({}, planReason(plan), reason && reason !== plan.reason && enactment(`enacted with the reason: ${reason}`)),
   ];
 }
 

@@ -2,7 +2,7 @@
 import { call, poll } from './api.js';
 import { actionButtons, drainButton } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
-import { counted, cut, endpointLink, grid, loaded, part, planLink, plot, subjects, tags, when } from './parts.js';
+import { counted, cut, endpointLink, grid, loaded, part, planLink, planReason, plot, subjects, tags, when } from './parts.js';
 import { followRates, rateText } from './rates.js';
 const { a, details, div, h1, h2, h3, li, ol, p, span, strong, summary, ul } = tags;
 
@@ -63,7 +63,7 @@ const changed = ({ entry, entryCount, plan, actions }, set) => [
     : entry.result + (entryCount > 1 ? ` (the last of ${entryCount} steps)` : ''),
   subjects(plan ? [] : entry.subjects, 2),
   plan ? plan.author : entry.caller,
-  plan ? plan.reason : entry.reason,
+  plan ? planReason(plan) : entry.reason,
   actionButtons(actions, set),
 ];
 

@@ -52,6 +52,17 @@ function subject(text) {
   return endpoint ? [endpointLink(endpoint), type] : /^plan \d+$/.test(text) ? generationLink(text.slice(5), text) : text;
 }
 
+// The commit or number of some plan files, in the words of the store. It is empty if they have neither.
+export const version = ({ checkout: { commit, number } = {}, edited } = {}) => (commit
+  ? `commit ${commit.id.slice(0, 8)}${edited ? ' (edited)' : ''} by ${commit.author || ''}: ${commit.subject || ''}`
+  : number ? `version ${number}` : '');
+
+// A planner gives the commit as the reason of its plan, but a person may give another reason.
+export function planReason({ files, reason = '' }) {
+  const commit = version(files);
+  return commit && reason && reason !== commit ? `${commit} (${reason})` : commit || reason;
+}
+
 // For a plan that is known to exist.
 export const planLink = generation => a({ href: '#/plan/' + generation, class: 'name' }, 'plan ' + generation);
 

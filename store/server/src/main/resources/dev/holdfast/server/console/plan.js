@@ -3,7 +3,7 @@ import { LOCAL, all, call, change, stream } from './api.js';
 import { follow } from './audit.js';
 import { actionButtons } from './actions.js';
 import { confirmation, outcome } from './dialog.js';
-import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, problem, tags, verdict, when } from './parts.js';
+import { badge, counted, cut, difference, endpointLink, grid, loaded, part, planLink, planReason, problem, tags, verdict, when } from './parts.js';
 import { madeLive, timeline } from './timeline.js';
 const { button, div, h1, li, p, strong, ul } = tags;
 
@@ -93,7 +93,7 @@ const enactors = (generation, targets) => targets.flatMap(({ name, claims = [], 
 ]).join(', ');
 
 // What caused a plan: a planner's files, its health checks, or a person or another program.
-const source = plan => (plan.source || '').replace('PLAN_SOURCE_', '').toLowerCase();
+const source = plan => (plan.source || '').replace('PLAN_SOURCE_', '').toLowerCase() + (plan.files ? ` (${plan.files.source})` : '');
 
 const viewAll = ({ plans, more, targets, waitingPlans, enacted = {}, error, auditError }) => div({},
   h1({}, 'Plans'),
@@ -104,7 +104,7 @@ const viewAll = ({ plans, more, targets, waitingPlans, enacted = {}, error, audi
       cut(plans.length > DRAWN, `The newest ${DRAWN} plans are drawn. The table below has more.`)),
     grid('Plans', ['plan', 'state', 'live at', 'other targets', 'source', 'author', 'reason', 'opened'], plans.map(plan => [
       planLink(plan.generation), stateOf(plan, waitingPlans), share(plan.live, plan.endpointCount), enactors(plan.generation, targets),
-      source(plan), plan.author, plan.reason, when(plan.openedAt),
+      source(plan), plan.author, planReason(plan), when(plan.openedAt),
     ]), 'No plan'),
     cut(more, `The newest ${SHOWN} plans are shown. 'holdfast plan list --limit N' lists more.`),
   ]));
@@ -126,7 +126,7 @@ function viewOne(data, user) {
   return div({},
     h1({}, `Plan ${generation}`),
     problem(error),
-    plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }, waitingPlans), `. By ${plan.author}, `, when(plan.openedAt), `: ${plan.reason || 'no reason given'}`),
+    plan && p({}, stateOf({ ...plan, live: Number(found.liveEndpointCount || 0) }, waitingPlans), `. By ${plan.author}, `, when(plan.openedAt), `: ${planReason(plan) || 'no reason given'}`),
     plan && p({}, 'Live at ', share(found.liveEndpointCount || 0, plan.endpointCount)),
     outcome(data),
     plan && user.mayChange && actionButtons([{ rollBack: { allOfPlan: generation } }], set),

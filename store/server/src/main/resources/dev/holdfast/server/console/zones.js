@@ -1,6 +1,6 @@
 // The zones with their protections and their load. The address holds the search text.
 import { LOCAL, all, poll } from './api.js';
-import { badge, cut, duration, grid, loaded, planLink, tags, when } from './parts.js';
+import { badge, cut, duration, grid, loaded, planLink, tags, version, when } from './parts.js';
 import { followRates, rateText, zoneRates } from './rates.js';
 const { a, details, div, form, h1, input, label, summary } = tags;
 
@@ -48,7 +48,7 @@ const gate = ({ policy, trial, rollout: { answer = trial } = {} }) => (policy.ga
 
 const stages = zone => div({},
   phase(zone),
-  (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${plan.endpointCount} names`)),
+  (zone.pendingPlans || []).slice(0, 1).map(plan => div({}, planLink(plan.generation), ` at ${plan.endpointCount} names`, div({ class: 'quiet' }, version(plan.files)))),
   div({ class: 'quiet' }, zone.policy.stagePercents.join(' %, ') + ' %; ', gate(zone)));
 
 const row = ({ zone, guards, budget, rollout, signing, signingProblem }, codes) => [

@@ -1,0 +1,88 @@
+package dev.holdfast.cli.source;
+
+import dev.holdfast.agents.planner.VersionMessages;
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.cli.console.Table;
+import dev.holdfast.cli.console.Times;
+import dev.holdfast.server.translation.SourceMessages;
+import dev.holdfast.v1.PlanFiles;
+import dev.holdfast.v1.PlannerCopy;
+import dev.holdfast.v1.SourceHead;
+import dev.holdfast.v1.VersionStanding;
+import dev.holdfast.v1.ZoneVersion;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Prints versions and heads.
+public final class SourceText {
+  private static final int ZONES_NAMED = 3;
+
+  private SourceText() {}
+
+  public static String of(PlanFiles files) {
+    return VersionMessages.files(files).text();
+  }
+
+  public static String of(ZoneVersion version) {
+    return VersionMessages.version(version).text();
+  }
+
+  static String planner(PlannerCopy copy) {
+    return new Reporter(copy.getPlanner(), copy.getCaller()).key();
+  }
+
+  static String zones(List<String> zones) {
+    return zones.stream().limit(ZONES_NAMED).collect(Collectors.joining(", "))
+        + (zones.size() > ZONES_NAMED ? " and %d more".formatted(zones.size() - ZONES_NAMED) : "");
+  }
+
+  static String heads(List<SourceHead> heads) {
+    Table table = Table.of("SOURCE", "ZONE", "NAMES", "STATE", "ACCEPTED", "VERSION");
+    Table others = Table.of("PLANNER", "SOURCE", "ZONE", "STANDING", "SINCE", "VERSION");
+    for (SourceHead head : heads) {
+      table.row(
+          head.getSource(),
+          head.getZone().isEmpty() ? "-" : head.getZone(),
+          head.getNameCount(),
+          SourceMessages.text(head.getState()),
+          Times.print(head.getAcceptedAt()),
+          head.hasVersion() ? of(head.getVersion()) : "-");
+      head.getCopiesList().stream()
+          .filter(SourceText::isOtherVersion)
+          .forEach(copy ->
+              others.row(
+                  planner(copy),
+                  head.getSource(),
+                  head.getZone(),
+                  standing(head, copy),
+                  Times.print(copy.getSince()),
+                  of(copy.getVersion())));
+    }
+    return table + (others.isEmpty() ? "" : "\n\nPlanners with other versions:\n" + others);
+  }
+
+  static boolean isOtherVersion(PlannerCopy copy) {
+    return copy.getReporting() && copy.getStanding() != VersionStanding.VERSION_STANDING_AT_HEAD;
+  }
+
+  private static String standing(SourceHead head, PlannerCopy copy) {
+    if (head.hasNextVersion() && head.getNextVersion().equals(copy.getVersion())) {
+      return "accepted";
+    }
+    return switch (copy.getStanding()) {
+      case VERSION_STANDING_NEWER -> "newer";
+      case VERSION_STANDING_CHOSEN -> "accepted";
+      case VERSION_STANDING_BEHIND -> copy.getDrifting() ? "behind" : "behind, same records";
+      case VERSION_STANDING_DIVERGED -> "diverged";
+      case VERSION_STANDING_NOT_COMPARABLE -> "not comparable";
+      case VERSION_STANDING_CONTESTED -> "contested";
+      case VERSION_STANDING_OUTVOTED -> "outvoted";
+      case VERSION_STANDING_AT_HEAD,
+          VERSION_STANDING_FORBIDDEN,
+          VERSION_STANDING_HEAD_MOVED,
+          VERSION_STANDING_UNSPECIFIED,
+          UNRECOGNIZED ->
+          "unknown";
+    };
+  }
+}

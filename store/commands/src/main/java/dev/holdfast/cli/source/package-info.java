@@ -1,0 +1,2 @@
+/// `holdfast source`: the newest plan files of each team, as the store has them.
+package dev.holdfast.cli.source;

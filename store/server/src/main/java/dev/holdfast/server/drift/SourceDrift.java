@@ -1,0 +1,140 @@
+package dev.holdfast.server.drift;
+
+import dev.holdfast.plan.Plan;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.server.translation.SourceMessages;
+import dev.holdfast.source.Head;
+import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Standing;
+import dev.holdfast.source.Version;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.HeadState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Finds the drift of whole zones: planners whose files cannot become the head, and heads that do
+/// not go live. For one thread.
+final class SourceDrift {
+
+  /// Each new version is not wholly live for a moment, and that is no drift.
+  private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
+
+  /// @param planner its key; empty if the finding is about the head itself
+  /// @param generation of the plan that waits, or 0
+  record Finding(
+      SourceZone stored,
+      String planner,
+      Instant since,
+      DriftCause cause,
+      long generation,
+      String detail) {}
+
+  private final HeadSurvey heads;
+  private final State state;
+
+  /// The times of the revisions in the audit log. It is filled at its first use.
+  private final Map<Long, Instant> times = new HashMap<>();
+
+  SourceDrift(HeadSurvey heads) {
+    this.heads = heads;
+    this.state = heads.state();
+  }
+
+  Stream<Finding> ofPlanners() {
+    return state
+        .sources()
+        .all()
+        .filter(it -> heads.isWanted(it.zone()))
+        .flatMap(stored ->
+            stored.head().copies().stream()
+                .flatMap(copy ->
+                    heads
+                        .causeOf(stored, copy)
+                        .map(cause ->
+                            new Finding(
+                                stored,
+                                copy.planner(),
+                                copy.since(),
+                                cause,
+                                0,
+                                detail(stored, copy)))
+                        .stream()));
+  }
+
+  private static String detail(SourceZone stored, Head.Copy copy) {
+    Version head = stored.head().version();
+    String versions =
+        head.checkout().isOrdered() || copy.version().checkout().isOrdered()
+            ? "The planner has %s; source %s is at %s"
+                .formatted(copy.version().text(), stored.source(), head.text())
+            : "The planner's files differ from those that source %s got at %s, and neither have a commit or number"
+                .formatted(
+                    stored.source(), stored.head().by().at().truncatedTo(ChronoUnit.SECONDS));
+    return versions
+        + (copy.standing() == Standing.OUTVOTED
+            ? "; the planner is outvoted, so its files do not pass even if it is left alone"
+            : "");
+  }
+
+  /// @param isExplained whether the entry of some name shows why a head is not wholly live
+  Stream<Finding> ofHeads(Predicate<SourceZone> isExplained) {
+    return heads
+        .withFiles()
+        .filter(it -> heads.stateOf(it) != HeadState.HEAD_STATE_LIVE && !isExplained.test(it))
+        .map(this::notLive)
+        .filter(
+            it -> !it.since().plus(USUAL_WAIT).isAfter(state.clock()) || isGivenUp(it.stored()));
+  }
+
+  /// Whether a part of the head was abandoned or undone, and no planner is there to propose it
+  /// again.
+  private boolean isGivenUp(SourceZone stored) {
+    return stored.head().progress().doubtedAt() > stored.head().movedAt()
+        && heads.planners(stored).findAny().isEmpty();
+  }
+
+  private Finding notLive(SourceZone stored) {
+    HeadState why = heads.stateOf(stored);
+    Optional<Plan.Sealed> plan =
+        why == HeadState.HEAD_STATE_PLAN_WAITS
+            ? heads.plansWaitingIn(stored).min(Comparator.comparing(it -> it.sealed().at()))
+            : Optional.empty();
+    String example =
+        stored.rolledBack().keySet().stream().findFirst().map(it -> ", such as " + it).orElse("");
+    return new Finding(
+        stored,
+        "",
+        plan.map(it -> it.sealed().at()).orElseGet(() -> lastChange(stored.head())),
+        DriftCause.DRIFT_CAUSE_FILES_NOT_LIVE,
+        plan.map(Plan.Sealed::generation).orElse(0L),
+        "%s%s; source %s is at %s"
+            .formatted(
+                SourceMessages.text(why),
+                example,
+                stored.source(),
+                stored.head().version().text()));
+  }
+
+  /// The head has only the revisions of its last plan and its last doubt. If the audit log no
+  /// longer has their times, they count as old as the version.
+  private Instant lastChange(Head head) {
+    if (times.isEmpty()) {
+      state.audit().entries().values().forEach(it -> times.putIfAbsent(it.revision(), it.at()));
+    }
+    Instant accepted = head.by().at();
+    return Collections.max(
+        List.of(
+            accepted,
+            times.getOrDefault(head.movedAt(), accepted),
+            times.getOrDefault(head.progress().doubtedAt(), accepted)));
+  }
+}
