@@ -9,6 +9,13 @@
 (* that refuses a plan for some time.  A plan that waits at no name is     *)
 (* deleted at once.                                                        *)
 (*                                                                         *)
+(* Head.tla and Versions.tla decide which files are the newest. The order  *)
+(* in this module is that of planners of release 0.3.0, which have no      *)
+(* source: the files that were read last win. `Latest`, `IsNewer`, the     *)
+(* state file and all models with two planners describe only those         *)
+(* planners, and do not protect against an old clone. The rules for hand   *)
+(* edits, refusals and waiting plans hold for all planners.                *)
+(*                                                                         *)
 (* Generations have no bound.  The model is finite because disturbances    *)
 (* are counted, and because planners come to rest, which is checked.       *)
 (***************************************************************************)
@@ -178,7 +185,8 @@ AllAtRest   == \A p \in Planners : IsAtRest(p)
 (*   wish    the wish when the planners were last at rest with no plan     *)
 (*   recent  the types that were edited since then                         *)
 
-(* The planner that took in its files last.                                *)
+(* The planner that took in its files last. Release 0.3.0 takes these for  *)
+(* the newest files, although they may be an old copy.                     *)
 Latest == CHOOSE p \in Planners : \A q \in Planners : Since(q) <= Since(p)
 
 Unedited(wish) ==

@@ -261,16 +261,20 @@ TypesApart == "types apart" \notin Without
 TypesAddUp == "types add up" \notin Without
 
 \* A planner leaves a name to a planner with newer files.
+\* This rule is only for planners of release 0.3.0.
 NewerFilesWin == "newer files win" \notin Without
 
 \* A planner with a state file keeps the version of unchanged files.
+\* This rule is only for planners of release 0.3.0.
 VersionSurvivesRestart == "version survives restart" \notin Without
 
 \* Files of the same version are not newer.
+\* This rule is only for planners of release 0.3.0.
 SameFilesShare == "same files share" \notin Without
 
 \* Files are newer if their planner took them in later, and not if it made a
 \* plan later.
+\* This rule is only for planners of release 0.3.0.
 FilesOrderedByIntake == "files ordered by intake" \notin Without
 
 \* A name that is changed by hand keeps the origin of what was planned.
@@ -653,15 +657,18 @@ RetiringHasBudget == "retiring has budget" \notin Without
 RetiringWaits == "retiring waits" \notin Without
 
 \* A name is an orphan only if all its planners report it.
+\* This rule is only for planners of release 0.3.0.
 AllPlannersAgree == "all planners agree" \notin Without
 
 \* No name is retired while a planner lacks more names than the budget.
 WholeListCounts == "whole list counts" \notin Without
 
 \* A name that a departed planner still had is not retired.
+\* This rule is only for planners of release 0.3.0.
 DepartureDisputes == "departure disputes" \notin Without
 
 \* The other planners wait as long as the departed one would have waited.
+\* This rule is only for planners of release 0.3.0.
 DepartureKeepsDelay == "departure keeps delay" \notin Without
 
 \* A retired name that was brought back by hand is no orphan.

@@ -17,6 +17,7 @@ public final class Resources {
           "wanted",
           "guards",
           "planner",
+          "sources",
           "variants",
           "rollout",
           "targets",

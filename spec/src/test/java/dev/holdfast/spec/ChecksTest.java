@@ -57,7 +57,7 @@ class ChecksTest {
             .filter(check -> check.expected() instanceof Expectation.Breaks)
             .map(check -> Resources.model(check.configuration()).orElseThrow())
             .collect(Collectors.joining());
-    for (String module : List.of("Rules", "ConsensusRules")) {
+    for (String module : List.of("Rules", "ConsensusRules", "SourceRules")) {
       assertThat(quoted(Resources.module(module).orElseThrow().split("\n\n\\\\\\*")[0]))
           .hasSizeGreaterThan(12)
           .allSatisfy(rule -> assertThat(broken).contains("\"" + rule + "\""));
@@ -106,7 +106,7 @@ class ChecksTest {
             "PlanEnactCleanUp",
             "LateRequests",
             "Planning",
-            "Reconcile",
+            "Reconcile", "Head", "Versions", "Returns",
             "Wanted",
             "Planners",
             "Limits",
@@ -191,6 +191,13 @@ class ChecksTest {
         .extracting(Check::configuration)
         .contains("Wanted")
         .anyMatch(name -> name.startsWith("Wanted_bug_"));
+  }
+
+  @Test
+  void theDefaultChecksShowALatePlanner() {
+    assertThat(Checks.select(Extent.DEFAULT))
+        .extracting(Check::configuration)
+        .contains("Head", "Head_bug_only_newer_plans", "Versions");
   }
 
   @Test

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The state machine takes and refuses the same steps as the modules that have a store of their
-/// own. [ModuleComparisonTest] compares the small models of `Wanted` and `Retirement`.
+/// own. [ModuleComparisonTest] compares the small models of `Wanted`, `Retirement` and sources.
 ///
 /// The small size compares a sample of the large models, and all states of the others.
 @Tag("long")
@@ -19,6 +19,8 @@ class ModuleComparisonIT {
     "Wanted_regions,   Refresh",
     "ZoneGuard,        Enact",
     "ZoneGuard_budget, Enact Put",
+    "Head_long,        PlanAtOnce SealPlan Retire",
+    "Versions_three_long, OfferVersions",
     "Retirement,       Delete"
   })
   void specAndMachineAgreeInALargeModel(String configuration, String acceptedAndRefused) {
@@ -36,6 +38,15 @@ class ModuleComparisonIT {
     "RollOut_commands,    EnactPlan FailOver ReportGate ApproveStage AbortRollOut ResumeRollOut",
     "RollOut_mixed,       EnactPlan ReportGate",
     "RollOut_calm,        EnactPlan ReportGate",
+    "Head_doubts,         PlanAtOnce SealPlan OfferVersions Retire",
+    "Head_two_stalled,    PlanAtOnce SealPlan OfferVersions Retire",
+    "Versions,            OfferVersions",
+    "Versions_forced,     OfferVersions",
+    "Versions_shallow,    OfferVersions",
+    "Versions_numbers,    OfferVersions",
+    "Versions_reset,      OfferVersions",
+    "Versions_outvoted,   OfferVersions",
+    "Versions_outvoted_unordered, OfferVersions",
     "Drains,              Drain Undrain"
   })
   void specAndMachineAgreeInEveryState(String configuration, String acceptedAndRefused) {

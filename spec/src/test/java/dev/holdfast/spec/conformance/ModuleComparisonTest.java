@@ -6,7 +6,8 @@ import dev.holdfast.spec.conformance.machine.Counterparts;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The state machine takes and refuses the same steps as `Wanted.tla` and `Retirement.tla`.
+/// The state machine takes and refuses the same steps as `Wanted.tla`, `Retirement.tla` and the
+/// modules of sources.
 /// [ModuleComparisonIT] compares more states of their large models, and the other modules.
 class ModuleComparisonTest {
   private static final int SAMPLE_WIDTH = 12;
@@ -20,6 +21,11 @@ class ModuleComparisonTest {
     "Wanted_budget,       EnactPlan Put",
     "Wanted_new_names,    EnactPlan PassGate RollBack",
     "Wanted_kept,         EnactPlan",
+    "Head,                PlanAtOnce SealPlan OfferVersions Retire Tick",
+    "Head_mail,           PlanAtOnce Retire",
+    "Head_teams,          PlanAtOnce Delete",
+    "Versions_unordered,  OfferVersions",
+    "Returns,             GiveBack",
     "Retirement_together, Delete"
   })
   void specAndMachineAgreeInEveryStateOfASmallModel(
@@ -27,11 +33,12 @@ class ModuleComparisonTest {
     compare(configuration, ModuleComparison.ALL_STATES, acceptedAndRefused);
   }
 
-  /// No small model has an ALIAS, variants, a freeze or a second planner.
+  /// No small model has an ALIAS, variants, a freeze, a second vote or a forced push.
   @ParameterizedTest
   @CsvSource({
     "Wanted,         EnactPlan Refresh PassGate",
     "Wanted_regions, Refresh",
+    "Versions,       OfferVersions",
     "Retirement,     Delete"
   })
   void specAndMachineAgreeInASampleOfALargeModel(String configuration, String acceptedAndRefused) {

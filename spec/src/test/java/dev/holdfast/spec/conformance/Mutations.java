@@ -8,9 +8,9 @@ final class Mutations {
 
   private Mutations() {}
 
-  /// These bugs and those of [ModuleMutations] and [WantedMutations].
+  /// These bugs and those of [ModuleMutations], [WantedMutations] and [SourceMutations].
   static List<Mutation> ofAllModules() {
-    return Stream.of(all(), ModuleMutations.all(), WantedMutations.all())
+    return Stream.of(all(), ModuleMutations.all(), WantedMutations.all(), SourceMutations.all())
         .flatMap(List::stream)
         .toList();
   }

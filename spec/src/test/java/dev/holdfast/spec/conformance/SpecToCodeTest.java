@@ -42,11 +42,11 @@ class SpecToCodeTest {
         .containsOnlyKeys(
             "Access",
             "Backends",
-            "Drains",
+            "Drains", "Head",
             "Planners",
             "Retirement",
             "RollOut",
-            "SigningSteps",
+            "SigningSteps", "Versions",
             "Wanted");
     for (String module : map.modules().keySet()) {
       String spec = Resources.module(module).orElseThrow();

@@ -14,6 +14,9 @@ public final class Counterparts {
       case "FailBack" -> new FailBackMachine(constants);
       case "Drains" -> new DrainsMachine(constants);
       case "Retirement" -> new RetirementMachine(constants);
+      case "Head" -> new HeadMachine(constants);
+      case "Versions" -> new VersionsMachine(constants);
+      case "Returns" -> new ReturnsMachine();
       case "RollOut" -> new RollOutMachine(constants);
       default -> throw new IllegalArgumentException("no counterpart has the module " + module);
     };

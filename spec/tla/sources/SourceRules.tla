@@ -1,0 +1,124 @@
+----------------------------- MODULE SourceRules ----------------------------
+(***************************************************************************)
+(* The rules of Head, Versions and Returns, each with a switch, as in      *)
+(* Rules.                                                                  *)
+(***************************************************************************)
+CONSTANT Without    \* the rules switched off; {} is the product as it is
+
+ASSUME Without \subseteq
+    { "only newer plans", "repairs need head", "compare and set",
+      "opening counts", "empty version moves", "plan marks", "mark waits",
+      "waiting plan holds", "partly planned holds", "abandoning doubts",
+      "overtaking doubts", "overtaken mark doubts", "overtaken open doubts",
+      "doubt outlasts offer", "roll-back holds", "giving back doubts",
+      "return unmarks", "retirement moves", "host is kept",
+      "other source keeps", "first source decides", "files keep name",
+      "forgetting marks nothing", "way back exists", "way back needs all",
+      "way back needs head", "restart forgets head", "rejected stays",
+      "former digests count", "unknown is contested", "outvoted stays",
+      "accepted once", "give-back is no return", "undone is no return" }
+
+\* The store accepts only the head or a newer version.
+OnlyNewerPlans == "only newer plans" \notin Without
+
+\* That also holds for a plan which repairs a head that is in doubt.
+RepairsNeedHead == "repairs need head" \notin Without
+
+\* A version is refused if the head has moved after its planner read it.
+CompareAndSet == "compare and set" \notin Without
+
+\* A plan is also refused if the head has moved after the plan was opened.
+OpeningCounts == "opening counts" \notin Without
+
+\* A version that needs no plan moves the head too.
+EmptyVersionMoves == "empty version moves" \notin Without
+
+\* The move of the head marks the names that have left the files.
+PlanMarks == "plan marks" \notin Without
+
+\* A marked name is retired only after the delay.
+MarkWaits == "mark waits" \notin Without
+
+\* A head is not wholly live while a plan waits at one of its names.
+WaitingPlanHolds == "waiting plan holds" \notin Without
+
+\* A head is not wholly live while a difference is in no plan.
+PartlyPlannedHolds == "partly planned holds" \notin Without
+
+\* Abandoning a waiting plan puts the head in doubt.
+AbandoningDoubts == "abandoning doubts" \notin Without
+
+\* A write that overtakes a waiting plan puts the head in doubt.
+OvertakingDoubts == "overtaking doubts" \notin Without
+
+\* That also holds at a name that has left the files.
+OvertakenMarkDoubts == "overtaken mark doubts" \notin Without
+
+\* A plan that was overtaken while it was open leaves the head in doubt.
+OvertakenOpenDoubts == "overtaken open doubts" \notin Without
+
+\* Only a comparison from after a doubt ends that doubt.
+DoubtOutlastsOffer == "doubt outlasts offer" \notin Without
+
+\* A head is not wholly live while one of its names is rolled back.
+RollBackHolds == "roll-back holds" \notin Without
+
+\* Giving a rolled-back name back puts the head in doubt.
+GivingBackDoubts == "giving back doubts" \notin Without
+
+\* A name that returns to the files loses its mark.
+ReturnUnmarks == "return unmarks" \notin Without
+
+\* A retirement counts as a move of the head.
+RetirementMoves == "retirement moves" \notin Without
+
+\* A name is not retired while a live record points to it.
+HostIsKept == "host is kept" \notin Without
+
+\* A name is not retired while another source has it.
+OtherSourceKeeps == "other source keeps" \notin Without
+
+\* Of two sources with one name, only the first may plan it.
+FirstSourceDecides == "first source decides" \notin Without
+
+\* The permission to retire names lets nobody delete a name of a head.
+FilesKeepName == "files keep name" \notin Without
+
+\* The names of a forgotten source do not count as having left the files.
+ForgettingMarksNothing == "forgetting marks nothing" \notin Without
+
+\* A version passes if all reporting planners have left the head for it.
+WayBackExists == "way back exists" \notin Without
+
+\* One planner that leaves the head is not enough while others report.
+WayBackNeedsAll == "way back needs all" \notin Without
+
+\* A planner that never had the head has not left it.
+WayBackNeedsHead == "way back needs head" \notin Without
+
+\* With git, a planner must have left the head while it was running.
+RestartForgetsHead == "restart forgets head" \notin Without
+
+\* A commit that people have gone back from does not count as newer.
+RejectedStays == "rejected stays" \notin Without
+
+\* Without an order, the files of an earlier head do not count as newer.
+FormerDigestsCount == "former digests count" \notin Without
+
+\* Without an order, unknown files of a planner that lacked the head wait
+\* while another planner has had it.
+UnknownIsContested == "unknown is contested" \notin Without
+
+\* A version that was contested for two minutes does not pass by the silence
+\* of the others.
+OutvotedStays == "outvoted stays" \notin Without
+
+\* An operator's acceptance ends with the next move of the head.
+AcceptedOnce == "accepted once" \notin Without
+
+\* The plan after a give-back is no return.
+GiveBackIsNoReturn == "give-back is no return" \notin Without
+
+\* A plan that brings back what was undone is no return.
+UndoneIsNoReturn == "undone is no return" \notin Without
+=============================================================================
