@@ -166,6 +166,11 @@ public final class HeadLiveness {
                   sources =
                       sources.with(
                           written(stored, new NameState(owner, was, old), name, isOfSource));
+                } else if (!isOfSource
+                    && stored.marks().containsKey(owner)
+                    && overtakes(new NameState(owner, was, old), name)) {
+                  // A planner whose newer files have the name again may be relying on that plan.
+                  sources = sources.with(stored.doubted(change));
                 }
               }
             });
@@ -190,6 +195,10 @@ public final class HeadLiveness {
                 || isAwaited(was))
         ? stored.doubted(change)
         : stored;
+  }
+
+  private boolean overtakes(NameState was, NameState is) {
+    return is.generation() > was.generation() && isAwaited(was);
   }
 
   private boolean isAwaited(NameState name) {

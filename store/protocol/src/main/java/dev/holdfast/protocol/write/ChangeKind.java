@@ -114,14 +114,13 @@ enum ChangeKind {
   }
 
   /// Only another version can take an edit back. A repair from the same files cannot, and neither
-  /// can the plan after `give-back`.
+  /// can the plan after `give-back`, even if further changes by hand lie in between.
   private static boolean mayReturn(Plan.Sealed plan, Provenance provenance) {
     if (plan.stated().flatMap(PlanOrigin::sourceFiles).isEmpty()) {
       return plan.isOfDefiningPlanner();
     }
     boolean isGivenBack =
-        provenance instanceof Provenance.Planned(FilesVersion files)
-            && files.equals(FilesVersion.UNKNOWN);
+        !(provenance instanceof Provenance.Unknown) && provenance.files().equals(FilesVersion.UNKNOWN);
     return !isGivenBack && provenance.files().digest() != plan.origin().files().digest();
   }
 
