@@ -286,7 +286,7 @@ PutRecordSets(e) ==
 (* Removes the addresses of an endpoint at which the guards are lifted.    *)
 (* The endpoint itself stays, because its generation must outlive its      *)
 (* records: the fence has to refuse a late plan after a retirement too.    *)
-Retire(e) ==
+MakeEmpty(e) ==
     /\ CanDraw
     /\ Answer(e) # NoAddress
     /\ ~IsHeldUp(e)
@@ -299,7 +299,7 @@ Retire(e) ==
 (* An operator retires an endpoint on purpose.  This action assumes that   *)
 (* the necessary override was granted.                                     *)
 DeleteRecordSets(e) ==
-    /\ Retire(e)
+    /\ MakeEmpty(e)
     /\ UNCHANGED overrides
 
 -----------------------------------------------------------------------------
@@ -488,7 +488,7 @@ RollBackBringing(e, to, o) ==
 DeleteRecordSetsBringing(e, o) ==
     /\ InForce(o)
     /\ e \in LiftedBy(o)
-    /\ Retire(e)
+    /\ MakeEmpty(e)
     /\ Use(o, TRUE)
 
 -----------------------------------------------------------------------------

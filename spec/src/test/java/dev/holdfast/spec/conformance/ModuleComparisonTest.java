@@ -7,8 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The state machine takes and refuses the same steps as `Wanted.tla`, `Retirement.tla` and the
-/// modules of sources.
-/// [ModuleComparisonIT] compares more states of their large models, and the other modules.
+/// modules of sources. [ModuleComparisonIT] compares more states of their large models, and the
+/// other modules.
 class ModuleComparisonTest {
   private static final int SAMPLE_WIDTH = 12;
 

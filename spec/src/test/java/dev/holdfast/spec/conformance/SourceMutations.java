@@ -17,61 +17,214 @@ final class SourceMutations {
   private SourceMutations() {}
 
   static List<Mutation> all() {
-    return Stream.of(ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofReturns()).flatMap(List::stream).toList();
+    return Stream.of(ofPlans(), ofLiveness(), ofDeletions(), ofOrder(), ofReturns())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Mutation> ofPlans() {
     return List.of(
-Mutation.in("Head", "a commit that lacks the head taken for newer", "PlanAtOnce", edit(ORDER, "case APART -> Standing.DIVERGED;", "case APART -> Standing.NEWER;")),
-Mutation.in("Head", "a plan of old files sealed", "PlanAtOnce", edit(MOVES, "if (!standing.mayPlan()) {", "if (standing == Standing.HEAD_MOVED) {")),
-Mutation.in("Head", "no compare-and-set", "(SealPlan|OfferVersions)", edit(ORDER, "head.movedAt() > offer.base()", "false")),
-Mutation.in("Head", "a plan sealed that was opened before the last move", "SealPlan", edit(MOVES, "Math.min(given.base(), plan.opened().revision())", "given.base()")),
-Mutation.in("Head", "a version without edits only noted", "PlanAtOnce", edit(MOVES, "moves.move(zone, standing, 0, List.of());", "moves.note(zone, standing);")),
-Mutation.in("Head", "no name marked", "PlanAtOnce", edit(MOVES, "new TreeSet<>(move.left())", "new TreeSet<>()")),
-Mutation.in("Head", "a returning name still marked", "PlanAtOnce", edit(MOVES, "other.marks().minus(owner)", "other.marks()")),
-Mutation.in("Head_teams", "another source's name planned", "PlanAtOnce", edit(MOVES, "if (other.isPresent()) {", "if (false) {")));
+        Mutation.in(
+            "Head",
+            "a commit that lacks the head taken for newer",
+            "PlanAtOnce",
+            edit(ORDER, "case APART -> Standing.DIVERGED;", "case APART -> Standing.NEWER;")),
+        Mutation.in(
+            "Head",
+            "a plan of old files sealed",
+            "PlanAtOnce",
+            edit(MOVES, "if (!standing.mayPlan()) {", "if (standing == Standing.HEAD_MOVED) {")),
+        Mutation.in(
+            "Head",
+            "no compare-and-set",
+            "(SealPlan|OfferVersions)",
+            edit(ORDER, "head.movedAt() > offer.base()", "false")),
+        Mutation.in(
+            "Head",
+            "a plan sealed that was opened before the last move",
+            "SealPlan",
+            edit(MOVES, "Math.min(given.base(), plan.opened().revision())", "given.base()")),
+        Mutation.in(
+            "Head",
+            "a version without edits only noted",
+            "PlanAtOnce",
+            edit(
+                MOVES, "moves.move(zone, standing, 0, List.of());", "moves.note(zone, standing);")),
+        Mutation.in(
+            "Head",
+            "no name marked",
+            "PlanAtOnce",
+            edit(MOVES, "new TreeSet<>(move.left())", "new TreeSet<>()")),
+        Mutation.in(
+            "Head",
+            "a returning name still marked",
+            "PlanAtOnce",
+            edit(MOVES, "other.marks().minus(owner)", "other.marks()")),
+        Mutation.in(
+            "Head_teams",
+            "another source's name planned",
+            "PlanAtOnce",
+            edit(MOVES, "if (other.isPresent()) {", "if (false) {")));
   }
 
   private static List<Mutation> ofLiveness() {
     return List.of(
-Mutation.in("Head", "a waiting plan taken for live", "PlanAtOnce", edit(LIVENESS, "Optional.of(Obstacle.PLAN_WAITS)", "Optional.empty()")),
-Mutation.in("Head", "a delay that runs on beside a new plan", "(PlanAtOnce|SealPlan)", edit(MOVES, "next.stopped(change.at())", "next")),
-Mutation.in("Head", "a partly planned head taken for live", "PlanAtOnce", edit(LIVENESS, "stored.extent() != Extent.PLANNED", "false")),
-Mutation.in("Head", "an abandoned plan unnoticed", "AbandonPlan", edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}")),
-Mutation.in("Head", "an overtaken plan unnoticed", "Overtake", edit(LIVENESS, "|| isAwaited(was)", "")),
-Mutation.in("Head", "an overtaken plan unnoticed at a marked name", "Overtake", edit(LIVENESS, "stored.marks().containsKey(owner)", "false")),
-Mutation.in("Head_doubts", "an overtaken open plan unnoticed", "SealPlan", edit(MOVES, "return next.doubted(change);", "return next;")),
-Mutation.in("Head_doubts", "a doubt ended by an earlier comparison", "(SealPlan|OfferVersions)", edit(MOVES, "before.doubtedAt() > offer.base()", "false")),
-Mutation.in("Head_mail", "a rolled-back head taken for live", "PlanAtOnce", edit(LIVENESS, "Optional.of(Obstacle.ROLLED_BACK)", "stored.extent() == Extent.PLANNED ? Optional.empty() : Optional.of(Obstacle.NOT_PLANNED)")),
-Mutation.in("Head_mail", "a give-back unnoticed", "GiveBack", edit(LIVENESS, "released.doubted(change)", "released")));
+        Mutation.in(
+            "Head",
+            "a waiting plan taken for live",
+            "PlanAtOnce",
+            edit(LIVENESS, "Optional.of(Obstacle.PLAN_WAITS)", "Optional.empty()")),
+        Mutation.in(
+            "Head",
+            "a delay that runs on beside a new plan",
+            "(PlanAtOnce|SealPlan)",
+            edit(MOVES, "next.stopped(change.at())", "next")),
+        Mutation.in(
+            "Head",
+            "a partly planned head taken for live",
+            "PlanAtOnce",
+            edit(LIVENESS, "stored.extent() != Extent.PLANNED", "false")),
+        Mutation.in(
+            "Head",
+            "an abandoned plan unnoticed",
+            "AbandonPlan",
+            edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}")),
+        Mutation.in(
+            "Head",
+            "an overtaken plan unnoticed",
+            "Overtake",
+            edit(LIVENESS, "|| isAwaited(was)", "")),
+        Mutation.in(
+            "Head",
+            "an overtaken plan unnoticed at a marked name",
+            "Overtake",
+            edit(LIVENESS, "stored.marks().containsKey(owner)", "false")),
+        Mutation.in(
+            "Head_doubts",
+            "an overtaken open plan unnoticed",
+            "SealPlan",
+            edit(MOVES, "return next.doubted(change);", "return next;")),
+        Mutation.in(
+            "Head_doubts",
+            "a doubt ended by an earlier comparison",
+            "(SealPlan|OfferVersions)",
+            edit(MOVES, "before.doubtedAt() > offer.base()", "false")),
+        Mutation.in(
+            "Head_mail",
+            "a rolled-back head taken for live",
+            "PlanAtOnce",
+            edit(
+                LIVENESS,
+                "Optional.of(Obstacle.ROLLED_BACK)",
+                "stored.extent() == Extent.PLANNED ? Optional.empty() : Optional.of(Obstacle.NOT_PLANNED)")),
+        Mutation.in(
+            "Head_mail",
+            "a give-back unnoticed",
+            "GiveBack",
+            edit(LIVENESS, "released.doubted(change)", "released")));
   }
 
   private static List<Mutation> ofDeletions() {
     return List.of(
-Mutation.in("Head", "a marked name retired at once", "Retire", edit("protocol/sources/MarkedNames.java", ".plus(permission.terms().delay())", "")),
-Mutation.in("Head", "a retirement that does not move the head", "(SealPlan|OfferVersions)", edit(RETIREMENT, "over.head().moved(change.revision(), 0)", "over.head()")),
-Mutation.in("Head_mail", "the target of an MX retired", "Retire", edit(LIMIT, "after.hosts().uses().containsKey(owner)", "false")),
-Mutation.in("Head_teams", "other sources' names overlooked", "(Retire|Delete)", edit("source/Sources.java", "over(name).stream().anyMatch(", "over(name).stream().limit(1).anyMatch(")),
-Mutation.in("Head_teams", "a name of the files deleted directly", "Delete", edit(LIMIT, "state.sources().have(update.before())", "false")),
-Mutation.in("Head_teams", "a forgotten head kept", "ForgetSource", edit("protocol/sources/SourceTransitions.java", "sources = sources.without(one);", "")));
+        Mutation.in(
+            "Head",
+            "a marked name retired at once",
+            "Retire",
+            edit("protocol/sources/MarkedNames.java", ".plus(permission.terms().delay())", "")),
+        Mutation.in(
+            "Head",
+            "a retirement that does not move the head",
+            "(SealPlan|OfferVersions)",
+            edit(RETIREMENT, "over.head().moved(change.revision(), 0)", "over.head()")),
+        Mutation.in(
+            "Head_mail",
+            "the target of an MX retired",
+            "Retire",
+            edit(LIMIT, "after.hosts().uses().containsKey(owner)", "false")),
+        Mutation.in(
+            "Head_teams",
+            "other sources' names overlooked",
+            "(Retire|Delete)",
+            edit(
+                "source/Sources.java",
+                "over(name).stream().anyMatch(",
+                "over(name).stream().limit(1).anyMatch(")),
+        Mutation.in(
+            "Head_teams",
+            "a name of the files deleted directly",
+            "Delete",
+            edit(LIMIT, "state.sources().have(update.before())", "false")),
+        Mutation.in(
+            "Head_teams",
+            "a forgotten head kept",
+            "ForgetSource",
+            edit(
+                "protocol/sources/SourceTransitions.java", "sources = sources.without(one);", "")));
   }
 
   private static List<Mutation> ofOrder() {
     return List.of(
-Mutation.in("Versions", "no way back", "(Pull|OfferVersions|Wait)", edit(ORDER, "if (haveAllLeftTheHead()) {", "if (false) {")),
-Mutation.in("Versions_reset", "one planner going back alone", "Reset", edit(ORDER, "if (others.isEmpty()) {", "if (true) {")),
-Mutation.in("Versions", "a late planner going back once it is alone", "Wait", edit(ORDER, "return hadHead() && !isOutvoted();", "return !isOutvoted();")),
-Mutation.in("Versions", "an old clone taken for a forced push", "Restart", edit(ORDER, "isOrdered() && version.checkout().commit().isPresent()", "false")),
-Mutation.in("Versions", "a rejected commit taken for newer", "(OfferVersions|Restart)", edit(ORDER, "source.rejected().contains(own.key())", "false")),
-Mutation.in("Versions_unordered", "former digests forgotten", "OfferVersions", edit(ORDER, "head.formerDigests().contains(version.digest())", "false")),
-Mutation.in("Versions_unordered", "all unknown files taken for an edit", "OfferVersions", edit(ORDER, "hadHead() || isUncontested", "true")),
-Mutation.in("Versions_outvoted", "an outvoted version passing by silence", "Wait", edit(ORDER, "return hadHead() && !isOutvoted();", "return hadHead();")),
-Mutation.in("Versions", "an acceptance that outlasts its move", "OfferVersions", edit("source/Head.java", "List.copyOf(left),\n        Optional.empty()", "List.copyOf(left), accepted")));
+        Mutation.in(
+            "Versions",
+            "no way back",
+            "(Pull|OfferVersions|Wait)",
+            edit(ORDER, "if (haveAllLeftTheHead()) {", "if (false) {")),
+        Mutation.in(
+            "Versions_reset",
+            "one planner going back alone",
+            "Reset",
+            edit(ORDER, "if (others.isEmpty()) {", "if (true) {")),
+        Mutation.in(
+            "Versions",
+            "a late planner going back once it is alone",
+            "Wait",
+            edit(ORDER, "return hadHead() && !isOutvoted();", "return !isOutvoted();")),
+        Mutation.in(
+            "Versions",
+            "an old clone taken for a forced push",
+            "Restart",
+            edit(ORDER, "isOrdered() && version.checkout().commit().isPresent()", "false")),
+        Mutation.in(
+            "Versions",
+            "a rejected commit taken for newer",
+            "(OfferVersions|Restart)",
+            edit(ORDER, "source.rejected().contains(own.key())", "false")),
+        Mutation.in(
+            "Versions_unordered",
+            "former digests forgotten",
+            "OfferVersions",
+            edit(ORDER, "head.formerDigests().contains(version.digest())", "false")),
+        Mutation.in(
+            "Versions_unordered",
+            "all unknown files taken for an edit",
+            "OfferVersions",
+            edit(ORDER, "hadHead() || isUncontested", "true")),
+        Mutation.in(
+            "Versions_outvoted",
+            "an outvoted version passing by silence",
+            "Wait",
+            edit(ORDER, "return hadHead() && !isOutvoted();", "return hadHead();")),
+        Mutation.in(
+            "Versions",
+            "an acceptance that outlasts its move",
+            "OfferVersions",
+            edit(
+                "source/Head.java",
+                "List.copyOf(left),\n        Optional.empty()",
+                "List.copyOf(left), accepted")));
   }
 
   private static List<Mutation> ofReturns() {
     return List.of(
-Mutation.in("Returns", "the plan after a give-back taken for a return", "Repair", edit(KIND, "!isGivenBack &&", "")),
-Mutation.in("Returns", "an undo taken back for free", "PlanNewer", edit(KIND, "last.cause().isEmpty()", "true")));
+        Mutation.in(
+            "Returns",
+            "the plan after a give-back taken for a return",
+            "Repair",
+            edit(KIND, "!isGivenBack &&", "")),
+        Mutation.in(
+            "Returns",
+            "an undo taken back for free",
+            "PlanNewer",
+            edit(KIND, "last.cause().isEmpty()", "true")));
   }
 }

@@ -42,11 +42,13 @@ class SpecToCodeTest {
         .containsOnlyKeys(
             "Access",
             "Backends",
-            "Drains", "Head",
+            "Drains",
+            "Head",
             "Planners",
             "Retirement",
             "RollOut",
-            "SigningSteps", "Versions",
+            "SigningSteps",
+            "Versions",
             "Wanted");
     for (String module : map.modules().keySet()) {
       String spec = Resources.module(module).orElseThrow();

@@ -37,7 +37,8 @@ import org.pcollections.TreePVector;
 final class HeadMachine implements Counterpart<HeadMachine.World> {
   private static final String OTHER_SOURCE = "theirs";
   private static final int ABSENT = 0;
-  private static final List<RecordSets> MAIL_ENTRIES = List.of(RecordSets.NONE, mailTo("a"), mailTo("b"));
+  private static final List<RecordSets> MAIL_ENTRIES =
+      List.of(RecordSets.NONE, mailTo("a"), mailTo("b"));
   private static final List<RecordSets> HOST_ENTRIES =
       List.of(RecordSets.NONE, Sender.contents(List.of(1)), Sender.contents(List.of(2)));
 
@@ -46,7 +47,8 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
 
   /// @param opened by planner, the generation of its open plan
   /// @param work by planner, what it is about to send
-  record World(Sender store, PVector<Map<?, ?>> repo, PMap<Object, Long> opened, PMap<Object, Work> work) {
+  record World(
+      Sender store, PVector<Map<?, ?>> repo, PMap<Object, Long> opened, PMap<Object, Work> work) {
     World with(Sender next) {
       return new World(next, repo, opened, work);
     }
@@ -57,7 +59,8 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
   private final Map<String, DomainName> owners = new TreeMap<>();
 
   HeadMachine(Map<String, Object> constants) {
-    Sender.members(constants.get("Names"), String.class).forEach(name -> owners.put(name, owner(name)));
+    Sender.members(constants.get("Names"), String.class)
+        .forEach(name -> owners.put(name, owner(name)));
   }
 
   private static DomainName owner(Object name) {
@@ -89,7 +92,10 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
             .with(SourceCommands.join("", SourceCommands.SOURCE))
             .with(new Command.SetRetirement(Numbers.APEX, Optional.of(terms)));
     List<Command.Desired> all =
-        Stream.concat(first.stream(), STEADY_NAMES.stream()).sorted().map(name -> edit(name, 1)).toList();
+        Stream.concat(first.stream(), STEADY_NAMES.stream())
+            .sorted()
+            .map(name -> edit(name, 1))
+            .toList();
     return new World(
         SourceCommands.withLivePlan(empty, 1, all).later(Sender.TICK),
         TreePVector.singleton(byName(name -> first.contains(name) ? 1 : ABSENT)),
@@ -101,9 +107,15 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
   public World after(World before, String action, List<Object> arguments) {
     return switch (action) {
       case "Commit" ->
-          new World(before.store(), before.repo().plus((Map<?, ?>) arguments.getFirst()), before.opened(), before.work());
+          new World(
+              before.store(),
+              before.repo().plus((Map<?, ?>) arguments.getFirst()),
+              before.opened(),
+              before.work());
       case "PlanAtOnce" ->
-          send(compare(before, action, (Integer) arguments.getFirst(), (Set<?>) arguments.get(1)), action);
+          send(
+              compare(before, action, (Integer) arguments.getFirst(), (Set<?>) arguments.get(1)),
+              action);
       case "OpenPlan" -> open(before, arguments.getFirst(), before.repo().size());
       case "Compare" -> compare(before, arguments.getFirst(), (Integer) arguments.get(1), Set.of());
       case "SealPlan", "OfferVersions" -> send(before, arguments.getFirst());
@@ -113,7 +125,11 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
 
   private static World open(World before, Object planner, int commit) {
     Sender store = before.store().with(SourceCommands.open(commit));
-    return new World(store, before.repo(), before.opened().plus(planner, store.state().lastGeneration()), before.work());
+    return new World(
+        store,
+        before.repo(),
+        before.opened().plus(planner, store.state().lastGeneration()),
+        before.work());
   }
 
   private World compare(World before, Object planner, int commit, Set<?> omitted) {
@@ -123,7 +139,8 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
     Set<String> inHead = namesIn(SourceCommands.stored(state).names());
     List<Command.Desired> edits =
         inFiles.stream()
-            .filter(name -> !omitted.contains(name) && !files.get(name).equals(planned(state, name)))
+            .filter(
+                name -> !omitted.contains(name) && !files.get(name).equals(planned(state, name)))
             .sorted()
             .map(name -> edit(name, files.get(name)))
             .toList();
@@ -133,7 +150,10 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
             onlyIn(inFiles, inHead),
             onlyIn(inHead, inFiles));
     Work work = new Work(edits, SourceCommands.offer(state, SourceCommands.SOURCE, commit, move));
-    World next = edits.isEmpty() || before.opened().containsKey(planner) ? before : open(before, planner, commit);
+    World next =
+        edits.isEmpty() || before.opened().containsKey(planner)
+            ? before
+            : open(before, planner, commit);
     return new World(next.store(), next.repo(), next.opened(), next.work().plus(planner, work));
   }
 
@@ -146,8 +166,10 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
     Sender store =
         work.edits().isEmpty()
             ? before.store().trying(Sender.ROOT, new Command.OfferVersions(work.offer()))
-            : SourceCommands.sealing(before.store(), before.opened().get(planner), work.edits(), work.offer());
-    return new World(store, before.repo(), before.opened().minus(planner), before.work().minus(planner));
+            : SourceCommands.sealing(
+                before.store(), before.opened().get(planner), work.edits(), work.offer());
+    return new World(
+        store, before.repo(), before.opened().minus(planner), before.work().minus(planner));
   }
 
   /// The steps of enactors, the leader and people.
@@ -156,45 +178,61 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
       case "EnactPlan" -> {
         List<DomainName> at = List.of(owner(arguments.get(1)));
         long plan = waiting(store.state(), at).get((Integer) arguments.getFirst() - 1);
-        yield store.with(new Command.EnactPlan(plan, new Command.Scope.Named(at), Command.Mode.INDEPENDENT, List.of()));
+        yield store.with(
+            new Command.EnactPlan(
+                plan, new Command.Scope.Named(at), Command.Mode.INDEPENDENT, List.of()));
       }
       case "Retire" -> store.with(new Command.Retire(SourceCommands.SOURCE, Numbers.APEX));
       case "Tick" -> store.later(Sender.TICK);
       case "AbandonPlan" ->
-          store.with(new Command.AbandonPlan(waiting(store.state(), owners.values()).get((Integer) arguments.getFirst() - 1)));
+          store.with(
+              new Command.AbandonPlan(
+                  waiting(store.state(), owners.values()).get((Integer) arguments.getFirst() - 1)));
       case "Overtake" -> overtake(store, owner(arguments.getFirst()));
       case "RollBack" -> store.with(SourceCommands.rollBack(owner(arguments.getFirst())));
       case "GiveBack" -> store.with(new Command.GiveBack(List.of(owner(arguments.getFirst()))));
-      case "Delete" -> store.trying(Sender.ROOT, deletion(owner(arguments.getFirst()), Optional.empty()));
+      case "Delete" ->
+          store.trying(Sender.ROOT, deletion(owner(arguments.getFirst()), Optional.empty()));
       case "JoinSource" -> {
-        Offer.Move move = new Offer.Move(HeadProgress.Extent.PLANNED, List.of(owner(arguments.getFirst())), List.of());
+        Offer.Move move =
+            new Offer.Move(
+                HeadProgress.Extent.PLANNED, List.of(owner(arguments.getFirst())), List.of());
         yield store
             .with(SourceCommands.join("", OTHER_SOURCE))
-            .with(new Command.OfferVersions(SourceCommands.offer(store.state(), OTHER_SOURCE, 1, move)));
+            .with(
+                new Command.OfferVersions(
+                    SourceCommands.offer(store.state(), OTHER_SOURCE, 1, move)));
       }
-      case "ForgetSource" -> store.with(new Command.ForgetSource(SourceCommands.SOURCE, Optional.empty()));
+      case "ForgetSource" ->
+          store.with(new Command.ForgetSource(SourceCommands.SOURCE, Optional.empty()));
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
   }
 
   /// The name is given back, because the module has no marks for such a change by hand.
   private static Sender overtake(Sender store, DomainName owner) {
-    RecordSet text = RecordSet.of(RecordType.TXT, Sender.TTL_SECONDS, Rdata.of(new byte[] {1, 'x'}));
+    RecordSet text =
+        RecordSet.of(RecordType.TXT, Sender.TTL_SECONDS, Rdata.of(new byte[] {1, 'x'}));
     return store
-        .with(new Command.PutRecordSets(List.of(new Command.Put(owner, text)), List.of(), List.of()))
+        .with(
+            new Command.PutRecordSets(List.of(new Command.Put(owner, text)), List.of(), List.of()))
         .with(deletion(owner, Optional.of(RecordType.TXT)))
         .with(new Command.GiveBack(List.of(owner)));
   }
 
   private static Command deletion(DomainName owner, Optional<RecordType> type) {
-    return new Command.DeleteRecordSets(List.of(new Command.Deletion(owner, type)), List.of(), List.of());
+    return new Command.DeleteRecordSets(
+        List.of(new Command.Deletion(owner, type)), List.of(), List.of());
   }
 
   /// The generations of the plans that can still go live at one of these names, the newest first.
   private static List<Long> waiting(State state, Collection<DomainName> at) {
     return state.plans().sealedNewestFirst().stream()
-        .filter(plan -> at.stream().anyMatch(owner ->
-            plan.contents().covers(owner) && plan.generation() > state.zones().at(owner).generation()))
+        .filter(plan ->
+            at.stream()
+                .anyMatch(owner ->
+                    plan.contents().covers(owner)
+                        && plan.generation() > state.zones().at(owner).generation()))
         .map(Plan.Sealed::generation)
         .toList();
   }
@@ -202,9 +240,15 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
   private int planned(State state, String name) {
     NameState found = state.zones().at(owners.get(name));
     RecordSets settled =
-        found.provenance() instanceof Provenance.ByHand edit && !found.contents().isEmpty() ? edit.planned() : found.contents();
+        found.provenance() instanceof Provenance.ByHand edit && !found.contents().isEmpty()
+            ? edit.planned()
+            : found.contents();
     return entries(name)
-        .indexOf(new Provenances(state).waiting(found).map(plan -> plan.contents().endpoints().get(found.owner())).orElse(settled));
+        .indexOf(
+            new Provenances(state)
+                .waiting(found)
+                .map(plan -> plan.contents().endpoints().get(found.owner()))
+                .orElse(settled));
   }
 
   @Override
@@ -217,14 +261,19 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
         "plans", waiting(state, owners.values()).size(),
         "theirs", byName(name -> theirs(state, owners.get(name))),
         "head", stored.map(it -> head(state, it)).orElse(Map.of("exists", false)),
-        "isWhollyLive", stored.filter(it -> HeadLiveness.obstacle(state, it).isEmpty()).isPresent());
+        "isWhollyLive",
+            stored.filter(it -> HeadLiveness.obstacle(state, it).isEmpty()).isPresent());
   }
 
   private Map<String, Object> head(State state, SourceZone stored) {
     HeadProgress progress = stored.head().progress();
     Set<String> marks = namesIn(stored.marks());
     Predicate<String> hasWaited =
-        name -> progress.liveTime(state.clock()).compareTo(stored.marks().get(owners.get(name)).liveTime()) > 0;
+        name ->
+            progress
+                    .liveTime(state.clock())
+                    .compareTo(stored.marks().get(owners.get(name)).liveTime())
+                > 0;
     return Map.of(
         "exists", true,
         "commit", SourceCommands.headVersion(state),
@@ -239,7 +288,9 @@ final class HeadMachine implements Counterpart<HeadMachine.World> {
     if (state.sources().of(OTHER_SOURCE).noneMatch(it -> it.names().containsKey(owner))) {
       return "no";
     }
-    return state.sources().ownerOf(state.zones().at(owner)).orElseThrow().equals(OTHER_SOURCE) ? "first" : "second";
+    return state.sources().ownerOf(state.zones().at(owner)).orElseThrow().equals(OTHER_SOURCE)
+        ? "first"
+        : "second";
   }
 
   private Set<String> namesIn(Map<DomainName, ?> table) {

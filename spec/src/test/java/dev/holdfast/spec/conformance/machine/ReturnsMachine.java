@@ -21,7 +21,10 @@ final class ReturnsMachine implements Counterpart<ReturnsMachine.World> {
 
   @Override
   public World start() {
-    return plan(Sender.EMPTY.withZone(Numbers.APEX).with(SourceCommands.join("", SourceCommands.SOURCE)), 1, 1);
+    return plan(
+        Sender.EMPTY.withZone(Numbers.APEX).with(SourceCommands.join("", SourceCommands.SOURCE)),
+        1,
+        1);
   }
 
   private static World plan(Sender store, int version, int entry) {
@@ -36,7 +39,8 @@ final class ReturnsMachine implements Counterpart<ReturnsMachine.World> {
     return switch (action) {
       case "PlanNewer" -> plan(store, head + 1, (Integer) arguments.getFirst());
       case "Repair" -> plan(store, head, before.entry());
-      case "Put" -> before.with(store.putting(List.of(NAME), List.of((Integer) arguments.getFirst())));
+      case "Put" ->
+          before.with(store.putting(List.of(NAME), List.of((Integer) arguments.getFirst())));
       case "RollBack" -> before.with(store.with(SourceCommands.rollBack(NAME)));
       case "GiveBack" -> before.with(store.with(new Command.GiveBack(List.of(NAME))));
       default -> throw new IllegalArgumentException("the store has no action " + action);

@@ -20,7 +20,8 @@ import java.util.Optional;
 /// Version *n* of these modules has the digest *n*.
 final class SourceCommands {
   static final String SOURCE = "ours";
-  static final Offer.Move SAME_NAMES = new Offer.Move(HeadProgress.Extent.PLANNED, List.of(), List.of());
+  static final Offer.Move SAME_NAMES =
+      new Offer.Move(HeadProgress.Extent.PLANNED, List.of(), List.of());
 
   private SourceCommands() {}
 
@@ -30,21 +31,38 @@ final class SourceCommands {
 
   static Checkout commit(int version) {
     return Checkout.of(
-        new Commit("%02d".formatted(version).repeat(20), Numbers.BEGINNING.plusSeconds(version), "", ""));
+        new Commit(
+            "%02d".formatted(version).repeat(20), Numbers.BEGINNING.plusSeconds(version), "", ""));
   }
 
   /// The offer of a caller that remembers nothing, and whose commits form one line.
   static Offer offer(State state, String source, int version, Offer.Move move) {
-    long head = state.sources().find(source, Numbers.APEX).map(it -> it.head().version().digest()).orElse(0L);
+    long head =
+        state
+            .sources()
+            .find(source, Numbers.APEX)
+            .map(it -> it.head().version().digest())
+            .orElse(0L);
     Checkout.Ancestry ancestry = version > head ? Checkout.Ancestry.AFTER : Checkout.Ancestry.APART;
-    return new Offer(source, "", state.revision(), commit(version), List.of(),
-        List.of(new Offer.OfZone(Numbers.APEX, version, false, ancestry, false, Optional.of(move))));
+    return new Offer(
+        source,
+        "",
+        state.revision(),
+        commit(version),
+        List.of(),
+        List.of(
+            new Offer.OfZone(Numbers.APEX, version, false, ancestry, false, Optional.of(move))));
   }
 
   static Command open(int version) {
     return new Command.OpenPlan(
         Optional.of(
-            new PlanOrigin(PlanOrigin.Source.FILES, "planner", new FilesVersion(version, 1), false, true,
+            new PlanOrigin(
+                PlanOrigin.Source.FILES,
+                "planner",
+                new FilesVersion(version, 1),
+                false,
+                true,
                 Optional.of(new SourceFiles(SOURCE, commit(version), false)))));
   }
 
@@ -53,7 +71,9 @@ final class SourceCommands {
     Sender staged = before.with(new Command.StageRecordSets(generation, 0, edits));
     Plan plan = staged.state().plans().find(generation).orElseThrow();
     return staged.trying(
-        Sender.ROOT, new Command.SealPlan(generation, plan.digest(), edits.size(), edits.size(), Optional.of(offer)));
+        Sender.ROOT,
+        new Command.SealPlan(
+            generation, plan.digest(), edits.size(), edits.size(), Optional.of(offer)));
   }
 
   /// Seals the plan of a version, and makes it live.
@@ -61,12 +81,17 @@ final class SourceCommands {
     Sender opened = before.with(open(version));
     long generation = opened.state().lastGeneration();
     return sealing(opened, generation, edits, offer(before.state(), SOURCE, version, SAME_NAMES))
-        .with(new Command.EnactPlan(generation, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
+        .with(
+            new Command.EnactPlan(
+                generation, new Command.Scope.All(), Command.Mode.ATOMIC, List.of()));
   }
 
   static Command rollBack(DomainName owner) {
     return new Command.RollBack(
-        new Command.Selection.Endpoints(List.of(owner)), new Command.Destination.Previous(), List.of(), false);
+        new Command.Selection.Endpoints(List.of(owner)),
+        new Command.Destination.Previous(),
+        List.of(),
+        false);
   }
 
   static SourceZone stored(State state) {

@@ -32,7 +32,11 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
   /// The store, and the module's variables that the store never sees.
   ///
   /// @param versions by planner, the version of its files
-  record World(Sender store, PVector<Integer> published, PMap<Object, Integer> versions, PSet<Object> hadHead) {
+  record World(
+      Sender store,
+      PVector<Integer> published,
+      PMap<Object, Integer> versions,
+      PSet<Object> hadHead) {
     World with(Sender next) {
       return new World(next, published, versions, hadHead);
     }
@@ -43,7 +47,8 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
 
     /// @param place in `published`, counted from 1
     World reading(Object planner, Object place) {
-      return new World(store, published, versions.plus(planner, published.get((Integer) place - 1)), hadHead);
+      return new World(
+          store, published, versions.plus(planner, published.get((Integer) place - 1)), hadHead);
     }
 
     World withHadHead(PSet<Object> planners) {
@@ -80,7 +85,12 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
 
   @Override
   public World start() {
-    World world = new World(Sender.EMPTY.withZone(Numbers.APEX), TreePVector.singleton(1), HashTreePMap.empty(), HashTreePSet.empty());
+    World world =
+        new World(
+            Sender.EMPTY.withZone(Numbers.APEX),
+            TreePVector.singleton(1),
+            HashTreePMap.empty(),
+            HashTreePSet.empty());
     for (String planner : planners) {
       Sender joined = world.store().with(SourceCommands.join(planner, SourceCommands.SOURCE));
       world = offering(world.with(joined).reading(planner, 1), planner);
@@ -92,14 +102,17 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
   public World after(World before, String action, List<Object> arguments) {
     return switch (action) {
       case "OfferVersions" -> offering(before, (String) arguments.getFirst());
-      case "AcceptVersions" -> before.with(before.store().with(acceptance(before.published().getLast())));
+      case "AcceptVersions" ->
+          before.with(before.store().with(acceptance(before.published().getLast())));
       case "Wait" -> before.with(waiting(before.store(), (Set<?>) arguments.getFirst()));
       case "Publish" -> before.publishing(before.published().size() + 1);
       case "GoBack" -> before.publishing((Integer) arguments.getFirst());
       case "Pull" -> before.reading(arguments.getFirst(), before.published().size());
       case "Reset" -> before.reading(arguments.getFirst(), arguments.get(1));
       case "Restart" ->
-          before.reading(arguments.getFirst(), arguments.get(1)).withHadHead(before.hadHead().minus(arguments.getFirst()));
+          before
+              .reading(arguments.getFirst(), arguments.get(1))
+              .withHadHead(before.hadHead().minus(arguments.getFirst()));
       default -> throw new IllegalArgumentException("the store has no action " + action);
     };
   }
@@ -107,15 +120,24 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
   private Command acceptance(int version) {
     return new Command.AcceptVersions(
         SourceCommands.SOURCE,
-        List.of(new Command.ZoneVersion(Numbers.APEX, new Version(version, checkouts.get(version), false))));
+        List.of(
+            new Command.ZoneVersion(
+                Numbers.APEX, new Version(version, checkouts.get(version), false))));
   }
 
   private World offering(World before, String planner) {
-    World next = before.with(before.store().with(report(planner)).with(new Command.OfferVersions(offer(before, planner))));
+    World next =
+        before.with(
+            before
+                .store()
+                .with(report(planner))
+                .with(new Command.OfferVersions(offer(before, planner))));
     if (head(next) != head(before)) {
       return next.withHadHead(HashTreePSet.singleton(planner));
     }
-    return head(next) == next.versions().get(planner) ? next.withHadHead(next.hadHead().plus(planner)) : next;
+    return head(next) == next.versions().get(planner)
+        ? next.withHadHead(next.hadHead().plus(planner))
+        : next;
   }
 
   /// The version of the head; 0 before the first offer.
@@ -130,12 +152,24 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
     Checkout.Ancestry ancestry = Checkout.Ancestry.UNKNOWN;
     if (order.equals("git")) {
       ancestors = world.ancestors(version);
-      ancestry = ancestors.contains(head(world)) ? Checkout.Ancestry.AFTER : Checkout.Ancestry.APART;
+      ancestry =
+          ancestors.contains(head(world)) ? Checkout.Ancestry.AFTER : Checkout.Ancestry.APART;
     }
     Offer.OfZone zone =
-        new Offer.OfZone(Numbers.APEX, version, false, ancestry, world.hadHead().contains(planner), Optional.of(SourceCommands.SAME_NAMES));
-    return new Offer(SourceCommands.SOURCE, planner, world.store().state().revision(), checkouts.get(version),
-        ancestors.stream().map(it -> checkouts.get(it).key()).toList(), List.of(zone));
+        new Offer.OfZone(
+            Numbers.APEX,
+            version,
+            false,
+            ancestry,
+            world.hadHead().contains(planner),
+            Optional.of(SourceCommands.SAME_NAMES));
+    return new Offer(
+        SourceCommands.SOURCE,
+        planner,
+        world.store().state().revision(),
+        checkouts.get(version),
+        ancestors.stream().map(it -> checkouts.get(it).key()).toList(),
+        List.of(zone));
   }
 
   private Sender waiting(Sender before, Set<?> silent) {
@@ -147,8 +181,14 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
   }
 
   private static Command report(String planner) {
-    return new Command.ReportPlanner(planner, new PlannerStatus.Summary("", 0, 0), false,
-        List.of(new Command.ReportedZone(Numbers.APEX, "")), List.of(), List.of(), List.of());
+    return new Command.ReportPlanner(
+        planner,
+        new PlannerStatus.Summary("", 0, 0),
+        false,
+        List.of(new Command.ReportedZone(Numbers.APEX, "")),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   private Set<String> reporting(State state) {
@@ -167,7 +207,8 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
     for (String planner : planners) {
       Offer offer = offer(world, planner);
       copies.put(planner, copy(state, head.copyOf(planner)));
-      standings.put(planner, text(VersionOrder.judge(state, Sender.ROOT, offer, offer.zones().getFirst())));
+      standings.put(
+          planner, text(VersionOrder.judge(state, Sender.ROOT, offer, offer.zones().getFirst())));
     }
     Map<String, Object> ofHead =
         Map.of(
@@ -176,7 +217,8 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
             "rejected", versions(source.rejected()),
             "former", head.formerDigests().stream().map(Long::intValue).collect(Collectors.toSet()),
             "accepted", head.accepted().map(it -> (int) it.digest()).orElse(0));
-    return Map.of("head", ofHead, "copies", copies, "reporting", reporting(state), "standings", standings);
+    return Map.of(
+        "head", ofHead, "copies", copies, "reporting", reporting(state), "standings", standings);
   }
 
   private static Map<String, Object> copy(State state, Optional<Head.Copy> copy) {
@@ -184,7 +226,10 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
         "version", copy.map(it -> (int) it.version().digest()).orElse(0),
         "standing", copy.map(it -> text(it.standing())).orElse("none"),
         "hadHead", copy.filter(Head.Copy::hadHead).isPresent(),
-        "isOld", copy.filter(it -> it.standing() != Standing.AT_HEAD && it.since().isBefore(state.clock())).isPresent());
+        "isOld",
+            copy.filter(
+                    it -> it.standing() != Standing.AT_HEAD && it.since().isBefore(state.clock()))
+                .isPresent());
   }
 
   private static String text(Standing standing) {
@@ -192,6 +237,8 @@ final class VersionsMachine implements Counterpart<VersionsMachine.World> {
   }
 
   private Set<Integer> versions(List<String> keys) {
-    return checkouts.keySet().stream().filter(it -> keys.contains(checkouts.get(it).key())).collect(Collectors.toSet());
+    return checkouts.keySet().stream()
+        .filter(it -> keys.contains(checkouts.get(it).key()))
+        .collect(Collectors.toSet());
   }
 }

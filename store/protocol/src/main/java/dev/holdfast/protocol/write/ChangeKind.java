@@ -120,7 +120,8 @@ enum ChangeKind {
       return plan.isOfDefiningPlanner();
     }
     boolean isGivenBack =
-        !(provenance instanceof Provenance.Unknown) && provenance.files().equals(FilesVersion.UNKNOWN);
+        !(provenance instanceof Provenance.Unknown)
+            && provenance.files().equals(FilesVersion.UNKNOWN);
     return !isGivenBack && provenance.files().digest() != plan.origin().files().digest();
   }
 
