@@ -69,10 +69,26 @@ create() {
   store configmap holdfast-plans
 }
 
+# Pods get a ConfigMap at different times. Its number lets the store refuse the files of a pod that is late.
 plans() {
+  local stored revision before number files=(--from-file="$1")
   holdfast plan check "$1"
   [ -z "$(find "$1" -mindepth 1 -maxdepth 1 ! -type f ! -name '.*')" ] || fail "$1 has folders or links, which a ConfigMap would leave out."
-  store configmap holdfast-plans --from-file="$1"
+  stored=$(kubectl get configmap holdfast-plans -o 'jsonpath={.metadata.resourceVersion} {.data.holdfast\.version}')
+  revision=${stored%% *} before=$((10#0$(tr -cd 0-9 <<<"${stored#* }")))
+  if [ -e "$1/holdfast.version" ]; then
+    number=$(tr -d '\r' <"$1/holdfast.version")
+    [[ $number =~ ^[1-9][0-9]{0,17}$ ]] || fail "$1/holdfast.version must contain only a positive number of up to 18 digits."
+    [ "$number" -ge "$before" ] || fail "$1/holdfast.version has $number, but the planners have $before already. To go back, give the old files a higher number."
+  else
+    # Unlike a counter, the time also rises if the ConfigMap was restored from a backup.
+    number=$(date +%s)
+    files+=(--from-literal="holdfast.version=$((number > before ? number : before + 1))")
+  fi
+  # With the revision, Kubernetes refuses the files if another run has stored its own meanwhile.
+  kubectl create configmap holdfast-plans "${files[@]}" --dry-run=client -o yaml |
+    kubectl patch --local -f - --type merge -p "{\"metadata\": {\"resourceVersion\": \"$revision\"}}" -o yaml |
+    kubectl apply --server-side --force-conflicts -f -
 }
 
 restart() {

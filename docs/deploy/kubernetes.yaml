@@ -85,7 +85,7 @@ spec:
         - name: planner
           image: __IMAGE__
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          args: [planner, /plans, --name, $(POD)]
+          args: [planner, /plans, --name, $(POD), --source, plans]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           envFrom: [{configMapRef: {name: holdfast-callers}}]
           resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
