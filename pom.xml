@@ -409,6 +409,13 @@
         <groupId>org.eclipse.jgit</groupId>
         <artifactId>org.eclipse.jgit</artifactId>
         <version>${jgit.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only for the history of single paths, which Holdfast does not read. -->
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

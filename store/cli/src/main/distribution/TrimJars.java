@@ -13,6 +13,8 @@ import java.util.zip.ZipOutputStream;
 ///
 /// It also removes the registrations of security providers. A runtime that lacks one of the JDK's
 /// own providers searches the jars for it, and would start each provider that it finds there.
+///
+/// JGit loses its signature, which the JVM would verify in each command that reads a repository.
 final class TrimJars {
 
   private static final String ARCHITECTURE =
@@ -24,6 +26,7 @@ final class TrimJars {
               + ARCHITECTURE
               + "\\.so$).+"
               + "|META-INF/services/java\\.security\\.Provider"
+              + "|META-INF/ECLIPSE_\\.(SF|RSA)"
               + "|com/ibm/icu/impl/data/icudata/(.+/.*|.*\\.res)");
 
   private TrimJars() {}

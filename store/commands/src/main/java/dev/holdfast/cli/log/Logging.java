@@ -83,6 +83,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context
         .getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl")
         .setLevel(Level.ERROR);
+    // JGit logs a stack trace at each access to a damaged pack. Its caller reports the failure
+    // once.
+    context.getLogger("org.eclipse.jgit").setLevel(Level.OFF);
     context.getLogger("io.netty").setLevel(Level.INFO);
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
