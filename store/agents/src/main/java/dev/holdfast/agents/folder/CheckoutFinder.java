@@ -53,7 +53,7 @@ final class CheckoutFinder implements AutoCloseable {
   }
 
   /// @param settled from when the number counts
-  private record SeenNumber(Path real, FileStamp stamp, Instant settled) {}
+  private record SeenNumber(Path real, FileStamp stamp, Instant since, Instant settled) {}
 
   private final PlanSource source;
   private final Duration settle;
@@ -208,7 +208,8 @@ final class CheckoutFinder implements AutoCloseable {
       boolean isSwitched =
           seenNumber.filter(it -> !it.real().getParent().equals(real.getParent())).isPresent();
       Instant since = seenNumber.isEmpty() && stamp.changed().isBefore(now) ? stamp.changed() : now;
-      seenNumber = Optional.of(new SeenNumber(real, stamp, isSwitched ? now : since.plus(settle)));
+      seenNumber =
+          Optional.of(new SeenNumber(real, stamp, since, isSwitched ? now : since.plus(settle)));
     }
     return settle.isZero() || !now.isBefore(seenNumber.orElseThrow().settled());
   }
@@ -223,8 +224,21 @@ final class CheckoutFinder implements AutoCloseable {
     }
     Map<DomainName, Finding> findings = each(readings, new Finding.Changing());
     Finding known = new Finding.Known(Checkout.of(origin.number()), false);
-    unchanged(readings, links).keySet().forEach(zone -> findings.put(zone, known));
+    for (DomainName zone : unchanged(readings, links).keySet()) {
+      if (hashed.get(zone).values().stream().noneMatch(this::mayPrecedeItsNumber)) {
+        findings.put(zone, known);
+      }
+    }
     return new Found(origin, false, findings);
+  }
+
+  /// A copy may also bring the plan files first. So a file that is younger than the number counts
+  /// as an edit only when no other number has followed it.
+  private boolean mayPrecedeItsNumber(DiskFile file) {
+    Instant changed = file.stamp().changed();
+    return !settle.isZero()
+        && seenNumber.filter(it -> changed.isAfter(it.since())).isPresent()
+        && clock.instant().isBefore(changed.plus(settle));
   }
 
   private Found byCommit(Cloned origin, Map<DomainName, Reading> readings, Links links)

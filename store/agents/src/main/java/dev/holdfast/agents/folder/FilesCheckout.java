@@ -31,11 +31,7 @@ public final class FilesCheckout implements FilesHistory, AutoCloseable {
     Map<DomainName, Reading> readings = new HashMap<>();
     folder
         .inputs()
-        .forEach((zone, files) -> {
-          Map<Path, FileStamp> stamps = new HashMap<>();
-          files.forEach(file -> stamps.put(file, FileStamp.of(file)));
-          readings.put(zone, new Reading(folder.layout(), stamps));
-        });
+        .forEach((zone, files) -> readings.put(zone, Reading.ofPresent(folder.layout(), files)));
     // This comes after the stamps, and shows that they belong to the bytes that were read.
     boolean isUnchanged = folder.hasSameBytes();
     CheckoutFinder finder =

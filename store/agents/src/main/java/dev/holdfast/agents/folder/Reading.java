@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// The files from which the contents of one zone were read. Each reading is an object of its own.
 final class Reading {
@@ -19,6 +20,10 @@ final class Reading {
   Reading(PlanLayout layout, Map<Path, FileStamp> stamps) {
     this.layout = layout;
     this.stamps = new HashMap<>(stamps);
+  }
+
+  static Reading ofPresent(PlanLayout layout, Set<Path> files) {
+    return new Reading(layout, files.stream().collect(Collectors.toMap(it -> it, FileStamp::of)));
   }
 
   PlanLayout layout() {

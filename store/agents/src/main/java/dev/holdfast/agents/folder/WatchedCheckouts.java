@@ -30,6 +30,9 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   /// A search that takes longer is a problem, and so is an operation of git.
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
+  /// Contents without a checkout are a problem after this time and the settle time.
+  private static final Duration LONGEST_CHANGE = Duration.ofMinutes(1);
+
   /// After this time a new thread tries again, because the clone may have been replaced.
   private static final Duration GIVEN_UP = Duration.ofMinutes(5);
 
@@ -40,11 +43,13 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
 
   private static final class Zone {
     private final PlannedContents contents;
+    private final Instant readAt;
     private Optional<Finding.Known> known = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private Optional<Instant> unfinishedSince = Optional.empty();
 
-    Zone(PlannedContents contents) {
+    Zone(PlannedContents contents, Instant readAt) {
+      this.readAt = readAt;
       this.contents = contents;
     }
   }
@@ -89,7 +94,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
   void put(DomainName name, PlannedContents contents, Optional<Reading> reading) {
     if (!zones.containsKey(name) || zones.get(name).contents != contents) {
       remove(name);
-      zones = zones.plus(name, new Zone(contents));
+      zones = zones.plus(name, new Zone(contents, around.clock().instant()));
     }
     if (reading.isPresent() && reading.get() != readings.get(name)) {
       readings = readings.plus(name, reading.get());
@@ -199,7 +204,14 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
         zone.known = Optional.of(known);
         undecided.remove(name);
       }
-      case Finding.Changing _ -> {}
+      case Finding.Changing _ -> {
+        if (zone.known.isEmpty() && hasPassed(around.settle().plus(LONGEST_CHANGE), zone.readAt)) {
+          zone.problem =
+              Optional.of(
+                  source.path()
+                      + ": the files do not stay unchanged for long enough to find their commit or number; check the program that writes them, and the clock of their file system");
+        }
+      }
       case Finding.Unfinished(String reason) -> {
         zone.unfinishedSince = Optional.of(since);
         zone.problem = Optional.of(reason).filter(_ -> hasPassed(OVERDUE, since));
@@ -228,7 +240,7 @@ final class WatchedCheckouts implements FilesHistory, AutoCloseable {
     Optional<Finding.Known> known = zone.flatMap(it -> it.known);
     return new FolderContents.Zone(
         isRead,
-        zone.flatMap(it -> it.problem).or(() -> problem),
+        problem.or(() -> zone.flatMap(it -> it.problem)),
         known.map(Finding.Known::checkout),
         known.filter(Finding.Known::isEdited).isPresent());
   }

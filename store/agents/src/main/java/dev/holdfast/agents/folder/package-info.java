@@ -8,4 +8,8 @@
 ///
 /// Invariant: the contents of a zone come from one reading of complete files without an error. A
 /// zone whose newest files are not such keeps its contents, and delays no other zone.
+///
+/// Invariant: the commit or number of a zone is that of its contents in force. `CheckoutFinder`
+/// establishes it in a thread of its own, and `WatchedCheckouts` keeps the two together.
+/// [dev.holdfast.agents.folder.FilesCheckout] does the same for files that are read once.
 package dev.holdfast.agents.folder;

@@ -28,14 +28,13 @@ public record GitFolder(Path root) {
     return Optional.empty();
   }
 
-  /// Like git, this passes over an empty folder `.git`.
+  /// Like git, this passes over a folder `.git` that is no repository. Unlike git, it takes one
+  /// that has lost only some of its parts, so that the damage is reported.
   static boolean isRoot(Path folder) {
     Path git = folder.resolve(".git");
-    if (!Files.exists(git, LinkOption.NOFOLLOW_LINKS)) {
-      return false;
-    }
-    String[] entries = git.toFile().list();
-    return entries == null || entries.length > 0;
+    return Files.isDirectory(git)
+        ? !Stream.of("HEAD", "config", "refs", "index").map(git::resolve).allMatch(Files::notExists)
+        : Files.exists(git, LinkOption.NOFOLLOW_LINKS);
   }
 
   /// The folder with `HEAD` and the index. In a worktree or submodule, `.git` is a file that names

@@ -210,8 +210,8 @@ public final class GitRepository implements AutoCloseable {
     String rest = url.replaceFirst("^.*?://", "");
     if (!rest.startsWith("/")) {
       String[] parts =
-          rest.substring(rest.lastIndexOf('@') + 1)
-              .replaceFirst("[?#].*", "")
+          rest.replaceFirst("(/[^?#@]*)[?#].*", "$1")
+              .replaceFirst(".*@", "")
               .split(url.contains("://") ? "(:\\d*)?/+" : ":/*", 2);
       parts[0] = parts[0].toLowerCase(Locale.ROOT);
       rest = String.join("/", parts);

@@ -1,0 +1,171 @@
+package dev.holdfast.agents.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.source.Checkout.Ancestry;
+import dev.holdfast.source.Commit;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Commits, their order and their origin, in repositories that the real git has made.
+class GitRepositoryTest {
+  @TempDir Path temporary;
+  private TestClone origin;
+
+  @BeforeEach
+  void init() throws IOException {
+    origin = TestClone.init(temporary.resolve("origin"));
+  }
+
+  private static GitRepository open(TestClone clone) throws IOException {
+    return GitRepository.around(clone.root()).orElseThrow();
+  }
+
+  @Test
+  void ancestryIsRightForAllPairsWhateverTheClocksSay() throws IOException {
+    Random random = new Random(1);
+    StringBuilder script = new StringBuilder();
+    List<Set<Integer>> reached = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      script.append(
+          "commit refs/heads/c%d\ncommitter a <a> %d +0000\ndata 2\n%02d\n"
+              .formatted(i, random.nextInt(9), i));
+      reached.add(new HashSet<>(Set.of(i)));
+      for (String kind : List.of("from", "merge").subList(0, i < 2 ? 0 : 1 + random.nextInt(2))) {
+        int parent = random.nextInt(Math.max(0, i - 6), i);
+        script.append("%s refs/heads/c%d\n".formatted(kind, parent));
+        reached.getLast().addAll(reached.get(parent));
+      }
+    }
+    origin.feed(script.toString().getBytes(StandardCharsets.UTF_8), "fast-import");
+    try (GitRepository repository = open(origin)) {
+      List<Commit> all =
+          IntStream.range(0, reached.size())
+              .mapToObj(i -> repository.resolve("c" + i).orElseThrow())
+              .toList();
+      for (int own = 0; own < all.size(); own++) {
+        Commit commit = all.get(own);
+        for (int head = 0; head < all.size(); head++) {
+          Ancestry otherwise = reached.get(head).contains(own) ? Ancestry.BEFORE : Ancestry.APART;
+          assertThat(repository.ancestry(commit.id(), all.get(head).id()))
+              .as("%d to %d", own, head)
+              .isEqualTo(reached.get(own).contains(head) ? Ancestry.AFTER : otherwise);
+        }
+        assertThat(repository.ancestors(commit.id()))
+            .hasSameElementsAs(
+                reached.get(own).stream()
+                    .map(all::get)
+                    .filter(it -> it != commit)
+                    .map(Commit::key)
+                    .toList());
+      }
+    }
+  }
+
+  @Test
+  void readsNoHistoryBeforeTheTwoCommits() throws IOException {
+    String first = origin.commit("first");
+    origin.commit("second");
+    String base = origin.commit("base");
+    String left = origin.commit("left");
+    origin.git("reset", base);
+    String right = origin.commit("right");
+    Path object = origin.root().resolve(".git/objects", first.substring(0, 2), first.substring(2));
+    Files.delete(object);
+    Files.writeString(object, "damaged");
+    try (GitRepository repository = open(origin)) {
+      assertThat(repository.ancestry(right, base)).isEqualTo(Ancestry.AFTER);
+      assertThat(repository.ancestry(base, right)).isEqualTo(Ancestry.BEFORE);
+      assertThat(repository.ancestry(right, left)).isEqualTo(Ancestry.APART);
+      assertThat(repository.ancestry(right, "1".repeat(40))).isEqualTo(Ancestry.APART);
+      assertThatThrownBy(() -> repository.ancestry(right, first))
+          .isInstanceOf(UnreadableRepositoryException.class);
+    }
+  }
+
+  @Test
+  void shallowCloneUsesTheParentsAtItsEdge() throws IOException {
+    String one = origin.commit("one");
+    String two = origin.commit("two");
+    String three = origin.commit("three");
+    TestClone clone = origin.cloneAs("clone", "--depth=1");
+    origin.git("reset", two);
+    String amended = origin.commit("amended");
+    clone.git("fetch", "--depth=1");
+    try (GitRepository repository = open(clone)) {
+      assertThat(repository.ancestry(three, two)).isEqualTo(Ancestry.AFTER);
+      assertThat(repository.ancestry(three, one)).isEqualTo(Ancestry.UNKNOWN);
+      assertThat(repository.ancestry(amended, three)).isEqualTo(Ancestry.APART);
+      assertThat(repository.ancestors(three)).containsExactly(two.substring(0, Commit.KEY_DIGITS));
+      assertThat(List.of("HEAD~5", "nothing", "a b", "", "HEAD^{tree}", "HEAD@{9}", one))
+          .allMatch(it -> repository.resolve(it).isEmpty());
+    }
+  }
+
+  @Test
+  void describesOddCommitsInOneLine() throws IOException {
+    Commit latin =
+        odd(
+            "author \u00e9quipe <a> 1 +0000\ncommitter a <a> 999999999999999 +9999\nencoding ISO-8859-1\n\n\ncaf\u00e9\r\nbody");
+    assertThat(latin)
+        .isEqualTo(
+            new Commit(
+                latin.id(), Instant.parse("9999-12-31T23:59:59Z"), "\u00e9quipe", "caf\u00e9"));
+    Commit hostile =
+        odd(
+            "author \033[2J <a> 1 +0000\ncommitter a <a> -5 +0000\nencoding no such\n\na\033\0\r\u00ff"
+                + "x".repeat(9000));
+    assertThat(hostile.author() + hostile.subject())
+        .doesNotContainPattern("\\p{Cc}")
+        .hasSizeLessThan(200);
+    assertThat(hostile.time()).isEqualTo(Instant.EPOCH);
+    assertThat(odd("author <>\ncommitter <>\n").subject()).isEmpty();
+    assertThat(odd("").author()).isEmpty();
+  }
+
+  private Commit odd(String text) throws IOException {
+    String id =
+        origin.feed(
+            ("tree " + "1".repeat(40) + "\n" + text).getBytes(StandardCharsets.ISO_8859_1),
+            "hash-object",
+            "-w",
+            "-t",
+            "commit",
+            "--literally",
+            "--stdin");
+    try (GitRepository repository = open(origin)) {
+      return repository.commit(id);
+    }
+  }
+
+  @Test
+  void locationIsEqualForAllFormsOfAnOriginAndHasNoCredentials() throws IOException {
+    for (String url :
+        List.of(
+            "https://user:p@s/s@git.example/team/dns.git",
+            "git@Git.example:team/dns",
+            "ssh://git@git.example:2222/team/dns.git/",
+            "https://git.example/team/dns?token=secret",
+            "https://git.example/team/dns?user=a@b&token=secret")) {
+      origin.git("config", "remote.upstream.url", url);
+      try (GitRepository repository = open(origin)) {
+        assertThat(repository.location(origin.root().toRealPath().resolve("plans")))
+            .as(url)
+            .isEqualTo("git.example/team/dns//plans");
+      }
+    }
+  }
+}
