@@ -3,6 +3,7 @@ package dev.holdfast.chaos.simulation;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
+import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
@@ -36,7 +37,16 @@ public final class FirstBrokenSeed {
 
   /// As [#hunt], in the simulation of the protections.
   public static String huntInProtections(long first, long seeds) {
-    return Protections.run(SimulationOptions.of(first, seeds), _ -> {})
+    return breachOf(Protections.run(SimulationOptions.of(first, seeds), _ -> {}));
+  }
+
+  /// As [#hunt], in the simulation of sources.
+  public static String huntInSources(long first, long seeds) {
+    return breachOf(SourceSimulation.run(SimulationOptions.of(first, seeds), _ -> {}));
+  }
+
+  private static String breachOf(ScenarioReport<?> report) {
+    return report
         .breach()
         .map(it -> "%s%nseed %d%n%s".formatted(it.property(), it.seed(), it.what()))
         .orElse("");

@@ -22,15 +22,15 @@ class ProtectionsIT {
   @Test
   @Tag("long")
   void noPropertyIsBrokenAndEverySituationOccurs() {
-    Protections report = simulate(6, TestSize.choose(295, 2_995));
+    ScenarioReport<Situation> report = simulate(6, TestSize.choose(295, 2_995));
 
     assertThat(report.counts())
         .allSatisfy((situation, count) ->
             assertThat(count).as(situation.words()).isGreaterThan(report.seeds() / 20));
   }
 
-  private static Protections simulate(long first, long seeds) {
-    Protections report = Protections.run(SimulationOptions.of(first, seeds), _ -> {});
+  private static ScenarioReport<Situation> simulate(long first, long seeds) {
+    ScenarioReport<Situation> report = Protections.run(SimulationOptions.of(first, seeds), _ -> {});
     System.out.println(report.text());
     assertThat(report.breach()).isEmpty();
     assertThat(report.counts()).containsEntry(Situation.ARRIVED, seeds);

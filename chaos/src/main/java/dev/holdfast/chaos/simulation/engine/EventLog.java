@@ -11,6 +11,9 @@ public final class EventLog {
   /// @param who the node or process concerned
   public record Line(long atMicros, String who, String what) {}
 
+  /// A log that keeps nothing.
+  public static final EventLog OFF = new EventLog(new Timeline(), false);
+
   private final Timeline timeline;
   private final boolean enabled;
   private final List<Line> lines = new ArrayList<>();

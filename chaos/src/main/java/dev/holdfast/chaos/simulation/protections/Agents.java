@@ -12,7 +12,6 @@ import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
 import dev.holdfast.chaos.simulation.actor.StoreCalls;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
-import dev.holdfast.chaos.simulation.engine.Timeline;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.protocol.state.Outcome;
 import dev.holdfast.protocol.state.State;
@@ -37,7 +36,7 @@ final class Agents {
   private final World world;
   private final Store store;
   private final SeededRandom chance;
-  private final EventLog unlogged = new EventLog(new Timeline(), false);
+
   private final Runnable beforeWrite;
   private final List<PlannerProcess> planners = new ArrayList<>();
   private final List<Runnable> enactors = new ArrayList<>();
@@ -220,7 +219,7 @@ final class Agents {
               () -> folder,
               FilesHistory.NONE,
               new SimulatedHealth(name, calls, checks::run),
-              new SimulatedPlannerStore(name, chance, unlogged, calls, () -> {}),
+              new SimulatedPlannerStore(name, chance, EventLog.OFF, calls, () -> {}),
               world::now);
     }
 

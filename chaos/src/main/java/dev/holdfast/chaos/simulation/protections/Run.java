@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.chaos.simulation.Scenario;
 import dev.holdfast.chaos.simulation.engine.EventLog;
 import dev.holdfast.chaos.simulation.engine.SeededRandom;
 import dev.holdfast.chaos.simulation.engine.Timeline;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The run of one seed: random actions with a few rests, and then the check of progress.
-final class Run {
+final class Run implements Scenario.Play<Situation> {
 
   private static final int PERIODS = 2;
   private static final int MOST_ACTIONS = 14;
@@ -48,16 +49,18 @@ final class Run {
     this.operator = new Operator(world, store, agents, chance.fork("operator"), story);
   }
 
-  Map<Situation, Long> counts() {
+  @Override
+  public Map<Situation, Long> counts() {
     return world.counts();
   }
 
-  List<EventLog.Line> story() {
+  @Override
+  public List<EventLog.Line> story() {
     return story.lines();
   }
 
-  /// @throws BreachException if a property does not hold
-  void play() {
+  @Override
+  public void play() {
     operator.createZones();
     if (retiresNames) {
       operator.addPair();

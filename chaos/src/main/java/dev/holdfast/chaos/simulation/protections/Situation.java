@@ -1,8 +1,10 @@
 package dev.holdfast.chaos.simulation.protections;
 
+import dev.holdfast.chaos.simulation.Scenario;
+
 /// What a series of runs must contain. Each excuse for a bad answer that a judge accepts is among
 /// these, so that the report shows how often it was needed.
-public enum Situation {
+public enum Situation implements Scenario.Counted {
   COMMAND("commands"),
   REST("states at rest"),
   FAILED_OVER("answers without a dead or drained member of their pools"),
@@ -32,7 +34,7 @@ public enum Situation {
     this.words = words;
   }
 
-  /// A description in the plural.
+  @Override
   public String words() {
     return words;
   }

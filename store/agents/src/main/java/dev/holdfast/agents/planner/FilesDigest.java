@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// @param ofRecords the digest of the record sets, with each pool as if all its backends were up
 /// @param ofPools the digest of pools, checks, policies and kept types
 /// @param byZone for each zone that has names
-record FilesDigest(
+public record FilesDigest(
     PlannedContents files, long ofRecords, long ofPools, SortedTable<DomainName, OfZone> byZone) {
 
   static final FilesDigest NONE = new FilesDigest(PlannedContents.NONE, 0, 0, SortedTable.empty());
@@ -87,7 +87,16 @@ record FilesDigest(
     }
   }
 
-  long whole() {
+  public static FilesDigest of(PlannedContents files) {
+    return NONE.next(files);
+  }
+
+  /// The digest in the version of one zone.
+  public long ofZone(DomainName zone) {
+    return of(zone).sum();
+  }
+
+  public long whole() {
     return ofRecords + ofPools;
   }
 

@@ -1,9 +1,11 @@
 package dev.holdfast.verification.chaos;
 
+import dev.holdfast.chaos.simulation.ScenarioReport;
 import dev.holdfast.chaos.simulation.Simulation;
 import dev.holdfast.chaos.simulation.SimulationOptions;
 import dev.holdfast.chaos.simulation.SimulationReport;
 import dev.holdfast.chaos.simulation.protections.Protections;
+import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -75,6 +77,12 @@ public final class Simulate implements Callable<Integer> {
           "Simulate guards, roll-outs, drains, roll-backs and fail-over together, with one copy of the state instead of a cluster. A failing run is printed in full.")
   private boolean protections;
 
+  @Option(
+      names = "--sources",
+      description =
+          "Simulate planners whose copies of the plan files lag, pause or are old, with one copy of the state instead of a cluster. A failing run is printed in full.")
+  private boolean sources;
+
   @Spec private CommandSpec spec;
 
   private long printedMinutes;
@@ -83,9 +91,12 @@ public final class Simulate implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SimulationOptions options = options();
     Progress progress = new Progress(spec.commandLine().getErr());
-    if (protections) {
-      Protections report =
-          Protections.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
+    if (protections || sources) {
+      ScenarioReport<?> report =
+          sources
+              ? SourceSimulation.run(
+                  options, soFar -> show(soFar.summary(), soFar.took(), progress))
+              : Protections.run(options, soFar -> show(soFar.summary(), soFar.took(), progress));
       progress.clear();
       return print(report.text(), report.json(), report.breach().isEmpty());
     }
@@ -114,6 +125,10 @@ public final class Simulate implements Callable<Integer> {
   }
 
   private SimulationOptions options() {
+    if (protections && sources) {
+      throw CommandException.usage(
+          "--protections and --sources are two simulations. Give only one of them.");
+    }
     if (seeds.filter(count -> count < 1).isPresent()) {
       throw CommandException.usage("--seeds is %d. It must be at least 1.".formatted(seeds.get()));
     }

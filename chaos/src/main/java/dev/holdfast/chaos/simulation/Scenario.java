@@ -1,0 +1,35 @@
+package dev.holdfast.chaos.simulation;
+
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import java.util.List;
+import java.util.Map;
+
+/// A simulation with one copy of the state and no Raft, in which a run takes milliseconds.
+///
+/// @param <S> the situations that its runs count
+public interface Scenario<S> {
+
+  /// A situation that a series of runs must contain.
+  interface Counted {
+    /// A description in the plural.
+    String words();
+  }
+
+  /// The run of one seed.
+  interface Play<S> {
+    /// @throws dev.holdfast.chaos.simulation.judge.BreachException if a property does not hold
+    void play();
+
+    Map<S, Long> counts();
+
+    List<EventLog.Line> story();
+  }
+
+  /// The option of `holdfast chaos simulate` that selects this scenario.
+  String option();
+
+  Class<S> situations();
+
+  /// @param isLogged whether to keep a log of events
+  Play<S> begin(long seed, boolean isLogged);
+}

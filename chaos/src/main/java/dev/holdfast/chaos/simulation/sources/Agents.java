@@ -1,0 +1,151 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.agents.enactor.EnactorOptions;
+import dev.holdfast.agents.enactor.EnactorPass;
+import dev.holdfast.agents.planner.PlannerStore;
+import dev.holdfast.agents.planner.SourceSubmission;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlans;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.protocol.sources.RetirementTransitions;
+import dev.holdfast.protocol.state.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The planners, the jobs that submit files, the enactors and the leader's retirements.
+final class Agents {
+  private static final int MOST_ROUNDS = 40;
+
+  /// A planner reports after 15 seconds that it is behind, and looks at some names only every 10.
+  private static final Duration QUIET_TIME = Duration.ofSeconds(16);
+
+  /// @param work one step of the process
+  record Agent(Caller caller, Caller.Work work) {
+    void step() {
+      caller.take(work);
+    }
+  }
+
+  final List<Machine> machines = new ArrayList<>();
+  private final World world;
+  private final Store store;
+  private final SeededRandom chance;
+  private final List<Agent> enactors = new ArrayList<>();
+  private final List<Agent> jobs = new ArrayList<>();
+  private final Agent leader;
+
+  /// @param sliceSize how many names an enactor writes in one command
+  Agents(World world, Store store, int sliceSize, SeededRandom chance) {
+    this.world = world;
+    this.store = store;
+    this.chance = chance;
+    for (String name : List.of("enactor-1", "enactor-2")) {
+      Caller caller = caller(name);
+      EnactorPass pass =
+          new EnactorPass(
+              new SimulatedPlans(caller, Duration.ofHours(1)),
+              EnactorOptions.DEFAULT.withSliceSize(sliceSize).withKeepPlans(1),
+              _ -> {});
+      long[] newest = {0};
+      enactors.add(new Agent(caller, () -> newest[0] = pass.run(newest[0])));
+    }
+    Caller caller = caller("leader");
+    this.leader =
+        new Agent(
+            caller,
+            () ->
+                RetirementTransitions.due(caller.read(), world.now())
+                    .forEach(it -> caller.call(it, "")));
+  }
+
+  private Caller caller(String name) {
+    return new Caller(name, world, store, _ -> {});
+  }
+
+  Machine addMachine(Repository repository, boolean isOfEarlierRelease) {
+    machines.add(
+        new Machine(
+            repository.team + "-" + (machines.size() + 1),
+            repository,
+            isOfEarlierRelease,
+            world,
+            store,
+            chance));
+    return machines.getLast();
+  }
+
+  List<Machine> machinesOf(Repository repository) {
+    return machines.stream().filter(it -> it.repository.equals(repository)).toList();
+  }
+
+  /// A job that runs `holdfast plan submit --source` with these files.
+  Agent job(Snapshot files) {
+    Caller caller = caller("job-" + (jobs.size() + 1));
+    caller.workFrom(files);
+    jobs.add(
+        new Agent(
+            caller,
+            () -> {
+              try {
+                SourceSubmission.submit(
+                        SourceSubmission.Request.ofFolder(files.team().source(), "plans"),
+                        files.folder,
+                        files.repository.newClone(),
+                        new SimulatedPlannerStore(
+                            caller.name, chance, EventLog.OFF, caller, () -> {}),
+                        world::now)
+                    .refused()
+                    .forEach(_ -> world.count(Situation.JOB_REFUSED));
+              } catch (PlannerStore.NotAcceptedException failure) {
+                world.story().log(caller.name, () -> "fails: " + failure.getMessage());
+              }
+            }));
+    return jobs.getLast();
+  }
+
+  /// All processes that are running or paused.
+  List<Agent> all() {
+    return Stream.of(
+            machines.stream().map(it -> new Agent(it.caller(), it::work)),
+            enactors.stream(),
+            Stream.of(leader),
+            jobs.stream().filter(it -> it.caller.isPaused()))
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  void enact() {
+    enactors.stream().filter(it -> !it.caller.isPaused()).findFirst().ifPresent(Agent::step);
+  }
+
+  /// Lets all that are not paused take one step; returns whether work is left, or a plan, a head or
+  /// a name has changed.
+  boolean round() {
+    State before = store.state();
+    machines.forEach(Machine::step);
+    enact();
+    leader.step();
+    State after = store.state();
+    return machines.stream().anyMatch(Machine::hasWork)
+        || before.zones() != after.zones()
+        || before.plans() != after.plans()
+        || before.sources() != after.sources();
+  }
+
+  /// Runs the agents until nothing changes any more, and has that state judged. Paused ones stay
+  /// paused, and no clone pulls.
+  void rest() {
+    world.story().log("judge", () -> "lets the agents come to rest");
+    for (int rounds = 0, quiet = 0; quiet < 2; rounds++) {
+      if (rounds > MOST_ROUNDS) {
+        throw Property.PROGRESS.broken("the agents do not come to rest", rounds + " rounds");
+      }
+      world.pass(quiet == 0 ? Duration.ofSeconds(2) : QUIET_TIME);
+      quiet = round() ? 0 : quiet + 1;
+    }
+    new RestJudge(world, store).judge(machines);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.record.DomainName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// What the judges remember about one store. A backup includes a copy, because a restored store
+/// cannot know what happened after its backup.
+///
+/// @param heads the position of the files that the store has accepted last
+/// @param known all versions that have been the head
+/// @param accepted the versions that an operator has accepted since the head last changed
+/// @param written for each name, the files whose plan has changed it last
+/// @param byHand the names that a person has written
+/// @param liveWithout for how long a head that lacks the name has been wholly live
+record Ledger(
+    SequencedMap<Part, Integer> heads,
+    Set<Version> known,
+    Set<Version> accepted,
+    Map<DomainName, Origin> written,
+    Set<DomainName> byHand,
+    Map<DomainName, Duration> liveWithout) {
+
+  /// The files of one team in one zone.
+  record Part(Repository repository, DomainName zone) {}
+
+  record Version(Snapshot files, DomainName zone) {
+    boolean isIn(Set<Version> versions) {
+      return versions.stream()
+          .anyMatch(it ->
+              it.zone.equals(zone)
+                  && it.files.team().equals(files.team())
+                  && it.files.looksLike(files, zone));
+    }
+  }
+
+  /// @param position the earliest that the files can have
+  record Origin(Snapshot files, int position, boolean isOfEarlierRelease) {}
+
+  Ledger() {
+    this(
+        new LinkedHashMap<>(),
+        new HashSet<>(),
+        new HashSet<>(),
+        new HashMap<>(),
+        new HashSet<>(),
+        new HashMap<>());
+  }
+
+  Optional<Snapshot> head(Part part) {
+    return Optional.ofNullable(heads.get(part)).map(part.repository::at);
+  }
+
+  boolean isInAHead(DomainName owner) {
+    return heads.keySet().stream()
+        .anyMatch(part ->
+            owner.isWithin(part.zone) && head(part).orElseThrow().entries.containsKey(owner));
+  }
+
+  boolean wasInAHead(DomainName owner) {
+    return known.stream()
+        .anyMatch(it -> owner.isWithin(it.zone) && it.files.entries.containsKey(owner));
+  }
+
+  Ledger copy() {
+    return new Ledger(
+        new LinkedHashMap<>(heads),
+        new HashSet<>(known),
+        new HashSet<>(accepted),
+        new HashMap<>(written),
+        new HashSet<>(byHand),
+        new HashMap<>(liveWithout));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.planner.Planner;
+import dev.holdfast.chaos.simulation.actor.SimulatedHealth;
+import dev.holdfast.chaos.simulation.actor.SimulatedPlannerStore;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.protocol.state.Command;
+import java.util.List;
+
+/// A clone of a repository, and the planner that reads it.
+final class Machine {
+  final Repository repository;
+  private final World world;
+  private final Store store;
+  private final SeededRandom chance;
+  private final FilesHistory history;
+  private Caller caller;
+  private Caller.Work planning;
+  private int position;
+  private boolean hasWork;
+  private boolean isOfEarlierRelease;
+
+  /// After it has opened a plan, a planner looks at its folder only to see whether that has
+  /// changed.
+  private boolean hasOpenedPlan;
+
+  Machine(
+      String name,
+      Repository repository,
+      boolean isOfEarlierRelease,
+      World world,
+      Store store,
+      SeededRandom chance) {
+    this.repository = repository;
+    this.world = world;
+    this.store = store;
+    this.chance = chance;
+    this.history = repository.newClone();
+    this.isOfEarlierRelease = isOfEarlierRelease;
+    start(name);
+  }
+
+  private void start(String name) {
+    caller =
+        new Caller(
+            name, world, store, command -> hasOpenedPlan |= command instanceof Command.OpenPlan);
+    store.readings().started(name);
+    if (isOfEarlierRelease) {
+      planning = new EarlierPlanner(caller, this::look, chance)::step;
+      return;
+    }
+    Planner planner =
+        new Planner(
+            new Planner.Identity(name, "plans", repository.team.source()),
+            () -> look().folder,
+            history,
+            new SimulatedHealth(name, caller, _ -> List.of()),
+            new SimulatedPlannerStore(name, chance, EventLog.OFF, caller, () -> {}),
+            world::now);
+    planner.followHealth();
+    planning =
+        () -> {
+          hasWork = planner.followFiles();
+          planner.report();
+        };
+  }
+
+  private Snapshot look() {
+    if (!hasOpenedPlan) {
+      caller.workFrom(files());
+      store.readings().read(caller.name, files());
+    }
+    return files();
+  }
+
+  /// The planner's step, which only its [#caller] may take.
+  void work() throws InterruptedException {
+    hasOpenedPlan = false;
+    planning.run();
+  }
+
+  void step() {
+    caller.take(this::work);
+  }
+
+  boolean hasWork() {
+    return hasWork && !caller.isPaused();
+  }
+
+  Caller caller() {
+    return caller;
+  }
+
+  int position() {
+    return position;
+  }
+
+  Snapshot files() {
+    return repository.at(position);
+  }
+
+  boolean isOfEarlierRelease() {
+    return isOfEarlierRelease;
+  }
+
+  void pull() {
+    checkOut(repository.lastPosition());
+  }
+
+  void checkOut(int next) {
+    if (next != position) {
+      position = next;
+      world.story().log(caller.name, () -> "gets " + files());
+    }
+  }
+
+  /// @param isRenamed whether the planner gets a new name, as in a container
+  void restart(boolean isRenamed) {
+    String name = caller.name + (isRenamed ? "x" : "");
+    world.story().log(caller.name, () -> "restarts as " + name);
+    caller.kill();
+    start(name);
+  }
+
+  void upgrade() {
+    if (isOfEarlierRelease) {
+      isOfEarlierRelease = false;
+      world.count(Situation.UPGRADE);
+      world.story().log(caller.name, () -> "is upgraded");
+      restart(false);
+    }
+  }
+}

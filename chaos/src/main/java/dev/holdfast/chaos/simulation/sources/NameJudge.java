@@ -1,0 +1,156 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.backend.Reporter;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.State;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Names keep their addresses and records their targets. A name is retired only after files that
+/// lack it have been wholly live for the delay.
+final class NameJudge {
+  private static final List<Layout> LAYOUTS = List.of(Layout.RED, Layout.BLUE);
+
+  private final World world;
+  private final Ledger ledger;
+
+  /// The files of each planner of the earlier release at its last report.
+  private final SortedMap<String, Snapshot> ofEarlierPlanners = new TreeMap<>();
+
+  NameJudge(World world, Ledger ledger) {
+    this.world = world;
+    this.ledger = ledger;
+  }
+
+  /// Looks a name up as in RFC 4592: only the wildcard below its closest existing ancestor can
+  /// answer for it.
+  private static boolean hasAddress(State state, DomainName owner) {
+    DomainName closest = owner;
+    while (!exists(state, closest)) {
+      closest = closest.parent().orElseThrow();
+    }
+    return state
+        .zones()
+        .contents(closest.equals(owner) ? owner : closest.wildcard())
+        .has(RecordType.A);
+  }
+
+  private static boolean exists(State state, DomainName owner) {
+    return !state.zones().contents(owner).isEmpty()
+        || Layout.ALL.stream()
+            .anyMatch(it -> it.isBelow(owner) && !state.zones().contents(it).isEmpty());
+  }
+
+  private static boolean losesAddress(State before, State after, DomainName owner) {
+    return !hasAddress(after, owner) && hasAddress(before, owner);
+  }
+
+  /// Judges a command that has changed the records of these names.
+  void changed(State before, State after, Command command, List<DomainName> owners) {
+    if (command instanceof Command.Retire) {
+      owners.forEach(owner -> judgeRetirement(after, owner));
+    }
+    if (command instanceof Command.ReportOrphans || command instanceof Command.DeleteRecordSets) {
+      owners.forEach(this::requireInNoHead);
+    }
+    // Release 0.3.0 retires by votes, whatever has become of the plan.
+    if (!(command instanceof Command.ReportOrphans)) {
+      LAYOUTS.forEach(layout -> judgeAnswers(before, after, command, layout));
+    }
+  }
+
+  private void judgeAnswers(State before, State after, Command command, Layout layout) {
+    for (DomainName owner :
+        Stream.concat(layout.lasting.stream(), layout.belowWildcard.stream()).toList()) {
+      if (losesAddress(before, after, owner)) {
+        if (command instanceof Command.Retire
+            || !before.zones().contents(owner).isEmpty()
+            || after.zones().contents(layout.wildcard).isEmpty()) {
+          throw Property.KEEPS_ANSWERING.broken(
+              "a name that every version serves has no address", owner);
+        }
+        world.count(Situation.HIDDEN_BY_NEW_NAME);
+      }
+    }
+    for (DomainName pointer : layout.pointers) {
+      RecordSets record = after.zones().contents(pointer);
+      if (command instanceof Command.Retire
+          && !record.isEmpty()
+          && losesAddress(before, after, Layout.target(record))) {
+        throw Property.KEEPS_ANSWERING.broken(
+            "a live record loses its target", pointer, Layout.text(record));
+      }
+    }
+  }
+
+  private void requireInNoHead(DomainName owner) {
+    if (ledger.isInAHead(owner)) {
+      throw Property.RETIREMENT.broken("a name is deleted that is in the files of a team", owner);
+    }
+  }
+
+  private void judgeRetirement(State after, DomainName owner) {
+    requireInNoHead(owner);
+    Duration live = ledger.liveWithout().getOrDefault(owner, Duration.ZERO);
+    if (live.compareTo(Operator.RETIREMENT_DELAY) < 0) {
+      throw Property.RETIREMENT.broken(
+          "a name is retired before its version has been live for the delay", owner, live);
+    }
+    ofEarlierPlanners.forEach((planner, files) -> {
+      if (files.entries.containsKey(owner)
+          && after.planners().byKey().containsKey(new Reporter(planner, planner).key())) {
+        throw Property.RETIREMENT.broken(
+            "a name is retired that a planner of the earlier release has", owner, planner);
+      }
+    });
+    world.count(hasAddress(after, owner) ? Situation.RETIRED_FOR_WILDCARD : Situation.RETIRED);
+  }
+
+  /// Only planners of the earlier release report orphans, and only later ones join a source.
+  void called(String planner, Snapshot files, Command command) {
+    if (command instanceof Command.ReportOrphans) {
+      ofEarlierPlanners.put(planner, files);
+    } else if (command instanceof Command.JoinSource) {
+      ofEarlierPlanners.remove(planner);
+    }
+  }
+
+  /// The names of a head that differ from its files, although neither a person nor another team
+  /// decides them.
+  private List<DomainName> outstanding(State state, Ledger.Part part) {
+    return ledger.head(part).orElseThrow().differences(state, part.zone()).stream()
+        .filter(owner -> !owner.equals(Layout.SHARED) && !ledger.byHand().contains(owner))
+        .toList();
+  }
+
+  /// The store shows this head as wholly live, which ends `holdfast drift --wait`.
+  void shownAsLive(State state, Ledger.Part part) {
+    List<DomainName> names = outstanding(state, part);
+    if (!names.isEmpty()) {
+      throw Property.WHOLLY_LIVE.broken(
+          "a head counts as live while names differ from it",
+          ledger.head(part).orElseThrow(),
+          names);
+    }
+  }
+
+  /// The records and the heads have stayed as they are for this time.
+  void lasted(State state, Duration time) {
+    Set<DomainName> ofLiveHeads = new HashSet<>();
+    for (Ledger.Part part : ledger.heads().keySet()) {
+      if (part.zone().equals(Layout.SHOP) && outstanding(state, part).isEmpty()) {
+        ofLiveHeads.addAll(part.repository().team.layout().names);
+      }
+    }
+    ofLiveHeads.forEach(owner -> ledger.liveWithout().merge(owner, time, Duration::plus));
+    ledger.liveWithout().keySet().removeIf(ledger::isInAHead);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Commit;
+import dev.holdfast.source.Offer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// All versions of a team's files, in the true order in which people have pushed them. A
+/// **position** is the number of a push. After a forced push, one version can have several
+/// positions.
+final class Repository {
+  final Team team;
+  private final World world;
+  private final SeededRandom chance;
+  private final List<Snapshot> pushes = new ArrayList<>();
+
+  Repository(Team team, World world, SeededRandom chance) {
+    this.team = team;
+    this.world = world;
+    this.chance = chance;
+    pushes.add(snapshot(Optional.empty(), team.layout().firstFiles()));
+  }
+
+  int lastPosition() {
+    return pushes.size() - 1;
+  }
+
+  Snapshot at(int position) {
+    return pushes.get(position);
+  }
+
+  Snapshot tip() {
+    return pushes.getLast();
+  }
+
+  /// The first position from `least` on whose version passes the test.
+  OptionalInt find(int least, Predicate<Snapshot> test) {
+    return IntStream.range(least, pushes.size()).filter(it -> test.test(at(it))).findFirst();
+  }
+
+  void commit(Consumer<SortedMap<DomainName, RecordSets>> edit) {
+    // Git stores times in seconds.
+    world.pass(Duration.ofSeconds(1));
+    SortedMap<DomainName, RecordSets> entries = new TreeMap<>(tip().entries);
+    edit.accept(entries);
+    world.count(Situation.COMMIT);
+    push(snapshot(Optional.of(tip()), entries));
+  }
+
+  /// Takes the last commit back with a new one.
+  void revert() {
+    tip()
+        .parent
+        .ifPresent(before -> {
+          world.count(Situation.REVERT);
+          commit(files -> {
+            files.clear();
+            files.putAll(before.entries);
+          });
+        });
+  }
+
+  /// Drops the last commits. Without git, this is the deployment of an earlier version.
+  void forceBack(int commits) {
+    tip()
+        .history()
+        .skip(commits)
+        .findFirst()
+        .ifPresent(earlier -> {
+          world.count(Situation.FORCED_PUSH);
+          push(earlier);
+        });
+  }
+
+  private void push(Snapshot next) {
+    world
+        .story()
+        .log(
+            team.toString(),
+            () ->
+                "pushes %s: %s"
+                    .formatted(
+                        next,
+                        team.layout().names.stream()
+                            .filter(owner -> !next.at(owner).equals(tip().at(owner)))
+                            .map(owner -> owner + " " + Layout.text(next.at(owner)))
+                            .toList()));
+    pushes.add(next);
+  }
+
+  private Snapshot snapshot(Optional<Snapshot> parent, SortedMap<DomainName, RecordSets> entries) {
+    int number = pushes.size();
+    Checkout checkout =
+        switch (team.order()) {
+          case GIT, SHALLOW_GIT -> checkout(number, world.now());
+          case GIT_WITH_WRONG_CLOCKS ->
+              checkout(
+                  number,
+                  world.now().minusSeconds(chance.between(0, Duration.ofDays(1).toSeconds())));
+          case NUMBERS -> Checkout.of(number + 1L);
+          case NONE -> Checkout.NONE;
+        };
+    return new Snapshot(this, number, parent, checkout, entries);
+  }
+
+  private Checkout checkout(int number, Instant time) {
+    return Checkout.of(
+        new Commit(
+            HexFormat.of().toHexDigits(chance.next()).repeat(4),
+            time,
+            team.toString(),
+            "Change " + number));
+  }
+
+  /// The history that a new clone shows to its planner.
+  FilesHistory newClone() {
+    return team.usesGit()
+        ? new Clone(
+            team.order() == Team.Order.SHALLOW_GIT && chance.happens(0.7), chance.happens(0.3))
+        : FilesHistory.NONE;
+  }
+
+  private final class Clone implements FilesHistory {
+    private final boolean isShallow;
+
+    /// Whether the clone fetches commits before it checks them out.
+    private final boolean hasLaterCommits;
+
+    Clone(boolean isShallow, boolean hasLaterCommits) {
+      this.isShallow = isShallow;
+      this.hasLaterCommits = hasLaterCommits;
+    }
+
+    private Stream<Commit> history(Commit commit) {
+      return pushes.stream()
+          .filter(it -> it.checkout.commit().orElseThrow().equals(commit))
+          .limit(1)
+          .flatMap(Snapshot::history)
+          .map(it -> it.checkout.commit().orElseThrow());
+    }
+
+    @Override
+    public Checkout.Ancestry ancestry(Commit own, Commit head) {
+      if (isShallow) {
+        return Checkout.Ancestry.UNKNOWN;
+      }
+      if (history(own).anyMatch(head::equals)) {
+        return Checkout.Ancestry.AFTER;
+      }
+      return hasLaterCommits && history(head).anyMatch(own::equals)
+          ? Checkout.Ancestry.BEFORE
+          : Checkout.Ancestry.APART;
+    }
+
+    @Override
+    public List<String> ancestors(Commit own) {
+      return history(own)
+          .skip(1)
+          .limit(isShallow ? 0 : Offer.MOST_ANCESTORS)
+          .map(Commit::key)
+          .toList();
+    }
+
+    @Override
+    public String location() {
+      return "git.invalid/" + team;
+    }
+  }
+}

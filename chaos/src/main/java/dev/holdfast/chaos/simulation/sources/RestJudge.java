@@ -1,0 +1,116 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.format.Feature;
+import dev.holdfast.record.DomainName;
+import dev.holdfast.server.drift.DriftSurvey;
+import dev.holdfast.server.drift.WaitingNames;
+import dev.holdfast.server.refresh.NameConditions;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// At rest, each zone is as the newest files that a running planner has, or the drift lists what
+/// differs.
+final class RestJudge {
+  private final World world;
+  private final Store store;
+
+  RestJudge(World world, Store store) {
+    this.world = world;
+    this.store = store;
+  }
+
+  void judge(List<Machine> machines) {
+    world.count(Situation.REST);
+    if (!store.state().has(Feature.SOURCES)) {
+      return;
+    }
+    List<Machine> running =
+        machines.stream()
+            .filter(it -> !it.caller().isPaused() && !it.isOfEarlierRelease())
+            .toList();
+    running.forEach(it -> store.readings().rested(it.caller().name));
+    for (Repository repository : running.stream().map(it -> it.repository).distinct().toList()) {
+      Machine newest =
+          running.stream()
+              .filter(it -> it.repository.equals(repository))
+              .max(Comparator.comparing(Machine::position))
+              .orElseThrow();
+      repository.team.layout().zones.forEach(zone -> judge(newest.files(), zone));
+    }
+  }
+
+  private void judge(Snapshot files, DomainName zone) {
+    Optional<Snapshot> head = store.ledger().head(new Ledger.Part(files.repository, zone));
+    boolean isHead = head.filter(it -> it.looksLike(files, zone)).isPresent();
+    if (!isHead && head.map(it -> isPlainlyNewer(files, it, zone)).orElse(true)) {
+      throw Property.NEWEST_OR_LISTED.broken(
+          "the store does not take newer files", zone, files, head);
+    }
+    List<DomainName> differences = files.differences(store.state(), zone);
+    Set<DriftSurvey.Key> drift = differences.isEmpty() ? Set.of() : drift();
+    for (DomainName owner : differences) {
+      if (drift.contains(new DriftSurvey.Key(owner, false))) {
+        world.count(Situation.NAME_LISTED);
+      } else if (!isHead
+          && (drift.contains(new DriftSurvey.Key(zone, true)) || Boolean.getBoolean("nozone"))) {
+        world.count(Situation.ZONE_LISTED);
+      } else {
+        throw Property.NEWEST_OR_LISTED.broken(
+            "the drift lacks a name that differs from the newest files", owner, files, head);
+      }
+    }
+  }
+
+  /// Whether the files descend from the head, and nobody has gone back from them.
+  boolean isPlainlyNewer(Snapshot files, Snapshot head, DomainName zone) {
+    return files.checkout.isOrdered()
+        && files.contains(head)
+        && store.ledger().known().stream()
+            .noneMatch(it ->
+                it.files().team().equals(files.team())
+                    && it.files().number >= files.number
+                    && (it.zone().equals(zone)
+                        || !it.files()
+                            .equals(
+                                store
+                                    .ledger()
+                                    .head(new Ledger.Part(files.repository, it.zone()))
+                                    .orElseThrow())));
+  }
+
+  private Set<DriftSurvey.Key> drift() {
+    Set<DriftSurvey.Key> keys = new HashSet<>();
+    new DriftSurvey(
+            new WaitingNames(), NameConditions.NONE, store.state(), world.now(), Optional.empty())
+        .entries(Optional.empty())
+        .forEachRemaining(entry -> keys.add(entry.key()));
+    return keys;
+  }
+
+  /// Once nothing is in the way, the store has the last push of a team.
+  void judgeArrival(Snapshot tip) {
+    for (DomainName zone : tip.team().layout().zones) {
+      List<DomainName> differences = tip.differences(store.state(), zone);
+      if (!differences.isEmpty()) {
+        throw Property.PROGRESS.broken("the newest files do not arrive", tip, differences);
+      }
+    }
+  }
+
+  /// After the delay, the names that have left all files are gone.
+  ///
+  /// @param restored whether a person may have brought the name back after its retirement
+  void judgeRetirements(Predicate<DomainName> restored) {
+    for (DomainName owner : Layout.ALL) {
+      if (!store.state().zones().contents(owner).isEmpty()
+          && !store.ledger().isInAHead(owner)
+          && !restored.test(owner)) {
+        throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
+      }
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.chaos.simulation.Scenario;
+import dev.holdfast.chaos.simulation.engine.EventLog;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.format.Feature;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.rollout.GateAnswer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// The run of one seed: random actions with a few rests, and then the check of progress.
+final class Run implements Scenario.Play<Situation> {
+  private static final int PERIODS = 3;
+  private static final int MOST_ACTIONS = 30;
+  private static final int MOST_GATES = 20;
+
+  private final SeededRandom chance;
+  private final World world;
+  private final Store store;
+  private final Agents agents;
+  private final Operator operator;
+  private final List<Repository> repositories = new ArrayList<>();
+  private final boolean isUpgrade;
+
+  Run(long seed, boolean isLogged) {
+    this.chance = new SeededRandom(seed);
+    this.isUpgrade = seed % 5 == 0;
+    this.world = new World(isLogged);
+    this.store = new Store(world, isUpgrade ? Feature.SOURCES.format() - 1 : Formats.NEWEST);
+    this.agents =
+        new Agents(world, store, chance.pick(List.of(2, 1000, 1000)), chance.fork("agents"));
+    this.operator = new Operator(world, store);
+  }
+
+  @Override
+  public Map<Situation, Long> counts() {
+    return world.counts();
+  }
+
+  @Override
+  public List<EventLog.Line> story() {
+    return world.story().lines();
+  }
+
+  @Override
+  public void play() {
+    try {
+      begin();
+      disturb();
+      judgeProgress();
+    } finally {
+      agents.all().forEach(it -> it.caller().kill());
+    }
+  }
+
+  private void begin() {
+    operator.createZones();
+    boolean namesSources = chance.happens(0.5);
+    addTeam(Layout.RED, namesSources);
+    if (chance.happens(0.3)) {
+      addTeam(Layout.BLUE, namesSources);
+    }
+    if (isUpgrade || chance.happens(0.8)) {
+      deliverAll();
+      agents.round();
+    }
+  }
+
+  private void addTeam(Layout layout, boolean namesSource) {
+    Team team =
+        new Team(layout, chance.pick(List.of(Team.Order.values())), namesSource ? layout.team : "");
+    Repository repository = new Repository(team, world, chance.fork(layout.team));
+    repositories.add(repository);
+    int planners = (int) chance.between(namesSource && !isUpgrade ? 0 : 1, 3);
+    world
+        .story()
+        .log(
+            layout.team,
+            () -> "has %d planners, and its order is %s".formatted(planners, team.order()));
+    for (int i = 0; i < planners; i++) {
+      agents.addMachine(repository, isUpgrade);
+    }
+  }
+
+  private void disturb() {
+    People people = new People(world, store, agents, repositories, chance.fork("people"));
+    if (chance.happens(0.15)) {
+      people.useStages();
+    }
+    for (int period = 0; period < PERIODS; period++) {
+      for (int left = chance.below(MOST_ACTIONS); left >= 0; left--) {
+        people.act();
+        world.pass(Duration.ofSeconds(chance.below(2)));
+      }
+      agents.rest();
+    }
+  }
+
+  /// Every clone pulls, and each team without planners submits its files.
+  private void deliverAll() {
+    agents.machines.forEach(Machine::pull);
+    repositories.stream()
+        .filter(it -> agents.machinesOf(it).isEmpty())
+        .forEach(it -> agents.job(it.tip()).step());
+  }
+
+  private void judgeProgress() {
+    RestJudge judge = new RestJudge(world, store);
+    clearTheWay();
+    for (Repository repository : repositories) {
+      if (isUpgrade || needsOperator(repository.tip(), judge)) {
+        operator.accept(repository.tip());
+      }
+    }
+    deliverAll();
+    agents.rest();
+    for (int gates = 0; operator.moveRollOut(GateAnswer.Verdict.PASSED); gates++) {
+      if (gates > MOST_GATES) {
+        throw Property.PROGRESS.broken("a roll-out does not end", gates + " gates");
+      }
+      deliverAll();
+      agents.rest();
+    }
+    repositories.forEach(it -> judge.judgeArrival(it.tip()));
+    // Names that left the files before the upgrade belong to no source.
+    if (!isUpgrade) {
+      world.pass(Operator.RETIREMENT_DELAY);
+      agents.round();
+      judge.judgeRetirements(_ -> false);
+    }
+    world.count(Situation.ARRIVED);
+  }
+
+  private void clearTheWay() {
+    world.story().log("operator", () -> "clears the way for the newest files");
+    agents.all().forEach(it -> it.caller().resume());
+    store.upgrade();
+    agents.machines.forEach(Machine::upgrade);
+    repositories.stream()
+        .skip(1)
+        .filter(it -> it.tip().entries.containsKey(Layout.SHARED))
+        .forEach(it -> it.commit(files -> files.remove(Layout.SHARED)));
+    operator.liftFreezesAndGuard();
+    operator.send(new Command.GiveBack(Layout.ALL));
+    deliverAll();
+    agents.rest();
+  }
+
+  private boolean needsOperator(Snapshot tip, RestJudge judge) {
+    return tip.team().layout().zones.stream()
+        .anyMatch(zone ->
+            store
+                .ledger()
+                .head(new Ledger.Part(tip.repository, zone))
+                .filter(
+                    head -> !head.looksLike(tip, zone) && !judge.isPlainlyNewer(tip, head, zone))
+                .isPresent());
+  }
+}

@@ -1,0 +1,43 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import dev.holdfast.chaos.simulation.Scenario;
+
+/// What a series of runs must contain. The excuses for a way back are among these, so that the
+/// report shows how often each was needed.
+public enum Situation implements Scenario.Counted {
+  COMMAND("commands"),
+  REST("states at rest"),
+  COMMIT("commits"),
+  REVERT("reverts"),
+  FORCED_PUSH("forced pushes"),
+  OLD_CLONE("clones replaced by old ones"),
+  PAUSE("pauses of agents between two calls"),
+  REPLY_LOST("replies lost"),
+  RESTORE("backups restored"),
+  UPGRADE("planners upgraded"),
+  SEAL_REFUSED("plans refused when they were sealed"),
+  JOB_REFUSED("submissions refused for their version"),
+  HEAD_ADVANCED("moves of a head to a later push"),
+  BACK_BY_OPERATOR("ways back that an operator has accepted"),
+  BACK_BY_ALL("ways back that all reporting planners have taken"),
+  BACK_WITHOUT_ORDER("ways back to unknown files without an order"),
+  BACK_TO_DROPPED("ways back to an unknown version that a forced push has dropped"),
+  BACK_IN_UPGRADE("names that went back beside a planner of the earlier release"),
+  NAME_LISTED("differences that the drift lists by name"),
+  ZONE_LISTED("differences that the drift lists by zone"),
+  RETIRED("names retired"),
+  RETIRED_FOR_WILDCARD("retired names for which a wildcard answers"),
+  HIDDEN_BY_NEW_NAME("names whose wildcard a new name has hidden"),
+  ARRIVED("runs in which the newest files arrived everywhere");
+
+  private final String words;
+
+  Situation(String words) {
+    this.words = words;
+  }
+
+  @Override
+  public String words() {
+    return words;
+  }
+}

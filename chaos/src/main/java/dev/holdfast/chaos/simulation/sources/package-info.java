@@ -1,0 +1,15 @@
+/// Simulates the way of plan files from a repository into the store. The state machine, the
+/// planner, the submission of a source, the enactor's pass and the drift are production code.
+///
+/// Each [Team] has a [Repository], and each [Machine] has a clone of it with a planner. In a [Run],
+/// [People] push, disturb the machines and give orders, while the [Agents] work on the [Store].
+///
+/// | property | judge |
+/// |---|---|
+/// | no way back | [OrderJudge] |
+/// | newest or listed, progress | [RestJudge] |
+/// | keeps answering, retirement, wholly live | [NameJudge] |
+///
+/// Invariant: a judge uses no rule of the product. It has the true order of the pushes, the files
+/// that each caller has read, and what the store answers and shows.
+package dev.holdfast.chaos.simulation.sources;
