@@ -53,10 +53,9 @@ final class RestJudge {
     List<DomainName> differences = files.differences(store.state(), zone);
     Set<DriftSurvey.Key> drift = differences.isEmpty() ? Set.of() : drift();
     for (DomainName owner : differences) {
-      if (drift.contains(new DriftSurvey.Key(owner, false))) {
+      if (drift.stream().anyMatch(it -> it.name().equals(owner))) {
         world.count(Situation.NAME_LISTED);
-      } else if (!isHead
-          && (drift.contains(new DriftSurvey.Key(zone, true)) || Boolean.getBoolean("nozone"))) {
+      } else if (!isHead && drift.stream().anyMatch(it -> it.isZone() && it.name().equals(zone))) {
         world.count(Situation.ZONE_LISTED);
       } else {
         throw Property.NEWEST_OR_LISTED.broken(

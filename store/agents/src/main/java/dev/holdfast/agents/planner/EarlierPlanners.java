@@ -18,8 +18,7 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
   /// Whether such a planner has planned the name last, and this planner's files are not known to be
   /// later.
   boolean mayBeAhead(EndpointStatus name, Wanted wanted) {
-    FilesVersion other =
-        name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
+    FilesVersion other = lastFiles(name);
     if (other.hasSource()
         || other.equals(FilesVersion.UNKNOWN)
         || hasHad(other)
@@ -44,6 +43,11 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
   boolean isPast(EndpointStatus.Waiting plan) {
     return earlierDigests.contains(plan.origin().files().digest())
         && plan.openedAt() <= files.version().since();
+  }
+
+  /// The files from which the name was planned last.
+  static FilesVersion lastFiles(EndpointStatus name) {
+    return name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
   }
 
   private boolean hasHad(FilesVersion other) {

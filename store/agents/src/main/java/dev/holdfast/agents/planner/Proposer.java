@@ -4,6 +4,7 @@ import dev.holdfast.agents.planner.PlannerStore.NotAcceptedException;
 import dev.holdfast.agents.planner.Verdict.Action;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.drift.Drift;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.reports.EndpointStatus;
@@ -67,6 +68,11 @@ final class Proposer {
   private final String folder;
   private final Listener listener;
 
+  /// The revision just after the latest files of an earlier release that this planner replaces. A
+  /// planner of that release yields only to files that were read after its own, and would otherwise
+  /// repeat its plan without end.
+  private long afterEarlierPlanners;
+
   /// @param folder the name of the folder, for the reasons of plans
   Proposer(PlannerStore store, Reconciler.Known known, String folder, Listener listener) {
 
@@ -112,6 +118,15 @@ final class Proposer {
       EndpointStatus status = stored.get(owner);
       verdicts.put(
           owner, status == null ? forbidden(owner, reconciler.files()) : reconciler.decide(status));
+      if (verdicts.get(owner).proposes()) {
+        FilesVersion replaced = EarlierPlanners.lastFiles(status);
+        afterEarlierPlanners =
+            Math.max(
+                afterEarlierPlanners,
+                replaced.hasSource() || !replaced.isNewerThan(reconciler.files().version())
+                    ? 0
+                    : replaced.since() + 1);
+      }
     }
     return verdicts;
   }
@@ -209,7 +224,8 @@ final class Proposer {
         new PlanOrigin(
             PlanOrigin.Source.FILES,
             known.planner(),
-            files.version(),
+            new FilesVersion(
+                files.version().digest(), Math.max(files.version().since(), afterEarlierPlanners)),
             false,
             true,
             Optional.of(source));

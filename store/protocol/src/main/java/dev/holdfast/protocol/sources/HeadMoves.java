@@ -3,6 +3,7 @@ package dev.holdfast.protocol.sources;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Planners;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.Outcome;
@@ -25,6 +26,7 @@ import dev.holdfast.source.Sources;
 import dev.holdfast.source.Standing;
 import dev.holdfast.source.Version;
 import dev.holdfast.zone.NameLookup;
+import dev.holdfast.zone.NameState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -316,7 +318,12 @@ public final class HeadMoves {
                     .plusAll(added, Collections.nCopies(added.size(), change.revision()))));
     NameLookup lookup = new NameLookup(state.zones());
     for (DomainName owner : added) {
-      for (SourceZone other : sources.over(lookup.at(owner))) {
+      NameState name = lookup.at(owner);
+      if (isRolledBack(name)) {
+        SourceZone own = sources.find(stored.source(), stored.zone()).orElseThrow();
+        sources = sources.with(own.withRolledBack(own.rolledBack().plus(owner, change.revision())));
+      }
+      for (SourceZone other : sources.over(name)) {
         if (other.marks().containsKey(owner)) {
           sources = sources.with(other.withMarks(other.marks().minus(owner)));
         }
@@ -333,6 +340,13 @@ public final class HeadMoves {
         .map(Map.Entry::getKey)
         .filter(owner::equals)
         .orElse(owner);
+  }
+
+  /// A name can be rolled back while it is in no head, and that can outlast its return to the
+  /// files.
+  private static boolean isRolledBack(NameState name) {
+    return name.provenance() instanceof Provenance.ByHand
+        && name.endpoint().orElseThrow().lastEdit().change().isUndo();
   }
 
   private void mark(SourceZone stored, DomainName owner) {

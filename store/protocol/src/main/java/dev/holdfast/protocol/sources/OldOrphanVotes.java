@@ -64,6 +64,9 @@ public final class OldOrphanVotes {
   }
 
   /// The first marks of an upgraded planner's source: the names that all planners have listed.
+  ///
+  /// With different lists or another source, the zone may have several teams. It gets no marks
+  /// then, because a name must not be retired by the head of a team that never had it.
   static SortedTable<DomainName, SourceZone.Mark> agreedMarks(
       State state, String planner, DomainName zone) {
     OldOrphanVotes votes = new OldOrphanVotes(state);
@@ -74,17 +77,27 @@ public final class OldOrphanVotes {
             .map(PlannerStatus.ZoneFiles::listed)
             .filter(it -> it.unlisted() == 0)
             .orElse(Orphans.NONE);
+    IdentityHashMap<Orphans, Boolean> isSame = new IdentityHashMap<>();
     for (Orphans.Name listed : list.names()) {
       NameState name = state.zones().at(listed.owner());
       if (votes.isOpenToVotes(name)
+          && state.sources().over(name).isEmpty()
           && !listed.isDisputed()
           && votes.votes(name).stream()
               .allMatch(vote ->
-                  vote.list().find(listed.owner()).filter(it -> !it.isDisputed()).isPresent())) {
+                  isSame.computeIfAbsent(vote.list(), it -> owners(it).equals(owners(list)))
+                      && vote.list()
+                          .find(listed.owner())
+                          .filter(it -> !it.isDisputed())
+                          .isPresent())) {
         marks.put(listed.owner(), new SourceZone.Mark(listed.since(), Duration.ZERO, false));
       }
     }
     return SortedTable.copyOf(marks);
+  }
+
+  private static List<DomainName> owners(Orphans list) {
+    return list.names().stream().map(Orphans.Name::owner).toList();
   }
 
   private boolean isOpenToVotes(NameState name) {

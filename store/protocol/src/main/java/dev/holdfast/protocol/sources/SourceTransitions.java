@@ -144,14 +144,22 @@ public final class SourceTransitions {
     former.addAll(source.retired());
     SortedMap<DomainName, Integer> sizes = new TreeMap<>();
     int shared = 0;
+    int marked = 0;
     for (int i = 0; i < heads.size(); i++) {
       DomainName owner = files.names().get(i);
       List<SourceZone> own =
           heads.get(i).stream().filter(it -> it.source().equals(source.name())).toList();
       own.forEach(it ->
           sizes.put(it.zone(), it.names().size() - (it.names().containsKey(it.zone()) ? 1 : 0)));
-      shared += former.contains(owner) || own.stream().anyMatch(it -> it.hasOrHad(owner)) ? 1 : 0;
+      if (former.contains(owner) || own.stream().anyMatch(it -> it.names().containsKey(owner))) {
+        shared++;
+      } else if (own.stream().anyMatch(it -> it.marks().containsKey(owner))) {
+        marked++;
+      }
     }
+    // Marks alone show nothing, because those from before an upgrade may be on another team's
+    // names.
+    shared += shared > 0 ? marked : 0;
     long ofSource =
         sizes.isEmpty()
             ? source.files().total()
