@@ -211,12 +211,13 @@ NoOlderVersion == [][asOf' >= asOf]_vars
 
 (* When all reporting planners have offered the published version, it must *)
 (* be the head. It may wait for an operator only if it was outvoted, or if *)
-(* people have gone back and a planner has missed the head.                *)
+(* a planner has missed the head after people or the head itself have gone *)
+(* back.                                                                   *)
 PublishedOrListed ==
     (\A p \in reporting : Version(p) = Tip /\ ~HasNews(p)) =>
         \/ head.version = Tip
         \/ \E p \in reporting : copies[p].standing = "outvoted"
-        \/ /\ \E i \in DOMAIN published : published[i] # i
+        \/ /\ Tip \in head.former \/ \E i \in DOMAIN published : published[i] # i
            /\ \E p \in reporting : ~copies[p].hadHead
 
 (* A version that running planners have contested for two minutes must not *)

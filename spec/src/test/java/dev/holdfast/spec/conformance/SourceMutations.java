@@ -197,7 +197,7 @@ final class SourceMutations {
         Mutation.in(
             "Versions_unordered",
             "all unknown files taken for an edit",
-            "OfferVersions",
+            "Pull",
             edit(ORDER, "hadHead() || isUncontested", "true")),
         Mutation.in(
             "Versions_outvoted",
