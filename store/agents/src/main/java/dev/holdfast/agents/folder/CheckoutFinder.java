@@ -169,12 +169,17 @@ final class CheckoutFinder implements AutoCloseable {
         return number(file, links.real(file), clone);
       }
     }
-    if (!repository.map(GitRepository::folder).equals(clone)
-        || repository.filter(GitRepository::isOutdated).isPresent()) {
+    if (repository.isPresent()
+        && (!clone.equals(Optional.of(repository().folder())) || repository().isOutdated())) {
       close();
+    }
+    if (clone.isEmpty()) {
+      return new Plain();
+    }
+    if (repository.isEmpty()) {
       repository = clone.map(GitRepository::open);
     }
-    Optional<String> head = repository.flatMap(GitRepository::head);
+    Optional<String> head = repository().head();
     return head.isPresent() ? new Cloned(repository(), head.get(), place) : new Plain();
   }
 
@@ -345,7 +350,10 @@ final class CheckoutFinder implements AutoCloseable {
   /// Closes the repository. The next search opens it again.
   @Override
   public void close() {
-    repository.ifPresent(GitRepository::close);
+    // A method reference would load JGit for a plain folder too.
+    if (repository.isPresent()) {
+      repository.get().close();
+    }
     repository = Optional.empty();
   }
 }

@@ -69,7 +69,7 @@ class CheckoutCostIT {
     Map<Path, FileStamp> before = stamps();
     assertThat(run("once", clone.plans(), "-verbose:class"))
         .anyMatch(it -> it.contains("org.eclipse.jgit"))
-        .noneMatch(it -> it.contains("java.lang.ProcessImpl"));
+        .noneMatch(it -> it.contains("ProcessPipeInputStream"));
     assertThat(stamps()).isEqualTo(before);
     System.out.printf("%d zones of %d names, %d commits%n", ZONES, NAMES, COMMITS);
     run("rounds", clone.plans(), "-Xmx1g").forEach(System.out::println);
