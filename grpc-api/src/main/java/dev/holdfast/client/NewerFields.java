@@ -62,6 +62,7 @@ final class NewerFields {
           field("OpenPlanRequest.source", ANY),
           field("OpenPlanRequest.states_definitions", ANY),
           field("PlannedEndpoint.pools", ANY),
+          field("PreviewPlanRequest.files", ANY),
           field("ReportEnactmentRequest.delay", ANY),
           field("ReportPlannerRequest.knows_sources", ANY),
           field("SaveBackupRequest.newest_format_version", ANY),

@@ -19,6 +19,7 @@ import dev.holdfast.v1.Plan;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PreviewRollBackResponse;
+import dev.holdfast.v1.PreviewedFiles;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.RollBackRequest;
@@ -215,6 +216,18 @@ public final class PlanClient {
   /// stored.
   public DiffPlanResponse preview(
       Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
-    return new PreviewCall(calls, endpoints, orphans, read).run();
+    return preview(endpoints, orphans, List.of(), read);
+  }
+
+  /// The preview of files whose source or versions are known. A node of release 0.3.0 ignores
+  /// these.
+  ///
+  /// @param files in parts that each fit into a request
+  public DiffPlanResponse preview(
+      Iterable<PlannedEndpoint> endpoints,
+      List<OrphanList> orphans,
+      List<PreviewedFiles> files,
+      ReadOptions read) {
+    return new PreviewCall(calls, endpoints, orphans, files, read).run();
   }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.v1.OrphanList;
 import dev.holdfast.v1.PlanServiceGrpc;
 import dev.holdfast.v1.PlannedEndpoint;
 import dev.holdfast.v1.PreviewPlanRequest;
+import dev.holdfast.v1.PreviewedFiles;
 import dev.holdfast.v1.ReadOptions;
 import io.grpc.CallOptions;
 import io.grpc.Status;
@@ -21,7 +22,11 @@ import java.util.concurrent.TimeoutException;
 /// Sends the contents of a preview to one node, and joins its responses. A node keeps nothing of a
 /// broken stream, so the next attempt sends everything again.
 record PreviewCall(
-    Calls calls, Iterable<PlannedEndpoint> endpoints, List<OrphanList> orphans, ReadOptions read) {
+    Calls calls,
+    Iterable<PlannedEndpoint> endpoints,
+    List<OrphanList> orphans,
+    List<PreviewedFiles> files,
+    ReadOptions read) {
 
   DiffPlanResponse run() {
     Attempts attempts = calls.attemptsOfRead();
@@ -44,17 +49,18 @@ record PreviewCall(
     try {
       Chunks chunks = new Chunks(0, endpoints, Chunks.OCTETS);
       Iterator<OrphanList> lists = orphans.iterator();
+      Iterator<PreviewedFiles> parts = files.iterator();
       boolean isOpen = true;
-      while (isOpen && (chunks.hasNext() || lists.hasNext())) {
+      while (isOpen && (chunks.hasNext() || lists.hasNext() || parts.hasNext())) {
         PreviewPlanRequest.Builder request = PreviewPlanRequest.newBuilder().setRead(read);
-        isOpen =
-            call.write(
-                (chunks.hasNext()
-                        ? request.addAllEndpoints(chunks.next().getEndpointsList())
-                        : request.addOrphans(lists.next()))
-                    .build(),
-                timeoutNanos,
-                TimeUnit.NANOSECONDS);
+        if (chunks.hasNext()) {
+          request.addAllEndpoints(chunks.next().getEndpointsList());
+        } else if (lists.hasNext()) {
+          request.addOrphans(lists.next());
+        } else {
+          request.setFiles(parts.next());
+        }
+        isOpen = call.write(request.build(), timeoutNanos, TimeUnit.NANOSECONDS);
       }
       call.halfClose();
       // The node tries the whole plan before its first response, so that may take the time of a

@@ -88,8 +88,8 @@ public sealed interface Plan {
       return stated.isPresent() && stated.get().statesDefinitions();
     }
 
-    /// Whether a planner has made it that states all that its files want, and leaves health to the
-    /// store.
+    /// Whether a planner or the submission of a source has made it, which states all that its files
+    /// want, and leaves health to the store.
     public boolean isOfDefiningPlanner() {
       return statesDefinitions() && origin().followsFiles();
     }

@@ -211,7 +211,9 @@ final class FollowedHeads {
                       history.location(),
                       files.contents().endpoints().keySet(),
                       files.contents().zones())));
-      log.info("The plan files belong to source {}.", source());
+      if (!isSubmission()) {
+        log.info("The plan files belong to source {}.", source());
+      }
     }
   }
 
@@ -259,6 +261,7 @@ final class FollowedHeads {
             && !standing.mayPlan()
             && standing != Standing.HEAD_MOVED
             && zone.head().isPresent()
+            && !isSubmission()
             && lines++ < LOGGED_ZONES) {
           log.info(
               "Nothing is proposed for zone {}, because the files ({}) are not newer than the store's ({}).",

@@ -67,7 +67,7 @@ public final class SourceSubmission {
 
   /// A zone whose files may not become its head.
   ///
-  /// @param head empty if the caller may not read it
+  /// @param head empty if the zone has none, or the caller may not read it
   public record Refused(DomainName zone, Standing standing, Version own, Optional<Version> head) {}
 
   /// @param hasChanged whether the submission has written to the store. Beside refused zones, it

@@ -64,17 +64,19 @@ public record SubmittedFiles(
   /// because there may be no planner that looks them up.
   public List<Command.Desired> withDefinitions(PlannedContents files) {
     PlannedContents named = besideZones(files, Delegation.toOtherZones(files));
-    return new AliasTargets(named)
-            .resolved(ClusterStore.resolver(client, resolvers), this::live, false, warnings)
-            .endpoints()
-            .entrySet()
-            .stream()
-            .map(it ->
-                new Command.Desired(
-                    it.getKey(),
-                    it.getValue(),
-                    named.desired(it.getKey()).intent().orElse(Intent.NONE)))
-            .toList();
+    return resolved(named).endpoints().entrySet().stream()
+        .map(it ->
+            new Command.Desired(
+                it.getKey(),
+                it.getValue(),
+                named.desired(it.getKey()).intent().orElse(Intent.NONE)))
+        .toList();
+  }
+
+  /// The files with addresses in place of each ALIAS.
+  public PlannedContents resolved(PlannedContents files) {
+    return new AliasTargets(files)
+        .resolved(ClusterStore.resolver(client, resolvers), this::live, false, warnings);
   }
 
   /// Before format 7, a plan needs a copy of the live record sets that stay.

@@ -64,6 +64,15 @@ public final class VersionMessages {
         .build();
   }
 
+  static CommitAncestry message(Checkout.Ancestry ancestry) {
+    return switch (ancestry) {
+      case AFTER -> CommitAncestry.COMMIT_ANCESTRY_AFTER;
+      case BEFORE -> CommitAncestry.COMMIT_ANCESTRY_BEFORE;
+      case APART -> CommitAncestry.COMMIT_ANCESTRY_APART;
+      case UNKNOWN -> CommitAncestry.COMMIT_ANCESTRY_UNKNOWN;
+    };
+  }
+
   private static HeadExtent message(HeadProgress.Extent extent) {
     return switch (extent) {
       case NO_FILES -> HeadExtent.HEAD_EXTENT_NO_FILES;
@@ -98,13 +107,7 @@ public final class VersionMessages {
               .setDigest(zone.digest())
               .setEdited(zone.isEdited())
               .setHadHead(zone.hadHead())
-              .setAncestry(
-                  switch (zone.ancestry()) {
-                    case AFTER -> CommitAncestry.COMMIT_ANCESTRY_AFTER;
-                    case BEFORE -> CommitAncestry.COMMIT_ANCESTRY_BEFORE;
-                    case APART -> CommitAncestry.COMMIT_ANCESTRY_APART;
-                    case UNKNOWN -> CommitAncestry.COMMIT_ANCESTRY_UNKNOWN;
-                  });
+              .setAncestry(message(zone.ancestry()));
       zone.move()
           .ifPresent(move ->
               part.setExtent(message(move.extent()))
@@ -137,7 +140,7 @@ public final class VersionMessages {
   }
 
   /// A standing of a later release allows no plan.
-  static Standing standing(VersionStanding message) {
+  public static Standing standing(VersionStanding message) {
     return switch (message) {
       case VERSION_STANDING_AT_HEAD -> Standing.AT_HEAD;
       case VERSION_STANDING_NEWER -> Standing.NEWER;

@@ -2,6 +2,7 @@ package dev.holdfast.cli.plan;
 
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
@@ -10,6 +11,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.OutputFormat;
+import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.protocol.state.Command.Desired;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "If the plan can be enacted, the last line is a 'plan enact' command with a"
           + " digest of this comparison. That command makes exactly the changes that were"
           + " shown, or none.",
-      "Given plan files instead of a generation, the command shows what a plan of them would do, and which live names they lack. It stores nothing, and needs only the role reader. With --output markdown, it prints a comment for a pull request."
+      "Given plan files instead of a generation, the command shows what a plan of them would do, what would become of the live names that they lack, and whether they are behind the newest version of their source. It stores nothing, and needs only the role reader. With --output markdown, it prints a comment for a pull request."
     },
     footer = {
       "  holdfast plan diff 17",
@@ -75,6 +78,14 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
               + " Default: check each endpoint separately.")
   private boolean atomic;
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME",
+      converter = SourceName.class,
+      description =
+          "With plan files: the source whose next version they are. Default: the source that a new planner of these files would join.")
+  private Optional<String> sourceName = Optional.empty();
+
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
@@ -89,6 +100,9 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
     } catch (NumberFormatException _) {
       return diffFiles(client, console, Path.of(plan));
     }
+    if (sourceName.isPresent()) {
+      throw CommandException.usage("--source needs plan files, and not the number of a plan.");
+    }
     return diffPlan(client, console);
   }
 
@@ -102,7 +116,14 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
       throw CommandException.usage("--atomic and --override need the number of a plan.");
     }
     PlanSource source = fileOptions.source(place);
-    PlannedContents files = new PlanFileReader(client, source).read();
+    PlanFileReader reader = new PlanFileReader(client, source);
+    PlannedContents files = reader.read();
+    FoundSource found = reader.findSource(sourceName, reading.message(), console::note);
+    if (sourceName.isPresent() && found.membership().isEmpty()) {
+      console.note(
+          "The store has no source %s that you may read, so the files are shown as its first version. 'holdfast source list' lists the sources."
+              .formatted(sourceName.get()));
+    }
     files.remarks().forEach(remark -> console.note(remark.toString()));
     MissingZones.among(files.zones(), client)
         .forEach(zone ->
@@ -118,6 +139,7 @@ final class DiffPlan extends ClusterCommand implements OutputFormat.WithMarkdown
             files,
             endpoints,
             names.isEmpty() ? files.zones() : List.of(),
+            found,
             all,
             reading.message(),
             client);

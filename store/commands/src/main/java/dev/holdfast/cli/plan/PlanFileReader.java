@@ -1,22 +1,32 @@
 package dev.holdfast.cli.plan;
 
+import dev.holdfast.agents.folder.FilesCheckout;
+import dev.holdfast.agents.folder.FilesHistory;
+import dev.holdfast.agents.folder.FolderContents;
+import dev.holdfast.agents.git.UnreadableRepositoryException;
 import dev.holdfast.agents.planfile.Delegation;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.FoundSource;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.NotPermittedException;
+import dev.holdfast.collection.SortedTable;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.ReadOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Returns the plan files as they are at each call. It parses them again only if they have changed.
 final class PlanFileReader implements Supplier<PlannedContents> {
+
+  static final String UNCHECKED = "Whether the files are the newest was not checked: ";
 
   private final HoldfastClient client;
   private final PlanSource source;
@@ -47,6 +57,50 @@ final class PlanFileReader implements Supplier<PlannedContents> {
       folder = Optional.of(next);
     }
     return contents;
+  }
+
+  /// The commit or number of the files that were read last. The caller closes it.
+  FilesCheckout checkout() throws IOException {
+    return FilesCheckout.of(folder.orElseThrow());
+  }
+
+  /// Whether the user has named all files, and not those of one zone.
+  boolean isWhole() {
+    var layout = folder.orElseThrow().layout();
+    return layout.isConfigured()
+        || (Files.isDirectory(source.path()) && !layout.isNamedAsSplitZone(source.path()));
+  }
+
+  /// The source of the files that were read last. An unreadable repository only causes a warning,
+  /// because the caller does not depend on the order of the files.
+  FoundSource findSource(Optional<String> named, ReadOptions read, Consumer<String> warnings)
+      throws IOException {
+
+    try (FilesCheckout checkout = checkout()) {
+      FoundSource found =
+          FoundSource.of(
+              client,
+              named,
+              new FolderContents(contents, checkout.zones(), Optional.empty()),
+              checkout,
+              read);
+      problem(checkout)
+          .filter(_ -> found.membership().isPresent())
+          .ifPresent(it -> warnings.accept(UNCHECKED + it));
+      return found;
+    } catch (UnreadableRepositoryException unreadable) {
+      warnings.accept(UNCHECKED + unreadable.getMessage());
+      return FoundSource.of(
+          client,
+          named,
+          new FolderContents(contents, SortedTable.empty(), Optional.empty()),
+          FilesHistory.NONE,
+          read);
+    }
+  }
+
+  static Optional<String> problem(FilesCheckout checkout) {
+    return checkout.zones().values().stream().flatMap(it -> it.problem().stream()).findFirst();
   }
 
   /// Moves the names that lie within other zones of the store to their side of the cut. A caller

@@ -22,20 +22,35 @@ final class ReviewText {
 
   static List<String> details(FileReview review) {
     DiffPlanResponse diff = review.diff();
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(OutdatedFiles.of(diff).lines());
+    if (diff.getSourceUncertain()) {
+      lines.add(
+          "The files share only some names with source %s, and are shown as its next version. Name their source with --source."
+              .formatted(diff.getSource()));
+    }
     diff.getEndpointsList().forEach(endpoint -> lines.addAll(lines(endpoint)));
     diff.getChangeRefusalsList().forEach(refusal -> lines.add("! " + ErrorReport.line(refusal)));
     diff.getOrphansList()
         .forEach(
             it -> lines.add("%s  has left the files; %s".formatted(it.getName(), it.getDetail())));
-    diff.getUnplannedNamesList().stream()
-        .limit(UNPLANNED_SHOWN)
-        .forEach(name ->
-            lines.add(name + "  is live and in no file, but is not known to be from a plan"));
-    if (diff.getUnplannedNamesCount() > UNPLANNED_SHOWN) {
+    addSome(
+        lines,
+        diff.getUndecidedNamesList(),
+        "is live and in no file; it can be deleted if an earlier version of these files had it");
+    addSome(
+        lines,
+        diff.getUnplannedNamesList(),
+        diff.getSource().isEmpty()
+            ? "is live and in no file, but is not known to be from a plan"
+            : "is live and in no file, but does not belong to source " + diff.getSource());
+    return lines;
+  }
+
+  private static void addSome(List<String> lines, List<String> names, String remark) {
+    names.stream().limit(UNPLANNED_SHOWN).forEach(name -> lines.add(name + "  " + remark));
+    if (names.size() > UNPLANNED_SHOWN) {
       lines.add("There are more such names. 'holdfast records list' lists all live names.");
     }
-    return lines;
   }
 
   private static List<String> lines(EndpointDiff endpoint) {
@@ -74,6 +89,18 @@ final class ReviewText {
                 .formatted(
                     Texts.counted(left, "live name"),
                     diff.getOrphansList().stream().filter(Orphan::hasDueAt).count()))
+        + (diff.getUndecidedNamesCount() == 0
+            ? ""
+            : " The store cannot foresee whether %s would be deleted."
+                .formatted(
+                    Texts.counted(
+                        diff.getUndecidedNamesCount(),
+                        left == 0 ? "missing name" : "more missing name")))
+        + (diff.getSourceUncertain() ? " Their source is not certain." : "")
+        + (diff.getOutdatedZonesCount() == 0
+            ? ""
+            : " In %s they are not newer than the store's version, so a planner would not apply them as they are."
+                .formatted(Texts.counted(diff.getOutdatedZonesCount(), "zone")))
         + (review.unjudged().isEmpty()
             ? ""
             : " Guards, freezes and missing names were not checked.");

@@ -3,6 +3,7 @@ package dev.holdfast.cli.plan;
 import dev.holdfast.agents.planfile.EndpointMessages;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.agents.planfile.PlannedContents;
+import dev.holdfast.agents.planner.SourceSubmission;
 import dev.holdfast.agents.planner.SubmittedFiles;
 import dev.holdfast.cli.connect.ClusterCommand;
 import dev.holdfast.cli.connect.OverrideOptions;
@@ -10,8 +11,10 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.ExitCode;
 import dev.holdfast.cli.console.Progress;
+import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.cli.console.Texts;
 import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.client.OverLimitException;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
@@ -19,15 +22,19 @@ import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.EnactPlanResponse;
 import dev.holdfast.v1.GetRecordSetsRequest;
 import dev.holdfast.v1.Plan;
+import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SealPlanResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,11 +51,13 @@ import picocli.CommandLine.Parameters;
           + " submitted.",
       "You can also name the configuration file of an octoDNS repository. The plan then has the zones that this file lists, read as octoDNS reads them.",
       "The plan replaces the records of the endpoints that it names, and leaves all"
-          + " other endpoints as they are."
+          + " other endpoints as they are.",
+      "With --source, the command follows the rules of planners, so that a late or repeated job cannot bring old files back. It refuses files that are not newer than the source's last version, plans only the differences, leaves changes by hand in force, and lets the store retire the names that have left the files."
     },
     footer = {
       "  holdfast plan submit eu.example.yaml",
       "  holdfast plan submit plans/ --enact --atomic --reason 'new capacity'",
+      "  holdfast plan submit plans/ --source shop --enact",
       "  holdfast plan submit config.yaml --create-zones ns1.example.,ns2.example.",
       "",
       "eu.example.yaml:",
@@ -79,7 +88,7 @@ final class SubmitPlan extends ClusterCommand {
       paramLabel = "TEXT",
       description =
           "Why you submit the plan. The store keeps this text with the plan. Default: a"
-              + " text with the name of the file or folder.")
+              + " text with the name of the file or folder or, with --source, their commit.")
   private Optional<String> reason = Optional.empty();
 
   @Option(
@@ -91,6 +100,20 @@ final class SubmitPlan extends ClusterCommand {
               + " A zone that has these name servers keeps them, even if its file has others.")
   private List<String> nameServers = new ArrayList<>();
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME",
+      converter = SourceName.class,
+      description =
+          "Submit the files as the next version of this source, which is one team's plan files. A folder must have all files of the source. Default: submit the files whatever their age, and retire no name.")
+  private Optional<String> sourceName = Optional.empty();
+
+  @Option(
+      names = "--go-back",
+      description =
+          "With --source: accept the files although they are not newer than the source's last version. This needs the role operator.")
+  private boolean goesBack;
+
   @Mixin private PlanFileOptions fileOptions = new PlanFileOptions();
   @Mixin private ResolverOptions resolvers = new ResolverOptions();
   @Mixin private OverrideOptions overrides = new OverrideOptions();
@@ -99,6 +122,9 @@ final class SubmitPlan extends ClusterCommand {
   protected ExitCode run(HoldfastClient client, Console console) throws IOException {
     if (!enact && (atomic || !overrides.ids().isEmpty())) {
       throw CommandException.usage("--atomic and --override need --enact.");
+    }
+    if (goesBack && sourceName.isEmpty()) {
+      throw CommandException.usage("--go-back needs --source.");
     }
     Progress progress = new Progress(console.err());
     progress.show("reading " + place);
@@ -110,6 +136,12 @@ final class SubmitPlan extends ClusterCommand {
     contents.remarks().forEach(remark -> console.note(remark.toString()));
     refuseEmpty(contents);
     String why = reason.orElse("plan files in " + place.getFileName());
+    if (sourceName.isEmpty()) {
+      warnIfOutdated(client, console, files);
+    } else if (!nameServers.isEmpty() && !goesBack) {
+      // Refused files must not create their zones.
+      SourceSubmitter.refuse(outdated(client, console, files), false);
+    }
     if (!nameServers.isEmpty()) {
       createZones(client, console, contents, why);
     }
@@ -119,6 +151,9 @@ final class SubmitPlan extends ClusterCommand {
     if (!keeping.isEmpty() && keepingNameServers(contents, keeping).isEmpty()) {
       console.note("The files have no other records, so no plan was submitted.");
       return ExitCode.DONE;
+    }
+    if (sourceName.isPresent()) {
+      return submitVersion(client, console, files, keepingNameServers(contents, keeping));
     }
     progress.show("sending " + Texts.counted(contents.endpoints().size(), "endpoint"));
     Plan plan =
@@ -130,7 +165,90 @@ final class SubmitPlan extends ClusterCommand {
       return ExitCode.DONE;
     }
     console.note(sealed(plan));
-    return Enactments.show(console, plan.getGeneration(), enact(client, plan, why));
+    return Enactments.show(
+        console, plan.getGeneration(), enact(client, plan.getGeneration(), why, false));
+  }
+
+  private OutdatedFiles outdated(HoldfastClient client, Console console, PlanFileReader files)
+      throws IOException {
+    return OutdatedFiles.of(
+        files.findSource(sourceName, ReadOptions.getDefaultInstance(), console::note), client);
+  }
+
+  private void warnIfOutdated(HoldfastClient client, Console console, PlanFileReader files)
+      throws IOException {
+    OutdatedFiles outdated;
+    try {
+      outdated = outdated(client, console, files);
+    } catch (OverLimitException busy) {
+      // The previews of others must not hold up a submission.
+      console.note(PlanFileReader.UNCHECKED + busy.getMessage());
+      return;
+    }
+    if (!outdated.zones().isEmpty()) {
+      console.note("Warning: " + String.join("\n", outdated.lines()));
+      console.note(
+          "They are submitted all the same, as a change by hand. With --source %s, the store refuses such files."
+              .formatted(outdated.source()));
+    }
+  }
+
+  private ExitCode submitVersion(
+      HoldfastClient client, Console console, PlanFileReader files, PlannedContents contents)
+      throws IOException {
+    var request =
+        new SourceSubmission.Request(
+            sourceName.orElseThrow(),
+            String.valueOf(place.getFileName()),
+            reason,
+            files.isWhole(),
+            new SubmittedFiles(client, resolvers.addresses(), console::note)::resolved);
+    SourceSubmission.Result result =
+        new SourceSubmitter(client, console, request).submit(files, contents, goesBack);
+    ExitCode code = SourceSubmitter.isComplete(result) ? ExitCode.DONE : ExitCode.REFUSED;
+    List<Plan> plans =
+        result.waiting().stream().flatMap(it -> client.plans().find(it).stream()).toList();
+    Function<Plan, String> text =
+        plan ->
+            result.sealed().contains(plan.getGeneration())
+                ? sealed(plan)
+                : "Plan %d was sealed earlier, and still waits.".formatted(plan.getGeneration());
+    if (plans.isEmpty()) {
+      console.show(
+          SealPlanResponse.getDefaultInstance(),
+          () ->
+              (result.hasChanged()
+                      ? "Source %s has taken this version of the files without a plan."
+                      : "Source %s has this version of the files already; nothing was submitted.")
+                  .formatted(request.source()));
+      return code;
+    }
+    if (!enact) {
+      console.show(
+          SealPlanResponse.newBuilder().setPlan(plans.getFirst()),
+          () ->
+              plans.stream()
+                  .map(plan -> text.apply(plan) + next(plan))
+                  .collect(Collectors.joining("\n")));
+      return code;
+    }
+    plans.stream().map(text).forEach(console::note);
+    if (atomic && (code != ExitCode.DONE || result.sealed().size() > 1)) {
+      throw CommandException.refused(
+          "No single plan has all changes of the files, so --atomic has enacted nothing. Run the command again without --atomic, or leave the plans to an enactor.");
+    }
+    SequencedMap<Long, EnactPlanResponse> responses = new LinkedHashMap<>();
+    for (Plan plan : plans) {
+      // Later plans have overtaken parts of an earlier one, and those parts are no refusals.
+      responses.put(
+          plan.getGeneration(),
+          enact(
+              client,
+              plan.getGeneration(),
+              reason.orElse(plan.getReason()),
+              !result.sealed().contains(plan.getGeneration())));
+    }
+    return Enactments.show(console, responses) == ExitCode.DONE ? code : ExitCode.REFUSED;
   }
 
   private void createZones(
@@ -192,13 +310,15 @@ final class SubmitPlan extends ClusterCommand {
     return kept;
   }
 
-  private EnactPlanResponse enact(HoldfastClient client, Plan plan, String why) {
+  private EnactPlanResponse enact(
+      HoldfastClient client, long generation, String why, boolean wantedOnly) {
     return client
         .plans()
         .enact(
             EnactPlanRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setReason(why))
-                .setGeneration(plan.getGeneration())
+                .setGeneration(generation)
+                .setWantedOnly(wantedOnly)
                 .setAllEndpoints(true)
                 .setMode(Enactments.mode(atomic))
                 .addAllOverrideIds(overrides.ids())

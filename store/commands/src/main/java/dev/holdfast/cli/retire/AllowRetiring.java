@@ -24,7 +24,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "allow",
     description = {
       "Gives the permission for a zone, or for the names at and below a suffix.",
-      "It never covers an apex, a name server of the zone, or the target of a live alias. While the plan files lack more names than the budget, or half of the zone, none of them is deleted."
+      "It never covers an apex, a name that is still in plan files, a name server of the zone, or the target of a live alias. A name that has left the files also stays while an MX, SRV, NS, HTTPS or SVCB record of the store points to it. While the plan files lack more names than the budget, or half of the zone, none of them is deleted."
     },
     footer = {
       "  holdfast retire allow eu.example. --delay 1h --budget 10/1d",
@@ -43,7 +43,7 @@ final class AllowRetiring extends ClusterCommand {
       defaultValue = "1h",
       converter = Durations.Positive.class,
       description =
-          "How long a name must have been missing from the plan files. Default: ${DEFAULT-VALUE}.")
+          "How long the version of the plan files that lacks a name must have been wholly live. Default: ${DEFAULT-VALUE}.")
   private Duration delay;
 
   @Option(

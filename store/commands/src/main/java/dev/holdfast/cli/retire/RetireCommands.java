@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     name = "retire",
     description = {
       "Allows routine deletions of names, within a delay and a budget.",
-      "Without such a permission, a name that leaves the plan files stays live, and its deletion needs an override of never-empty. With it, the store deletes the name after the delay. DNS updates and 'holdfast records delete' may then delete names at once, from the same budget."
+      "Without such a permission, a name that leaves the plan files stays live, and its deletion needs an override of never-empty. With it, the store deletes the name once the rest of that version has been live for the delay. The files must come from a planner, or from 'holdfast plan submit --source'. DNS updates and 'holdfast records delete' may then delete names that are in no such files at once, from the same budget."
     },
     subcommands = {AllowRetiring.class, RevokeRetiring.class, ListRetirements.class},
     footer = {

@@ -5,11 +5,13 @@ import dev.holdfast.backend.PlannerReport;
 import dev.holdfast.collection.SortedTable;
 import dev.holdfast.endpoint.Change;
 import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.endpoint.HandEdits;
 import dev.holdfast.plan.Plan;
 import dev.holdfast.plan.PlanContents;
 import dev.holdfast.plan.PlanOrigin;
 import dev.holdfast.protocol.state.Command;
 import dev.holdfast.protocol.state.PlannerScope;
+import dev.holdfast.protocol.state.Refusal;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.write.PlanEffects;
 import dev.holdfast.protocol.write.PlannedChange;
@@ -17,8 +19,11 @@ import dev.holdfast.record.DomainName;
 import dev.holdfast.record.Rdata;
 import dev.holdfast.record.RecordSet;
 import dev.holdfast.record.RecordSets;
+import dev.holdfast.source.Checkout;
+import dev.holdfast.source.SourceFiles;
 import dev.holdfast.wanted.HealthCheck;
 import dev.holdfast.wanted.Intent;
+import dev.holdfast.zone.NameState;
 import dev.holdfast.zone.Zone;
 import java.time.Instant;
 import java.util.Collection;
@@ -35,18 +40,41 @@ import java.util.function.Function;
 /// that is then discarded.
 ///
 /// @param state with the sealed plan
-public record FilesPreview(State state, Plan.Sealed plan) {
+/// @param ofOtherSources the names that the plan lacks, because another source decides their
+///   records
+public record FilesPreview(
+    State state, Plan.Sealed plan, SortedMap<DomainName, Refusal> ofOtherSources) {
+
+  /// Stands for files that differ from all earlier ones.
+  public static final long NEW_DIGEST = -1;
 
   private static final String PLANNER = "preview of files";
 
   public static FilesPreview of(
       State before, SortedMap<DomainName, Command.Desired> endpoints, Instant now) {
+    return of(before, endpoints, Optional.empty(), NEW_DIGEST, now);
+  }
+
+  /// @param source whose next version the files are
+  /// @param digest see [FilesVersion#digest]
+  public static FilesPreview of(
+      State before,
+      SortedMap<DomainName, Command.Desired> endpoints,
+      Optional<String> source,
+      long digest,
+      Instant now) {
     State state = withPassingChecks(before.at(now), endpoints.values()).drawingGeneration();
     SequencedMap<DomainName, RecordSets> contents = new LinkedHashMap<>();
     SortedMap<DomainName, Intent> intents = new TreeMap<>();
+    SortedMap<DomainName, Refusal> ofOthers = new TreeMap<>();
     endpoints.forEach((owner, desired) -> {
-      contents.put(owner, desired.contents());
-      desired.intent().ifPresent(intent -> intents.put(owner, intent));
+      Optional<String> other = source.flatMap(own -> otherOwner(state, desired, own));
+      if (other.isPresent()) {
+        ofOthers.put(owner, new Refusal.NameOfOtherSource(owner, other.get()));
+      } else {
+        contents.put(owner, desired.contents());
+        desired.intent().ifPresent(intent -> intents.put(owner, intent));
+      }
     });
     Change change = new Change("", "", state.clock(), state.revision() + 1);
     Plan.Sealed plan =
@@ -55,22 +83,48 @@ public record FilesPreview(State state, Plan.Sealed plan) {
             change,
             change,
             PlanContents.NONE.withAll(contents).withIntents(intents),
-            Optional.of(origin(state, endpoints.keySet())));
-    return new FilesPreview(PlanEffects.withPlan(state.with(plan), plan), plan);
+            Optional.of(origin(state, endpoints.keySet(), source, digest)));
+    return new FilesPreview(PlanEffects.withPlan(state.with(plan), plan), plan, ofOthers);
   }
 
-  /// A planner's plan leaves changes by hand in force, and a person's plan replaces them.
-  private static PlanOrigin origin(State state, Set<DomainName> owners) {
+  /// A name that needs no plan is no conflict, even if another source has it too.
+  private static Optional<String> otherOwner(State state, Command.Desired desired, String source) {
+    NameState name = state.zones().at(desired.owner());
+    return state
+        .sources()
+        .ownerOf(name)
+        .filter(it ->
+            !it.equals(source)
+                && HandEdits.merged(
+                        desired.contents(),
+                        desired.intent().orElse(Intent.NONE),
+                        name.provenance(),
+                        name.wanted())
+                    .filter(name.wanted()::isSameAs)
+                    .isEmpty());
+  }
+
+  /// The plans of planners and of sources leave changes by hand in force, and can take an edit back
+  /// for free. Any other plan does neither.
+  private static PlanOrigin origin(
+      State state, Set<DomainName> owners, Optional<String> source, long digest) {
     boolean hasPlanner =
         owners.stream()
             .flatMap(owner -> state.zones().enclosing(owner).stream())
             .map(Zone::name)
             .distinct()
-            .anyMatch(apex -> PlannerScope.reportsOn(state, apex).findAny().isPresent());
-    return hasPlanner
-        ? new PlanOrigin(
-            PlanOrigin.Source.FILES, PLANNER, new FilesVersion(-1, state.revision()), false, true)
-        : new PlanOrigin(PlanOrigin.Source.OTHER, "", FilesVersion.UNKNOWN, false, true);
+            .flatMap(apex -> PlannerScope.reportsOn(state, apex))
+            .anyMatch(report ->
+                source.isEmpty() || state.sources().isMember(report.getKey(), source.get()));
+    return new PlanOrigin(
+        hasPlanner ? PlanOrigin.Source.FILES : PlanOrigin.Source.OTHER,
+        hasPlanner ? PLANNER : "",
+        hasPlanner || source.isPresent()
+            ? new FilesVersion(digest, state.revision())
+            : FilesVersion.UNKNOWN,
+        false,
+        true,
+        source.map(it -> new SourceFiles(it, Checkout.NONE, false)));
   }
 
   /// A name with a new check would only be shown as waiting, and no guard would judge it.

@@ -1,7 +1,6 @@
 package dev.holdfast.protocol.reports;
 
-import dev.holdfast.drift.Orphans;
-import dev.holdfast.endpoint.FilesVersion;
+import dev.holdfast.protocol.sources.OldOrphanVotes;
 import dev.holdfast.protocol.sources.OrphanSurvey;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
@@ -11,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// One page of the names that can be orphans. A planner compares them with its files to find what
 /// left those while it was stopped.
 ///
-/// @param planned the names that a planner has written, or has reported as orphans
+/// @param planned the names that a source has or had, or that a planner has written or has reported
+///   as orphans
 /// @param submitted the names whose last write was another plan, as far as the store remembers it
 /// @param hasOrphans whether some planner has a list of orphans for the zone
 /// @param last the name after which the next page begins; empty on the last page
@@ -44,17 +43,13 @@ public record LiveNames(
                     .limit(size))
             .toList();
 
-    List<Orphans> reported =
-        state.planners().byKey().values().stream()
-            .flatMap(it -> Stream.ofNullable(it.zones().get(top)))
-            .flatMap(it -> it.orphans().stream())
-            .toList();
+    Predicate<NameState> isPlanned = OldOrphanVotes.foundByScan(state, top);
     LiveNames names =
         new LiveNames(
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
-            !reported.isEmpty(),
+            !OldOrphanVotes.listsOf(state, top).isEmpty(),
             page.size() < size ? Optional.empty() : Optional.of(page.getLast()));
     NameLookup lookup = new NameLookup(state.zones());
     for (DomainName owner : page) {
@@ -62,8 +57,7 @@ public record LiveNames(
       if (!OrphanSurvey.canBeOrphan(name) || !top.isWithin(name.zone().orElseThrow().name())) {
         continue;
       }
-      if (!name.provenance().files().equals(FilesVersion.UNKNOWN)
-          || reported.stream().anyMatch(it -> it.find(owner).isPresent())) {
+      if (isPlanned.test(name)) {
         names.planned.add(owner);
       } else {
         (state.plans().find(name.generation()).isPresent() ? names.submitted : names.others)

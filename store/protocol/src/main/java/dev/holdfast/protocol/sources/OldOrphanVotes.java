@@ -4,6 +4,7 @@ import dev.holdfast.collection.SortedTable;
 import dev.holdfast.drift.Orphans;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.endpoint.Change;
+import dev.holdfast.endpoint.FilesVersion;
 import dev.holdfast.endpoint.Provenance;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -98,6 +100,23 @@ public final class OldOrphanVotes {
 
   private static List<DomainName> owners(Orphans list) {
     return list.names().stream().map(Orphans.Name::owner).toList();
+  }
+
+  /// Selects the names that release 0.3.0 compares with the files of `zone`, in its planners and
+  /// its reviews.
+  public static Predicate<NameState> foundByScan(State state, DomainName zone) {
+    List<Orphans> reported = listsOf(state, zone);
+    return name ->
+        !name.provenance().files().equals(FilesVersion.UNKNOWN)
+            || state.sources().over(name).stream().anyMatch(it -> it.hasOrHad(name.owner()))
+            || reported.stream().anyMatch(it -> it.find(name.owner()).isPresent());
+  }
+
+  public static List<Orphans> listsOf(State state, DomainName zone) {
+    return state.planners().byKey().values().stream()
+        .flatMap(it -> Stream.ofNullable(it.zones().get(zone)))
+        .flatMap(it -> it.orphans().stream())
+        .toList();
   }
 
   private boolean isOpenToVotes(NameState name) {

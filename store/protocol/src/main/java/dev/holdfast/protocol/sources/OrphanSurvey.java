@@ -36,6 +36,17 @@ public final class OrphanSurvey {
   /// What becomes of an orphan.
   public sealed interface Fate {
 
+    /// Whether the name is retired sooner or later. A freeze and a spent budget only postpone that.
+    default boolean endsInRetirement() {
+      return switch (this) {
+        case Due _, Waits _ -> true;
+        // The votes of release 0.3.0 report these two waits as reasons to keep a name.
+        case Kept(Reason reason) -> reason == Reason.ROLL_OUT || reason == Reason.FILES_UNKNOWN;
+        case Refused(Refusal refusal) ->
+            refusal instanceof Refusal.Frozen || refusal instanceof Refusal.OverRetirementBudget;
+      };
+    }
+
     /// The name is retired at this time, if the head stays wholly live.
     record Due(Instant at) implements Fate {}
 
@@ -61,6 +72,8 @@ public final class OrphanSurvey {
     /// The version that lacks the name may replace it with something that is not live yet.
     HEAD_NOT_LIVE,
     OTHER_SOURCE,
+    /// Only a preview is asked about a name that no source ever had.
+    NO_SOURCE,
     /// Another orphan that stays would keep a wildcard from answering for the name.
     HIDDEN_WILDCARD
   }

@@ -15,9 +15,11 @@ import dev.holdfast.server.translation.DefinitionMessages;
 import dev.holdfast.server.translation.EndpointMessages;
 import dev.holdfast.server.translation.Refusals;
 import dev.holdfast.v1.EndpointDiff;
+import dev.holdfast.v1.LiveEndpoint;
 import dev.holdfast.v1.Verdict;
 import dev.holdfast.wanted.Intent;
 import dev.holdfast.zone.NameState;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,7 +58,7 @@ record PlanDiff(
   EndpointDiff at(DomainName owner) {
     PlanPreview.Verdict verdict = preview.at(owner);
     PlannedChange change = preview.changeAt(owner);
-    NameState name = state.zones().at(owner);
+
     EndpointDiff.Builder diff =
         EndpointDiff.newBuilder()
             .setName(owner.toString())
@@ -67,14 +69,33 @@ record PlanDiff(
             .setChangesContent(change.changesRecords())
             .setChangesPools(
                 change.widensPools() && !(verdict instanceof PlanPreview.Verdict.Overtaken));
-    name.endpoint()
-        .map(it -> EndpointMessages.live(name.zone().orElseThrow().name(), owner, it.live()))
-        .map(live -> DefinitionMessages.with(live, name.definition()))
-        .ifPresent(diff::setLive);
+    live(owner).ifPresent(diff::setLive);
     for (Refusal refusal : verdict.refusals()) {
       diff.addRefusals(Refusals.previewed(refusal, command, state));
     }
     return diff.build();
+  }
+
+  /// A name that no plan of the previewed files could have.
+  EndpointDiff leftOut(Command.Desired desired, Refusal refusal) {
+    EndpointDiff.Builder diff =
+        EndpointDiff.newBuilder()
+            .setName(desired.owner().toString())
+            .setPlanned(
+                DefinitionMessages.planned(
+                    desired.owner(), desired.contents(), desired.intent().orElse(Intent.NONE)))
+            .setOutcome(Verdict.Outcome.OUTCOME_REFUSED)
+            .setChangesContent(true)
+            .addRefusals(Refusals.previewed(refusal, command, state));
+    live(desired.owner()).ifPresent(diff::setLive);
+    return diff.build();
+  }
+
+  private Optional<LiveEndpoint> live(DomainName owner) {
+    NameState name = state.zones().at(owner);
+    return name.endpoint()
+        .map(it -> EndpointMessages.live(name.zone().orElseThrow().name(), owner, it.live()))
+        .map(live -> DefinitionMessages.with(live, name.definition()));
   }
 
   private static Verdict.Outcome outcome(PlanPreview.Verdict verdict) {

@@ -21,6 +21,7 @@ import dev.holdfast.server.translation.Names;
 import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.source.FilesSample;
+import dev.holdfast.source.Membership;
 import dev.holdfast.source.Offer;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptVersionsResponse;
@@ -101,21 +102,27 @@ final class SourceService extends SourceServiceGrpc.SourceServiceImplBase {
     State state = moment.state();
     Predicate<DomainName> isReadable = RetirementService.readable(state);
     var response = FindSourceResponse.newBuilder().setHeader(headers.of(moment));
-    SourceTransitions.find(
-            state,
-            new FilesSample(
-                files.folder(),
-                files.location(),
-                files.names().stream().filter(isReadable).toList(),
-                files.total()),
-            source ->
-                state
-                    .sources()
-                    .of(source)
-                    .anyMatch(it ->
-                        isReadable.test(it.zone())
-                            || it.names().keySet().stream().anyMatch(isReadable)))
-        .ifPresent(it -> response.setSource(it.source()).setCertain(it.isCertain()));
+    Predicate<String> isVisible =
+        source ->
+            state.sources().of(source).anyMatch(it -> PreviewedVersions.isVisible(it, isReadable));
+    Optional<Membership> found =
+        request.getSource().isEmpty()
+            ? SourceTransitions.find(
+                state,
+                new FilesSample(
+                    files.folder(),
+                    files.location(),
+                    files.names().stream().filter(isReadable).toList(),
+                    files.total()),
+                isVisible)
+            : Optional.of(SourceRequests.name(Field.of("source"), request.getSource()))
+                .filter(isVisible)
+                .map(it -> new Membership(it, true));
+    found.ifPresent(it ->
+        response
+            .setSource(it.source())
+            .setCertain(it.isCertain())
+            .addAllHeadCommits(PreviewedVersions.headCommits(state, it.source(), isReadable)));
     observer.onNext(response.build());
     observer.onCompleted();
   }

@@ -4,7 +4,9 @@ import dev.holdfast.drift.Orphans;
 import dev.holdfast.guard.DurationText;
 import dev.holdfast.guard.Retirement;
 import dev.holdfast.protocol.sources.OrphanSurvey;
+import dev.holdfast.protocol.sources.OrphanSurvey.Fate;
 import dev.holdfast.protocol.state.Refusal;
+import dev.holdfast.protocol.state.State;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.v1.Orphan;
 import dev.holdfast.v1.OrphanList;
@@ -63,43 +65,63 @@ public final class RetirementMessages {
         message.getFilesEmpty());
   }
 
-  /// An orphan in a preview, where the delay has not begun.
-  public static Orphan previewed(DomainName owner, OrphanSurvey.Fate fate, Instant now) {
-    Orphan.Builder message = Orphan.newBuilder().setName(owner.toString()).setDetail(text(fate));
-    if (fate instanceof OrphanSurvey.Fate.Due(Instant at)) {
-      message
-          .setDueAt(Times.message(at))
-          .setDetail("it would be deleted after " + DurationText.text(Duration.between(now, at)));
+  /// An orphan in a preview. One that waits has a time too, because callers count the names with a
+  /// time as deleted.
+  public static Orphan previewed(DomainName owner, Fate fate, State state) {
+    Orphan.Builder message = Orphan.newBuilder().setName(owner.toString());
+    if (!fate.endsInRetirement()) {
+      return message.setDetail(text(fate)).build();
     }
-    return message.build();
+    if (fate instanceof Fate.Due(Instant at)) {
+      Duration left = Duration.between(state.clock(), at).truncatedTo(ChronoUnit.SECONDS);
+      return message
+          .setDueAt(Times.message(at))
+          .setDetail(
+              "it would be deleted "
+                  + (left.isPositive() ? "after " + DurationText.text(left) : "at once"))
+          .build();
+    }
+    // The delay of a name that has left the files before may be over already.
+    return message
+        .setDueAt(Times.message(state.clock()))
+        .setWaits(true)
+        .setDetail("it would be deleted " + circumstance(fate))
+        .build();
   }
 
-  public static String text(OrphanSurvey.Fate fate) {
+  public static String text(Fate fate) {
+    return (fate.endsInRetirement() ? "it is deleted " : "it stays, ") + circumstance(fate);
+  }
+
+  private static String circumstance(Fate fate) {
     return switch (fate) {
-      case OrphanSurvey.Fate.Due(Instant at) ->
-          "it is deleted after " + at.truncatedTo(ChronoUnit.SECONDS);
+      case Fate.Due(Instant at) -> "after " + at.truncatedTo(ChronoUnit.SECONDS);
       // The other name may be in a zone that the caller cannot read.
-      case OrphanSurvey.Fate.Refused(Refusal.GuardBroken broken) ->
-          "it stays, because its deletion would break %s at another name".formatted(broken.rule());
-      case OrphanSurvey.Fate.Refused(Refusal refusal) ->
-          "it stays, because " + RefusalText.withoutNextStep(refusal);
-      case OrphanSurvey.Fate.Waits(OrphanSurvey.Reason reason) ->
-          text(new OrphanSurvey.Fate.Kept(reason));
-      case OrphanSurvey.Fate.Kept(OrphanSurvey.Reason reason) ->
-          switch (reason) {
-            case NO_PERMISSION -> "it stays, because no permission to retire names covers it";
-            case TOO_MANY -> "it stays, because the files lack too many names and may be truncated";
-            case CHANGED_BY_HAND -> "it stays, because it was changed by hand";
-            case DISPUTED ->
-                "it stays, because a planner that no longer reports on the zone still had it";
-            case FILES_UNKNOWN ->
-                "it stays while a planner is silent or has a problem with the zone's files";
-            case HEAD_NOT_LIVE -> "it is deleted only once the rest of its files is live";
-            case OTHER_SOURCE -> "it stays, because other plan files have it";
-            case HIDDEN_WILDCARD ->
-                "it is deleted only together with the other missing names that hide a wildcard from it";
-            case ROLL_OUT -> "it stays until the zone's roll-out is done or resumed";
-          };
+      case Fate.Refused(Refusal.GuardBroken broken) ->
+          "because its deletion would break %s at another name".formatted(broken.rule());
+      case Fate.Refused(Refusal refusal) ->
+          (fate.endsInRetirement() ? "later, because " : "because ")
+              + RefusalText.withoutNextStep(refusal);
+      case Fate.Waits(OrphanSurvey.Reason reason) -> circumstance(reason);
+      case Fate.Kept(OrphanSurvey.Reason reason) -> circumstance(reason);
+    };
+  }
+
+  private static String circumstance(OrphanSurvey.Reason reason) {
+    return switch (reason) {
+      case NO_PERMISSION -> "because no permission to retire names covers it";
+      case TOO_MANY -> "because the files lack too many names and may be truncated";
+      case CHANGED_BY_HAND -> "because it was changed by hand";
+      case DISPUTED ->
+          "because a planner of an earlier release still had it when it stopped reporting on the zone";
+      case OTHER_SOURCE -> "because other plan files have it";
+      case NO_SOURCE -> "because it belongs to no source";
+      case FILES_UNKNOWN ->
+          "once the store has the files of all planners of the zone; one of them has a problem, or runs an earlier release";
+      case HEAD_NOT_LIVE -> "once the rest of its files has been live for the delay";
+      case HIDDEN_WILDCARD ->
+          "only together with the other missing names that hide a wildcard from it";
+      case ROLL_OUT -> "once the zone's roll-out is done";
     };
   }
 }

@@ -13,6 +13,7 @@ import dev.holdfast.source.SourceFiles;
 import dev.holdfast.source.Version;
 import dev.holdfast.v1.AcceptVersionsRequest;
 import dev.holdfast.v1.AcceptedVersion;
+import dev.holdfast.v1.CommitAncestry;
 import dev.holdfast.v1.FilesCheckout;
 import dev.holdfast.v1.ForgetSourceRequest;
 import dev.holdfast.v1.JoinSourceRequest;
@@ -20,6 +21,7 @@ import dev.holdfast.v1.OfferedZone;
 import dev.holdfast.v1.PlanFiles;
 import dev.holdfast.v1.SampledFiles;
 import dev.holdfast.v1.VersionOffer;
+import dev.holdfast.v1.ZoneVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -119,16 +121,26 @@ public final class SourceRequests {
                 PlannerMessages.each("offer.zones", message.getZonesList(), SourceRequests::zone)));
   }
 
+  public static Checkout.Ancestry ancestry(Field field, CommitAncestry message) {
+    return switch (message) {
+      case COMMIT_ANCESTRY_AFTER -> Checkout.Ancestry.AFTER;
+      case COMMIT_ANCESTRY_BEFORE -> Checkout.Ancestry.BEFORE;
+      case COMMIT_ANCESTRY_APART -> Checkout.Ancestry.APART;
+      case COMMIT_ANCESTRY_UNKNOWN, COMMIT_ANCESTRY_UNSPECIFIED -> Checkout.Ancestry.UNKNOWN;
+      case UNRECOGNIZED ->
+          throw field.child("ancestry").invalid("is no value that this node knows");
+    };
+  }
+
+  public static Version version(Field field, ZoneVersion message) {
+    return new Version(
+        message.getDigest(),
+        checkout(field.child("version.checkout"), message.getCheckout()),
+        message.getEdited());
+  }
+
   private static Offer.OfZone zone(Field field, OfferedZone message) {
-    Checkout.Ancestry ancestry =
-        switch (message.getAncestry()) {
-          case COMMIT_ANCESTRY_AFTER -> Checkout.Ancestry.AFTER;
-          case COMMIT_ANCESTRY_BEFORE -> Checkout.Ancestry.BEFORE;
-          case COMMIT_ANCESTRY_APART -> Checkout.Ancestry.APART;
-          case COMMIT_ANCESTRY_UNKNOWN, COMMIT_ANCESTRY_UNSPECIFIED -> Checkout.Ancestry.UNKNOWN;
-          case UNRECOGNIZED ->
-              throw field.child("ancestry").invalid("is no value that this node knows");
-        };
+    Checkout.Ancestry ancestry = ancestry(field, message.getAncestry());
     Optional<HeadProgress.Extent> extent =
         switch (message.getExtent()) {
           case HEAD_EXTENT_NO_FILES -> Optional.of(HeadProgress.Extent.NO_FILES);
@@ -166,11 +178,7 @@ public final class SourceRequests {
       throw field.child("version").invalid("is missing; give one that ListHeads returns");
     }
     return new Command.ZoneVersion(
-        Names.read(field.child("zone"), message.getZone()),
-        new Version(
-            message.getVersion().getDigest(),
-            checkout(field.child("version.checkout"), message.getVersion().getCheckout()),
-            message.getVersion().getEdited()));
+        Names.read(field.child("zone"), message.getZone()), version(field, message.getVersion()));
   }
 
   public static Command.ForgetSource forget(ForgetSourceRequest request) {
