@@ -249,6 +249,39 @@ tests:
               summary: 'Plan files have had an error for 10m 0s'
               runbook: runbook.md#HoldfastPlanFileError
 
+  - name: planners have other files or an earlier release, and nobody is paged for that
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_drift_names{instance="n1", cause="files-diverged"}', values: '1x30'}
+      - {series: 'holdfast_drift_age_seconds{instance="n1", cause="files-diverged"}', values: '0+60x30'}
+      - {series: 'holdfast_drift_names{instance="n1", cause="files-behind"}', values: '0x15 1x15'}
+      - {series: 'holdfast_drift_names{instance="n1", cause="files-not-live"}', values: '1x30'}
+      - {series: 'holdfast_planner_earlier_release{instance="n1", planner="p1"}', values: '1x1500'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: HoldfastDrift, exp_alerts: []}
+      - eval_time: 20m
+        alertname: HoldfastPlannerHasOtherFiles
+        exp_alerts:
+          - exp_labels: {severity: ticket, cause: files-diverged}
+            exp_annotations:
+              summary: 'The store does not take the plan files of a planner: files-diverged'
+              runbook: runbook.md#HoldfastPlannerHasOtherFiles
+      - eval_time: 20m
+        alertname: HoldfastFilesNotLive
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'The newest plan files of a zone are not wholly live'
+              runbook: runbook.md#HoldfastFilesNotLive
+      - {eval_time: 23h, alertname: HoldfastPlannerOfEarlierRelease, exp_alerts: []}
+      - eval_time: 25h
+        alertname: HoldfastPlannerOfEarlierRelease
+        exp_alerts:
+          - exp_labels: {severity: ticket, planner: p1}
+            exp_annotations:
+              summary: 'The zones of planner p1 are not protected against outdated plan files'
+              runbook: runbook.md#HoldfastPlannerOfEarlierRelease
+
   - name: one node has stopped counting the drift, one counts slowly, and one has just started
     interval: 1m
     input_series:

@@ -148,7 +148,7 @@ groups:
       # These rules take the minimum over the nodes, because a node that is cut off keeps an old state.
       - alert: HoldfastDrift
         expr: >-
-          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring"}) > 900
+          min by (job, cause) (holdfast_drift_age_seconds{cause!~"changed-by-hand|frozen|file-error|waiting-for-stage|rollout-aborted|not-in-files|retiring|files-.+"}) > 900
         labels: {severity: page}
         annotations:
           summary: 'Names have differed from what their planner wants for {{ $value | humanizeDuration }}: {{ $labels.cause }}'
@@ -188,6 +188,30 @@ groups:
         annotations:
           summary: 'Plan files have had an error for {{ $value | humanizeDuration }}'
           runbook: runbook.md#HoldfastPlanFileError
+
+      - alert: HoldfastPlannerHasOtherFiles
+        expr: min by (job, cause) (holdfast_drift_names{cause=~"files-(behind|diverged|not-comparable|contested)"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The store does not take the plan files of a planner: {{ $labels.cause }}'
+          runbook: runbook.md#HoldfastPlannerHasOtherFiles
+
+      - alert: HoldfastFilesNotLive
+        expr: min by (job) (holdfast_drift_names{cause="files-not-live"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The newest plan files of a zone are not wholly live'
+          runbook: runbook.md#HoldfastFilesNotLive
+
+      - alert: HoldfastPlannerOfEarlierRelease
+        expr: min by (job, planner) (holdfast_planner_earlier_release) > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The zones of planner {{ $labels.planner }} are not protected against outdated plan files'
+          runbook: runbook.md#HoldfastPlannerOfEarlierRelease
 
       - alert: HoldfastPlannerStuck
         expr: min by (job, planner) (holdfast_planner_stuck) > 0

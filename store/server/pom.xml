@@ -146,10 +146,12 @@
               <skip>false</skip>
               <includes>
                 <include>**/Dig*.class</include>
+                <include>**/Planner.class</include>
                 <include>**/RunningNode*.class</include>
                 <include>**/TestCertificates*.class</include>
                 <include>**/TestCluster*.class</include>
                 <include>**/TestNodeFile*.class</include>
+                <include>**/TestSource*.class</include>
               </includes>
             </configuration>
           </execution>

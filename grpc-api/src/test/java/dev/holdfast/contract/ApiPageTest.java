@@ -21,6 +21,7 @@ import dev.holdfast.v1.OverrideProto;
 import dev.holdfast.v1.PlanProto;
 import dev.holdfast.v1.RecordSetServiceProto;
 import dev.holdfast.v1.SessionServiceProto;
+import dev.holdfast.v1.SourceServiceProto;
 import dev.holdfast.v1.TargetProto;
 import dev.holdfast.v1.ZoneProto;
 import java.io.IOException;
@@ -51,7 +52,8 @@ class ApiPageTest {
           OutcomeProto.getDescriptor(),
           ClusterProto.getDescriptor(),
           MembershipProto.getDescriptor(),
-          SessionServiceProto.getDescriptor());
+          SessionServiceProto.getDescriptor(),
+          SourceServiceProto.getDescriptor());
 
   private static final Pattern EXAMPLE =
       Pattern.compile("grpcurl (?:-max-time \\d+ )?-d '([^']*)' \\$NODE (\\S+)/(\\w+)");

@@ -57,6 +57,7 @@ import dev.holdfast.v1.ReportedZone;
 import dev.holdfast.v1.SampledFiles;
 import dev.holdfast.v1.SourceHead;
 import dev.holdfast.v1.VersionOffer;
+import dev.holdfast.v1.ZoneVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,10 +147,10 @@ class SourcesTest {
     long plan =
         dns.plan(
             dns.version("", "ab", files(ZONE, 2).addLeft("a.example.")), "b.example.", "192.0.2.2");
-    assertThat(causes()).containsExactly(DRIFT_CAUSE_NOT_IN_FILES);
+    assertThat(causes()).containsExactly(DRIFT_CAUSE_NOT_IN_FILES, DRIFT_CAUSE_WAITING_FOR_ENACTOR);
 
     allowRetiring();
-    assertThat(causes()).containsExactly(DRIFT_CAUSE_RETIRING);
+    assertThat(causes()).containsExactly(DRIFT_CAUSE_RETIRING, DRIFT_CAUSE_WAITING_FOR_ENACTOR);
 
     one.planner().enactAll(plan);
     await()
@@ -215,14 +216,22 @@ class SourcesTest {
   }
 
   @Test
-  void submittedFilesDriftIfTheirPlanStaysWaitingOrIsAbandoned() {
-    long plan = dns.plan(dns.version("", "a", files(ZONE, 1)), "a.example.", "192.0.2.2");
+  void aPersonsPlanThatKeepsAHeadFromBeingLiveIsListedAfterAMinute() {
+    dns.offer("", "a", files(ZONE, 1).addAllAdded(NAMES));
+    pass(60);
+    long plan = one.planner().seal(address("a.example.", "192.0.2.2"));
     assertThat(causes()).isEmpty();
 
     pass(2);
     assertThat(entries())
         .extracting(DriftEntry::getCause, DriftEntry::getGeneration)
         .containsExactly(tuple(DRIFT_CAUSE_FILES_NOT_LIVE, plan));
+  }
+
+  @Test
+  void submittedFilesDriftIfTheirPlanWaitsOrIsAbandoned() {
+    long plan = dns.plan(dns.version("", "a", files(ZONE, 1)), "a.example.", "192.0.2.2");
+    assertThat(causes()).containsExactly(DRIFT_CAUSE_WAITING_FOR_ENACTOR);
 
     change(new Command.AbandonPlan(plan));
     assertThat(entries())
@@ -254,6 +263,9 @@ class SourcesTest {
 
     report("old", "", false);
     assertThat(overview()).contains("1 zone is not protected", "their files: old.");
+    assertThat(one.node().currentMetrics())
+        .containsPattern("earlier_release.*old.* 1.0")
+        .containsPattern("earlier_release.*new.* 0.0");
 
     dns.offer("old", "a", files(ZONE, 1));
     assertThat(overview()).doesNotContain("not protected");
@@ -445,6 +457,36 @@ class SourcesTest {
 
     dns.offer(dns.version("", "a", files(ZONE, 1)).addAncestors("aaaaaaa000000000"));
     assertThat(invalidField(() -> check("aaaaaaa"))).isEqualTo("commit");
+  }
+
+  @Test
+  void aFollowerPassesTheChangesOfASourceToItsLeader() {
+    TestSource source = new TestSource(TestCluster.sharedThree().follower().channel(), "forwarded");
+    source.offer("p1", "a", files("forwarded.", 1));
+    source
+        .stub()
+        .acceptVersions(
+            AcceptVersionsRequest.newBuilder()
+                .setSource("forwarded")
+                .addVersions(
+                    AcceptedVersion.newBuilder()
+                        .setZone("forwarded.")
+                        .setVersion(ZoneVersion.newBuilder().setDigest(7)))
+                .build());
+
+    SourceHead head =
+        source
+            .stub()
+            .listHeads(ListHeadsRequest.newBuilder().setSource("forwarded").build())
+            .getHeads(0);
+    assertThat(head.getNextVersion().getDigest()).isEqualTo(7);
+    assertThat(head.getCopies(0).getCaller()).isEqualTo("tester");
+    assertThat(
+            source
+                .stub()
+                .forgetSource(ForgetSourceRequest.newBuilder().setSource("forwarded").build())
+                .getZoneCount())
+        .isOne();
   }
 
   private static String invalidField(Runnable call) {

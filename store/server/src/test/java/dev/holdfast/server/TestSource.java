@@ -29,6 +29,10 @@ public record TestSource(Channel channel, String name, String subject) {
     this(channel, name, "Move the shop");
   }
 
+  public TestSource(RunningNode node, String name, String subject) {
+    this(node.channel(), name, subject);
+  }
+
   /// The id of a commit, which a test names by one hexadecimal digit.
   public static String id(char commit) {
     return String.valueOf(commit).repeat(40);

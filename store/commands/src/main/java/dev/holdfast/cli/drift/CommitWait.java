@@ -1,6 +1,5 @@
 package dev.holdfast.cli.drift;
 
-import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
@@ -9,30 +8,25 @@ import dev.holdfast.cli.drain.DrainWait;
 import dev.holdfast.cli.source.SourceText;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.client.UnreachableException;
-import dev.holdfast.server.drift.CommitProgress;
 import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.HeadState;
 import dev.holdfast.v1.PendingZone;
 import dev.holdfast.v1.SourceHead;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Waits until a commit or a later one is wholly live.
-record CommitWait(HoldfastClient client, Console console) {
+record CommitWait(HoldfastClient client, Console console, LocalClone local) {
 
   /// A node that is down must not hold up every deployment.
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(3);
 
-  ExitCode run(CheckCommitRequest request, Duration limit) throws InterruptedException {
-    String commit = request.getCommit();
-    if (!CommitProgress.isCommitOrNumber(commit)) {
-      throw CommandException.usage(
-          "--wait: '%s' is no commit. Give at least 7 digits of its id, or the number of a version."
-              .formatted(commit));
-    }
+  ExitCode run(CheckCommitRequest request, Duration limit)
+      throws InterruptedException, IOException {
     CheckCommitResponse last = poll(request, limit);
     if (last.getLive()) {
       DrainWait.untilAnswered(client, last.getHeader().getRevision(), NODE_TIMEOUT)
@@ -47,14 +41,15 @@ record CommitWait(HoldfastClient client, Console console) {
   }
 
   private CheckCommitResponse poll(CheckCommitRequest request, Duration limit)
-      throws InterruptedException {
+      throws InterruptedException, IOException {
     long endNanos = System.nanoTime() + limit.toNanos();
     String shown = "";
+    CheckCommitRequest.Builder withDescendants = request.toBuilder();
     while (true) {
       long beganNanos = System.nanoTime();
       String obstacles;
       try {
-        CheckCommitResponse response = client.sources().check(request);
+        CheckCommitResponse response = check(withDescendants);
         if (response.getLive() || response.getRejected() || beganNanos - endNanos >= 0) {
           return response;
         }
@@ -72,6 +67,13 @@ record CommitWait(HoldfastClient client, Console console) {
       }
       DrainWait.pause(beganNanos);
     }
+  }
+
+  /// Adds to `request` the heads that the clone knows to be later than the commit.
+  private CheckCommitResponse check(CheckCommitRequest.Builder request) throws IOException {
+    CheckCommitResponse response = client.sources().check(request.build());
+    List<String> later = local.newDescendants(request.getCommit(), response.getOtherCommitsList());
+    return later.isEmpty() ? response : check(request.addAllLaterCommits(later));
   }
 
   private static String result(

@@ -9,6 +9,7 @@ import dev.holdfast.cli.console.CommandException;
 import dev.holdfast.cli.console.Console;
 import dev.holdfast.cli.console.Durations;
 import dev.holdfast.cli.console.ExitCode;
+import dev.holdfast.cli.console.SourceName;
 import dev.holdfast.client.HoldfastClient;
 import dev.holdfast.contract.Limits;
 import dev.holdfast.v1.CheckCommitRequest;
@@ -17,6 +18,8 @@ import dev.holdfast.v1.ForgetPlannerRequest;
 import dev.holdfast.v1.ListDriftRequest;
 import dev.holdfast.v1.ListDriftResponse;
 import dev.holdfast.v1.PageRequest;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +81,7 @@ public final class ShowDrift extends ClusterCommand {
       names = "--wait",
       paramLabel = "COMMIT",
       description =
-          "Wait until this commit or a later one is wholly live in all zones of its source, or in ZONE. Give at least 7 digits of its id, or the number of a version. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
+          "Wait until this commit or a later one is wholly live in all zones of its source, or in ZONE. Give at least 7 digits of its id, the number of a version or, in a git clone, a revision such as HEAD. The exit code is 1 if the time runs out, or if the source has gone back from the commit.")
   private Optional<String> commit = Optional.empty();
 
   @Option(
@@ -90,21 +93,31 @@ public final class ShowDrift extends ClusterCommand {
 
   @Option(
       names = "--source",
+      converter = SourceName.class,
       paramLabel = "NAME",
       description =
           "With --wait: wait only for this source. Default: all sources that share a history with the commit.")
   private Optional<String> source = Optional.empty();
 
+  @Option(
+      names = "--clone",
+      paramLabel = "FOLDER",
+      description =
+          "With --wait: the git clone in which to look up revisions, and commits that the store does not remember. Default: the one around the current folder, if there is one.")
+  private Optional<Path> clone = Optional.empty();
+
   @Mixin private ReadingOptions reading = new ReadingOptions();
   @Mixin private ChangeOptions change = new ChangeOptions();
 
   @Override
-  protected ExitCode run(HoldfastClient client, Console console) throws InterruptedException {
+  protected ExitCode run(HoldfastClient client, Console console)
+      throws InterruptedException, IOException {
     if (commit.isPresent()) {
       return await(client, console, commit.get());
     }
-    if (time.isPresent() || source.isPresent()) {
-      throw CommandException.usage("--for and --source belong to --wait; add --wait COMMIT.");
+    if (time.isPresent() || source.isPresent() || clone.isPresent()) {
+      throw CommandException.usage(
+          "--for, --source and --clone belong to --wait; add --wait COMMIT.");
     }
     if (limit < 1) {
       throw CommandException.usage("--limit is %d; give at least 1.".formatted(limit));
@@ -134,15 +147,16 @@ public final class ShowDrift extends ClusterCommand {
   }
 
   private ExitCode await(HoldfastClient client, Console console, String wanted)
-      throws InterruptedException {
+      throws InterruptedException, IOException {
     if (check || forget.isPresent()) {
       throw CommandException.usage(
           "--wait has an exit code of its own; give it without --check and --forget.");
     }
-    return new CommitWait(client, console)
+    LocalClone local = new LocalClone(clone.orElse(Path.of("")), console);
+    return new CommitWait(client, console, local)
         .run(
             CheckCommitRequest.newBuilder()
-                .setCommit(wanted)
+                .setCommit(local.resolve(wanted))
                 .setZone(zone)
                 .setSource(source.orElse(""))
                 .setRead(reading.message())

@@ -71,8 +71,12 @@ public final class CommitProgress {
     this.later = Set.copyOf(request.getLaterCommitsList());
   }
 
+  public static boolean isCommit(String text) {
+    return ID.matcher(text.toLowerCase(Locale.ROOT)).matches();
+  }
+
   public static boolean isCommitOrNumber(String text) {
-    return ID.matcher(text.toLowerCase(Locale.ROOT)).matches() || NUMBER.matcher(text).matches();
+    return isCommit(text) || NUMBER.matcher(text).matches();
   }
 
   public CheckCommitResponse.Builder response() {

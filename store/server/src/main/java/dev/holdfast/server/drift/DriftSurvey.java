@@ -94,7 +94,7 @@ public final class DriftSurvey {
     Instant since();
   }
 
-  /// @param planned the newest plan of a planner at the name
+  /// @param planned the newest plan of a planner or a source at the name
   /// @param newest the newest plan of anybody, which is the one that enactors write there
   /// @param slice of `newest`
   private record Planned(
@@ -272,7 +272,7 @@ public final class DriftSurvey {
     }
     for (int i = 0; i < plans.size(); i++) {
       Waiting waiting = plans.get(i);
-      if (waiting.plan().origin().isPlanner()) {
+      if (waiting.plan().origin().followsFiles()) {
         if (waiting.differs()) {
           Instant since = differsSince(plans.subList(i, plans.size()));
           found.add(new Planned(Key.of(waiting.owner()), since, waiting, newest, slice));

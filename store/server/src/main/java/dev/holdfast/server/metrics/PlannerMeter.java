@@ -3,18 +3,22 @@ package dev.holdfast.server.metrics;
 import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.replica.Replica;
+import dev.holdfast.server.drift.HeadSurvey;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleBiFunction;
 
 /// Measures what the planners report about themselves, with one row for each planner.
 public final class PlannerMeter {
 
-  private record OfPlanners(MultiGauge gauge, ToDoubleBiFunction<PlannerStatus, Instant> value) {}
+  private interface Value {
+    /// @param state at the time of the scrape
+    double of(PlannerStatus status, String planner, State state);
+  }
+
+  private record OfPlanners(MultiGauge gauge, Value value) {}
 
   private final Replica replica;
   private final MeterRegistry registry;
@@ -31,30 +35,33 @@ public final class PlannerMeter {
         "holdfast.planner.stuck",
         "1 if the planner has not reported for a minute, because it is stuck, stopped"
             + " or cut off. Otherwise 0",
-        (status, now) -> status.isSilent(now) ? 1 : 0);
+        (status, _, state) -> status.isSilent(state.clock()) ? 1 : 0);
     meter.gauge(
         "holdfast.planner.trouble",
         "1 if the planner reports a problem that affects all its zones, such as a"
             + " missing folder. Otherwise 0",
-        (status, _) -> status.summary().trouble().isEmpty() ? 0 : 1);
+        (status, _, _) -> status.summary().trouble().isEmpty() ? 0 : 1);
     meter.gauge(
         "holdfast.planner.zones",
         "Zones for which the planner has plan files",
-        (status, _) -> status.zones().size());
+        (status, _, _) -> status.zones().size());
     meter.gauge(
         "holdfast.planner.unlisted.names",
         "Names that differ from what the planner wants, but did not fit into its report",
-        (status, _) -> status.summary().unlisted());
+        (status, _, _) -> status.summary().unlisted());
     meter.gauge(
         "holdfast.planner.missed.changes",
         "Differences that the planner noticed only in its slow comparison of all"
             + " names, counted from its start",
-        (status, _) -> status.summary().missed());
+        (status, _, _) -> status.summary().missed());
+    meter.gauge(
+        "holdfast.planner.earlier.release",
+        "1 if the planner is of an earlier release, so that its zones are not protected against outdated plan files. Otherwise 0",
+        (status, planner, state) -> HeadSurvey.isOfEarlierRelease(state, planner, status) ? 1 : 0);
     metrics.beforeScrape(meter::read);
   }
 
-  private void gauge(
-      String name, String description, ToDoubleBiFunction<PlannerStatus, Instant> value) {
+  private void gauge(String name, String description, Value value) {
     gauges.add(
         new OfPlanners(
             MultiGauge.builder(name).description(description).register(registry), value));
@@ -73,9 +80,8 @@ public final class PlannerMeter {
 
   private double value(OfPlanners gauge, String planner) {
     State state = replica.applied().state();
-    Instant clock = replica.clock().now();
-    Instant now = clock.isAfter(state.clock()) ? clock : state.clock();
+
     PlannerStatus status = state.planners().byKey().get(planner);
-    return status == null ? 0 : gauge.value().applyAsDouble(status, now);
+    return status == null ? 0 : gauge.value().of(status, planner, state.at(replica.clock().now()));
   }
 }

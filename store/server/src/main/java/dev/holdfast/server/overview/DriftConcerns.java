@@ -66,7 +66,7 @@ record DriftConcerns(Viewer viewer, DriftSurvey survey, Concerns concerns) {
                   .setState(needsApproval ? "waiting for approval" : DriftMessages.why(cause))
                   .build());
           Plan plan = viewer.state().plans().find(generation).orElseThrow();
-          if (!plan.origin().isPlanner()) {
+          if (!plan.origin().followsFiles()) {
             add(
                     CONCERN_KIND_PLAN,
                     "Plan %d is not live at %s: %s"

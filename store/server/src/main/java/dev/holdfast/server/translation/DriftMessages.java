@@ -44,7 +44,7 @@ public final class DriftMessages {
       case DRIFT_CAUSE_FILES_BEHIND -> "files are behind";
       case DRIFT_CAUSE_FILES_DIVERGED -> "files have diverged";
       case DRIFT_CAUSE_FILES_NOT_COMPARABLE -> "files not comparable";
-      case DRIFT_CAUSE_FILES_CONTESTED -> "planners disagree";
+      case DRIFT_CAUSE_FILES_CONTESTED -> "files are contested";
       case DRIFT_CAUSE_FILES_NOT_LIVE -> "files not wholly live";
       case DRIFT_CAUSE_FROZEN -> "frozen";
       case DRIFT_CAUSE_WAITING_FOR_STAGE -> "waiting for a stage";

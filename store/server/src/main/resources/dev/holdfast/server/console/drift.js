@@ -21,7 +21,7 @@ const CAUSES = {
   DRIFT_CAUSE_FILES_BEHIND: 'files are behind',
   DRIFT_CAUSE_FILES_DIVERGED: 'files have diverged',
   DRIFT_CAUSE_FILES_NOT_COMPARABLE: 'files not comparable',
-  DRIFT_CAUSE_FILES_CONTESTED: 'planners disagree',
+  DRIFT_CAUSE_FILES_CONTESTED: 'files are contested',
   DRIFT_CAUSE_FILES_NOT_LIVE: 'files not wholly live',
   DRIFT_CAUSE_FROZEN: 'frozen',
   DRIFT_CAUSE_WAITING_FOR_STAGE: 'waiting for a stage',
