@@ -9,7 +9,8 @@ import java.nio.file.Path;
 enum Release {
   V0_1("6cfaf5de"),
   V0_2("7b30743e"),
-  LAST("last");
+  V0_3("9d3a04a9"),
+LAST("last");
 
   private final String selector;
 

@@ -28,13 +28,18 @@ final class Samples {
   private static final List<String> ROLL_BACKS =
       List.of("endpoints: 'mail.$zone' # $live", "all_of_plan: $live");
 
-  /// By method. A further request is needed for fields that exclude those of the first one. A
+  private static final String SEAL = "generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1 ";
+private static final String OPEN = "source: PLAN_SOURCE_FILES planner: 'one' files_version {digest: 1} ";
+private static final String OFFER = "offer {source: 'team' checkout {} zones {zone: '$zone' extent: HEAD_EXTENT_PLANNED}}";
+
+/// By method. A further request is needed for fields that exclude those of the first one. A
   /// placeholder in a comment only prepares the store.
   private static final Map<String, List<String>> REQUESTS =
       Map.ofEntries(
           entry("AbandonPlan", List.of("generation: $plan")),
           entry("AbortRollOut", List.of("zone: '$zone' id: $rollout")),
-          entry(
+          entry("AcceptVersions", List.of("source: 'team' versions {zone: '$zone' version {digest: 1}}")),
+entry(
               "AddToken",
               List.of(
                   "token_id: '$unique' principal: 'ada' secret_sha256: '%s'"
@@ -49,7 +54,8 @@ final class Samples {
           entry(
               "EnactPlan",
               List.of(ENACT + "all_endpoints: true", ENACT + "endpoints: 'mail.$zone'")),
-          entry("ForgetTarget", List.of("target: '$target'")),
+          entry("ForgetSource", List.of("source: 'team'")),
+entry("ForgetTarget", List.of("target: '$target'")),
           entry("Freeze", List.of("zone: '$zone'", "")),
           entry("GrantOverride", List.of(OVERRIDE + "expires_in {seconds: 60} uses: 1", OVERRIDE)),
           entry(
@@ -60,9 +66,11 @@ final class Samples {
               List.of(
                   "zone: '$zone' $soa serial: 7 generation: $plan",
                   "zone: '$zone' $soa serial: 7 " + PLANNED)),
-          entry(
+          entry("JoinSource", List.of("planner: 'one' files {name_count: 1}")),
+entry("OfferVersions", List.of(OFFER)),
+entry(
               "OpenPlan",
-              List.of("", "source: PLAN_SOURCE_FILES planner: 'one' files_version {digest: 1}")),
+              List.of("", OPEN, OPEN + "states_definitions: true files {source: 'team'}")),
           entry("PreviewRollBack", ROLL_BACKS),
           entry("PutRecordSets", List.of("record_sets {%s}".formatted(WWW))),
           entry("ReportBackends", List.of("planner: 'one' " + BACKEND, "planner: 'one'")),
@@ -81,7 +89,7 @@ final class Samples {
           entry("RollKey", List.of("zone: '$signed'")),
           entry(
               "SealPlan",
-              List.of("generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1")),
+              List.of(SEAL, SEAL + OFFER)),
           entry(
               "SetRetirement",
               List.of(
@@ -119,7 +127,8 @@ final class Samples {
           entry("CreateZoneRequest.name", List.of("'$zone'")),
           entry("DeleteZoneRequest.name", ZONES),
           entry("FoundAddresses.addresses", List.of("'192.0.2.5'")),
-          entry("OrphanList.names", NAMES),
+          entry("GitCommit.id", List.of("'%s'".formatted("a".repeat(40)))),
+entry("OrphanList.names", NAMES),
           entry("ParentServers.addresses", List.of("'$dns'")),
           entry("PoolMember.value", List.of("'127.0.0.5'")),
           entry("PoolRule.places", List.of("'EU'")),
@@ -132,7 +141,8 @@ final class Samples {
           entry("StageRecordSetsRequest.generation", List.of("$open", "999999")),
           entry("Variant.places", List.of("'EU'", "'text'")),
           entry("Variant.subnets", List.of("'192.0.2.0/24'", "'text'")),
-          entry("algorithm", List.of("13", "15")),
+          entry("VersionOffer.ancestors", List.of("'%s'".formatted("b".repeat(16)))),
+entry("algorithm", List.of("13", "15")),
           entry("all_of_plan", GENERATIONS),
           entry("endpoint", NAMES),
           entry("endpoints", NAMES),

@@ -1,0 +1,329 @@
+package dev.holdfast.upgrade;
+
+import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
+import static org.awaitility.Awaitility.await;
+import io.grpc.Status;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import java.util.Set;
+import java.util.HashMap;
+import dev.holdfast.v1.DriftEntry;
+import java.util.Optional;
+import java.nio.file.Files;
+import dev.holdfast.v1.FollowHeadsResponse;
+import java.util.Collection;
+import dev.holdfast.process.Program;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.grpc.StatusRuntimeException;
+import dev.holdfast.v1.VersionStanding;
+import dev.holdfast.v1.GetHistoryResponse;
+import java.time.Instant;
+import dev.holdfast.v1.FollowedHead;
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.protocol.state.Formats;
+import java.util.List;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.HeadExtent;
+import java.util.TreeSet;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import dev.holdfast.v1.ListDriftResponse;
+import java.util.ArrayList;
+import org.junit.jupiter.api.io.CleanupMode;
+
+/// Goal: through a rolling upgrade from release 0.3.0, with planners of both releases, no name goes back, and none is retired that 0.3.0 would have kept for another team.
+///
+/// Three teams share one zone. The web team has a git repository, and the planners `first` and `second` with a clone each. The office and the lab have one planner with a plain folder each, and one name that the web team has too.
+@Tag("long")
+class PlannerUpgradeEndToEnd {
+
+  private static final String ZONE = "planned.test.";
+  private static final String FIRST = "first";
+  private static final String SECOND = "second";
+  private static final String OFFICE = "office";
+  private static final String LAB = "lab";
+
+  /// Release 0.3.0 retires nothing if a planner lacks half of the zone, so the zone needs names of no team.
+  private static final int NAMES_BY_HAND = 40;
+
+  /// After a failure, it has the logs of nodes and planners.
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  /// The names of the web team beside `www`.
+  private final Set<String> labels = new TreeSet<>(Set.of("api", "shop", "gone", "pending", "last", "with-office", "with-lab"));
+
+  private final Map<String, ChildProcess> planners = new HashMap<>();
+  private Path old;
+  private MixedCluster cluster;
+  private Api api;
+
+  @Test
+  void noNameGoesBackAndNoneOfAnotherTeamIsRetired() throws Exception {
+    old = Release.V0_3.launcher();
+    try (MixedCluster started = new MixedCluster(folder)) {
+      cluster = started;
+      api = cluster.first.api();
+      startOldRelease();
+      String outdated = leaveOneNamePendingAndOneRetired();
+      upgradeNodes();
+      upgradePlannerWithOutdatedClone(outdated);
+      letOldPlannerGetMistakeAndRevertFirst();
+      restartOldPlannerWithOutdatedClone();
+      letOldPlannerGetRevertFirst();
+      dropNamesOfOtherTeams();
+      upgradeLastPlanner();
+      workOnHeads(outdated);
+
+      assertThat(history("www")).containsExactly("1", "2", "3", "2", "4", "2", "5");
+      for (String retired : List.of("gone", "pending", "last")) {
+        assertThat(history(retired)).as(retired).containsExactly("1", "");
+      }
+      for (String kept : List.of("with-office", "printer", "with-lab", "scope")) {
+        assertThat(history(kept)).as(kept).containsExactly("1");
+      }
+      cluster.command(old, "backup", "save", "old.backup", "--timeout", "3m").output();
+      for (Path launcher : List.of(old, NEW)) {
+        cluster.command(launcher, "backup", "verify", "old.backup").output();
+      }
+      cluster.assertSameState("the upgrade of all planners");
+    }
+  }
+
+  private void startOldRelease() throws Exception {
+    cluster.first.start(old);
+    cluster.second.start(old);
+    api.call("CreateZone", new Subjects(api, cluster.dnsAddress()).fill("name: '%s' $soa apex {$ns}".formatted(ZONE)));
+    api.call("SetHistoryLimit", "zone: '%s' contents: 20".formatted(ZONE));
+    api.call("PutRecordSets", IntStream.range(0, NAMES_BY_HAND).mapToObj(i -> "record_sets {name: 'host%d.%s' type: 'A' ttl_seconds: 5 values: '192.0.2.1'}".formatted(i, ZONE)).collect(Collectors.joining()));
+    git(".", "init", "origin");
+    commit(1);
+    git(".", "clone", "origin", FIRST);
+    git(".", "clone", "origin", SECOND);
+    write(OFFICE, entries(List.of("with-office", "printer", "phone", "door")));
+    write(LAB, entries(List.of("with-lab", "scope")));
+    cluster.start("enactor", cluster.command(old, "enactor"));
+    for (String planner : List.of(FIRST, SECOND, OFFICE, LAB)) {
+      start(planner, old);
+    }
+    for (String label : List.of("www", "printer", "scope")) {
+      awaitLive(label, "1");
+    }
+    cluster.until("all planners report", () -> drift().getPlannersCount() == planners.size());
+    // Release 0.3.0 finds the names of other teams only at its start, and then once an hour.
+    start(OFFICE, old);
+    start(LAB, old);
+  }
+
+  /// Returns the commit before the newest.
+  private String leaveOneNamePendingAndOneRetired() throws Exception {
+    allowRetirement(ZONE, Duration.ofDays(1));
+    allowRetirement("gone." + ZONE, Duration.ofSeconds(1));
+    labels.remove("pending");
+    String outdated = commit(1);
+    labels.remove("gone");
+    pull(commit(2), FIRST, SECOND);
+    awaitLive("www", "2");
+    awaitLive("gone", "");
+    awaitDrift("pending", it -> it.getCause() == DriftCause.DRIFT_CAUSE_RETIRING);
+    return outdated;
+  }
+
+  private void upgradeNodes() throws IOException {
+    cluster.second.start(NEW);
+    cluster.lead(cluster.second);
+    cluster.first.start(NEW);
+    cluster.until("the newest format is in use", () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+  }
+
+  /// The store has no head yet, so the outdated commit becomes the first one.
+  private void upgradePlannerWithOutdatedClone(String outdated) throws Exception {
+    stop(FIRST);
+    git(FIRST, "reset", "--hard", outdated);
+    start(FIRST, NEW);
+    awaitLeftAlone(FIRST, "www", "2");
+    awaitLeftAlone(FIRST, "gone", "");
+    catchUp();
+  }
+
+  /// After the revert, the zone is as the head says, and the mistake is newer than the head.
+  private void letOldPlannerGetMistakeAndRevertFirst() throws Exception {
+    String mistake = commit(3);
+    pull(mistake, SECOND);
+    awaitLive("www", "3");
+    awaitLeftAlone(FIRST, "www", "3");
+    pull(commit(2), SECOND);
+    awaitLive("www", "2");
+    awaitHead(git(FIRST, "rev-parse", "HEAD"));
+    pull(mistake, FIRST);
+    awaitLeftAlone(FIRST, "www", "2");
+    catchUp();
+  }
+
+  private void restartOldPlannerWithOutdatedClone() throws Exception {
+    stop(SECOND);
+    pull(commit(4), FIRST);
+    awaitLive("www", "4");
+    start(SECOND, old);
+    awaitLeftAlone(SECOND, "www", "4");
+    catchUp();
+  }
+
+  /// The upgraded planner has had the same files before, and must not take them for outdated ones.
+  private void letOldPlannerGetRevertFirst() throws Exception {
+    pull(commit(2), SECOND);
+    awaitLive("www", "2");
+    awaitLeftAlone(FIRST, "www", "2");
+    catchUp();
+  }
+
+  /// The office stays on the old release, and the lab's planner is lost.
+  private void dropNamesOfOtherTeams() throws Exception {
+    start(SECOND, NEW);
+    awaitStanding(SECOND, VersionStanding.VERSION_STANDING_AT_HEAD);
+    allowRetirement(ZONE, Duration.ofSeconds(1));
+    labels.removeAll(List.of("with-office", "with-lab"));
+    commit(2);
+    catchUp();
+    stop(LAB);
+    api.call("ForgetPlanner", "planner: '%s' caller: '%s'".formatted(LAB, MixedCluster.CALLER));
+    // Nothing may happen here, so there is no condition to wait for.
+    await().during(Duration.ofSeconds(5)).atMost(MixedCluster.TIMEOUT).failFast(() -> !history("with-office").equals(List.of("1"))).until(() -> true);
+  }
+
+  private void upgradeLastPlanner() throws IOException {
+    start(OFFICE, NEW, "--source", OFFICE);
+    awaitLive("pending", "");
+  }
+
+  private void workOnHeads(String outdated) throws Exception {
+    labels.remove("last");
+    commit(5);
+    catchUp();
+    awaitLive("www", "5");
+    awaitLive("last", "");
+    assertThat(head(FIRST).getMixed()).isFalse();
+    stop(SECOND);
+    git(SECOND, "reset", "--hard", outdated);
+    start(SECOND, NEW);
+    awaitStanding(SECOND, VersionStanding.VERSION_STANDING_BEHIND);
+  }
+
+  /// Starts a planner, after it has stopped the process that had this name before.
+  private void start(String planner, Path launcher, String... options) throws IOException {
+    stop(planner);
+    List<String> words = new ArrayList<>(List.of("planner", planner + "/plans", "--name", planner, "--state-file", planner + ".state"));
+    words.addAll(List.of(options));
+    planners.put(planner, cluster.start(planner, cluster.command(launcher, words.toArray(String[]::new))));
+  }
+
+  private void stop(String planner) {
+    Optional.ofNullable(planners.remove(planner)).ifPresent(cluster::stop);
+  }
+
+  private void allowRetirement(String suffix, Duration delay) {
+    api.call("SetRetirement", "suffix: '%s' terms {delay {seconds: %d} budget: 100 window {seconds: 600}}".formatted(suffix, delay.toSeconds()));
+  }
+
+  /// @param www the last octet of that name's address
+  private String commit(int www) throws Exception {
+    // Git has whole seconds, and the commit must be later than the last change in the store.
+    long second = Instant.now().getEpochSecond();
+    cluster.until("the next second", () -> Instant.now().getEpochSecond() > second);
+    write("origin", entries(labels) + entry("www", www));
+    git("origin", "add", ".");
+    git("origin", "commit", "--message", "Change the zone");
+    return git("origin", "rev-parse", "HEAD");
+  }
+
+  private static String entries(Collection<String> labels) {
+    return labels.stream().map(label -> entry(label, 1)).collect(Collectors.joining());
+  }
+
+  private static String entry(String label, int address) {
+    return "%s: {type: A, ttl: 5, value: 192.0.2.%d}\n".formatted(label, address);
+  }
+
+  private void write(String place, String yaml) throws IOException {
+    Files.writeString(Files.createDirectories(folder.resolve(place, "plans")).resolve(ZONE + "yaml"), yaml);
+  }
+
+  private void pull(String commit, String... clones) throws Exception {
+    for (String clone : clones) {
+      git(clone, "fetch");
+      git(clone, "merge", "--ff-only", commit);
+    }
+  }
+
+  /// Gives both planners of the web team the newest commit.
+  private void catchUp() throws Exception {
+    String newest = git("origin", "rev-parse", "HEAD");
+    pull(newest, FIRST, SECOND);
+    awaitHead(newest);
+  }
+
+  private String git(String place, String... arguments) throws Exception {
+    List<String> words = new ArrayList<>(List.of("git", "-c", "user.name=web team", "-c", "user.email=web@example.net"));
+    words.addAll(List.of(arguments));
+    return Program.of(words).in(folder.resolve(place)).withoutVariables(name -> name.startsWith("GIT_"))
+        .withVariables(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1")).output().strip();
+  }
+
+  private void awaitHead(String commit) {
+    cluster.until("commit %s is the head, and no planner disagrees".formatted(commit), () -> {
+      FollowedHead head = head(FIRST);
+      return head.getVersion().getCheckout().getCommit().getId().equals(commit) && head.getExtent() == HeadExtent.HEAD_EXTENT_PLANNED
+          && drift().getEntriesList().stream().noneMatch(it -> it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES);
+    });
+  }
+
+  private void awaitStanding(String planner, VersionStanding standing) {
+    cluster.until("planner %s has %s".formatted(planner, standing), () -> head(planner).getOwnCopy().getStanding() == standing);
+  }
+
+  private FollowedHead head(String planner) {
+    var heads = (FollowHeadsResponse) api.call("FollowHeads", "planner: '%s'".formatted(planner));
+    return heads.getHeadsList().stream().findFirst().orElse(FollowedHead.getDefaultInstance());
+  }
+
+  /// Waits until a planner reports that it wants other records at a name, and fails if it writes them.
+  private void awaitLeftAlone(String planner, String label, String live) {
+    cluster.until("planner %s leaves %s to newer files".formatted(planner, label), () -> {
+      assertThat(history(label)).as("the history of %s", label).endsWith(live);
+      return hasDrift(label, it -> it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES && it.getPlanner().equals(planner));
+    });
+  }
+
+  private void awaitDrift(String label, Predicate<DriftEntry> condition) {
+    cluster.until("the drift has " + label, () -> hasDrift(label, condition));
+  }
+
+  private boolean hasDrift(String label, Predicate<DriftEntry> condition) {
+    return drift().getEntriesList().stream().anyMatch(condition.and(it -> it.getName().equals(label + "." + ZONE)));
+  }
+
+  private ListDriftResponse drift() {
+    return (ListDriftResponse) api.call("ListDrift", "");
+  }
+
+  private void awaitLive(String label, String address) {
+    cluster.until("%s has '%s'".formatted(label, address), () -> history(label).reversed().indexOf(address) == 0);
+  }
+
+  /// The last octet of each address that a name has had, the oldest first. It is empty for a deletion.
+  private List<String> history(String label) {
+    try {
+      var history = (GetHistoryResponse) api.call("GetHistory", "name: '%s.%s'".formatted(label, ZONE));
+      return history.getContentsList().reversed().stream().map(it -> it.getRecordSetsCount() == 0 ? "" : it.getRecordSets(0).getValues(0).replace("192.0.2.", "")).toList();
+    } catch (StatusRuntimeException failed) {
+      assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
+      return List.of();
+    }
+  }
+}
