@@ -20,6 +20,8 @@ public interface FaultContext {
 
   Agents agents();
 
+GitPlanners planners();
+
   /// The DNS server beside the cluster, if the run has one.
   OutsideDns outside();
 

@@ -3,7 +3,7 @@ package dev.holdfast.chaos.hold;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-/// A point where an enactor can be paused. Open at first.
+/// A point where an enactor or a planner can be paused. Open at first.
 public final class Gate {
 
   private boolean shut;
@@ -31,7 +31,9 @@ public final class Gate {
     }
   }
 
-  /// Waits until an enactor is paused at the closed gate.
+  public synchronized boolean holdsAnybody() { return waiting > 0; }
+
+/// Waits until an enactor is paused at the closed gate.
   ///
   /// @param who named in the message if none arrives
   public synchronized void awaitArrival(String who, Duration timeout)

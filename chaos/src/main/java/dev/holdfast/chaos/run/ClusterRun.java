@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.run;
 
+import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
@@ -100,7 +101,7 @@ final class ClusterRun {
   /// @param quorum how a quorum converged, and `all` how all nodes did
   /// @param stopped the nodes' states after all clients had stopped, and `restarted` after a
   ///   restart
-  /// @param additions the checks of the region and of the outside server, if the run had them
+  /// @param additions the check of the commits, and those of the optional parts of the run
   record Recorded(
       History history,
       CommittedLog log,
@@ -212,11 +213,14 @@ final class ClusterRun {
     DnsChecker dns = new DnsChecker(stopwatch, stretch);
     started.add(dns);
     started.add(crowd::abort);
-    try (RunFaultContext stage =
-            new RunFaultContext(cluster, network, clocks, crowd, dns, stopwatch, output);
+    try (CommitRun commits = new CommitRun(cluster, callers::through, folder.resolve("git"), BOUND, stopwatch);
+RunFaultContext stage =
+            new RunFaultContext(cluster, network, clocks, crowd, commits, dns, stopwatch, output);
         LogArchiver archivist = LogArchiver.start(cluster, archive)) {
       crowd.start(cluster.nodes());
       cluster.nodes().forEach(dns::welcome);
+output.accept("starting planners with clones of a git repository");
+try (HoldfastClient operator = callers.forSetUp("git-operator")) { commits.start(operator); }
       Optional<RegionRun> region = startRegion(cluster, callers);
       region.ifPresent(stage::add);
       region.ifPresent(started::add);
@@ -239,7 +243,8 @@ final class ClusterRun {
       away.start();
       output.accept("all nodes run again");
       Convergence.Reached all = convergence.await(cluster.nodes(), BOUND);
-      List<Check> additions = new ArrayList<>(region.map(RegionRun::stop).stream().toList());
+      List<Check> additions = new ArrayList<>(List.of(commits.stop()));
+region.map(RegionRun::stop).ifPresent(additions::add);
       if (outside.isPresent()) {
         additions.add(outside.get().stop());
       }

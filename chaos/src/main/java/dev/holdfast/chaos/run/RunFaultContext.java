@@ -1,5 +1,7 @@
 package dev.holdfast.chaos.run;
 
+import dev.holdfast.chaos.fault.GitPlanners;
+import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
@@ -46,7 +48,8 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final Optional<Network> network;
   private final Optional<Clocks> clocks;
   private final WorkloadClients crowd;
-  private final DnsChecker dns;
+  private final CommitRun commits;
+private final DnsChecker dns;
   private final Stopwatch stopwatch;
   private final Consumer<String> output;
   private final HoldfastClient observer;
@@ -60,14 +63,15 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
       Optional<Network> network,
       Optional<Clocks> clocks,
       WorkloadClients crowd,
-      DnsChecker dns,
+      CommitRun commits, DnsChecker dns,
       Stopwatch stopwatch,
       Consumer<String> output) {
     this.cluster = cluster;
     this.network = network;
     this.clocks = clocks;
     this.crowd = crowd;
-    this.dns = dns;
+    this.commits = commits;
+this.dns = dns;
     this.stopwatch = stopwatch;
     this.output = output;
     this.observer =
@@ -97,7 +101,10 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   }
 
   @Override
-  public OutsideDns outside() {
+  public GitPlanners planners() { return commits; }
+
+@Override
+public OutsideDns outside() {
     return outside.orElseThrow();
   }
 
@@ -217,6 +224,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   public void welcome(NodeProcess node) {
     dns.welcome(node);
     crowd.welcome(node);
+commits.welcome(node);
     region.ifPresent(its -> its.welcome(node));
     signed.ifPresent(its -> its.welcome(node));
   }

@@ -24,8 +24,8 @@ class ChaosRunIT {
 
   private static final List<String> FAULTS =
       TestSize.choose(
-          List.of("replace-node", "cut-one-way", "hold-enactor"),
-          List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor"));
+          List.of("replace-node", "cut-one-way", "hold-enactor", "hold-plan"),
+          List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor", "hold-planner", "hold-plan", "old-clone"));
   private static final long SEED = 3;
 
   @TempDir private Path folder;
@@ -36,7 +36,7 @@ class ChaosRunIT {
     RunOptions options =
         new RunOptions(
             SEED,
-            Duration.ofSeconds(TestSize.choose(30, 50)),
+            Duration.ofSeconds(TestSize.choose(38, 74)),
             FAULTS,
             folder.resolve("run.html"),
             false,
@@ -62,7 +62,7 @@ class ChaosRunIT {
             "watches",
             "sessions",
             "state sums",
-            "DNS answers",
+            "DNS answers", "commits",
             "DNSSEC",
             "equal states",
             "convergence",

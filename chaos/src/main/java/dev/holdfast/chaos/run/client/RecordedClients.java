@@ -1,5 +1,6 @@
 package dev.holdfast.chaos.run.client;
 
+import io.grpc.ClientInterceptor;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
@@ -25,7 +26,12 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
     return connect(name, cluster.grpcAddresses(), LONG_TIMEOUTS);
   }
 
-  /// A client for the calls that prepare a run. They must succeed, and the first calls to a new
+  /// The same as [#anywhere], but each call also passes `interceptor`.
+public HoldfastClient through(String name, ClientInterceptor interceptor) {
+return HoldfastClient.connect(cluster.grpcAddresses(), LONG_TIMEOUTS.withCaller(name), List.of(new Recorder(history, name, stopwatch), interceptor));
+}
+
+/// A client for the calls that prepare a run. They must succeed, and the first calls to a new
   /// cluster take many seconds on a busy machine.
   public HoldfastClient forSetUp(String name) {
     return connect(

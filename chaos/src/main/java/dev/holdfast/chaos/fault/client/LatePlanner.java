@@ -1,0 +1,35 @@
+package dev.holdfast.chaos.fault.client;
+
+import dev.holdfast.chaos.fault.GitPlanners;
+import dev.holdfast.chaos.fault.Fault;
+import dev.holdfast.chaos.fault.ActiveFault;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import dev.holdfast.chaos.fault.FaultContext;
+
+/// Lets a planner work with a commit after newer ones have gone live.
+public record LatePlanner(GitPlanners.Delay delay) implements Fault {
+
+  @Override
+  public String name() {
+    return switch (delay) {
+      case PAUSED -> "hold-planner";
+      case BEFORE_SEAL -> "hold-plan";
+      case OLD_CLONE -> "old-clone";
+    };
+  }
+
+  @Override
+  public String words() {
+    return switch (delay) {
+      case PAUSED -> "a planner paused while newer commits go live";
+      case BEFORE_SEAL -> "a planner paused in the middle of a plan while newer commits go live";
+      case OLD_CLONE -> "a planner started from an old clone";
+    };
+  }
+
+  @Override
+  public Optional<ActiveFault> inject(FaultContext world, RandomGenerator chance) throws Exception {
+    return Optional.of(world.planners().delay(delay, chance));
+  }
+}
