@@ -1,25 +1,27 @@
 package dev.holdfast.chaos.commits;
 
 import dev.holdfast.chaos.answer.Answer;
+import dev.holdfast.chaos.answer.AnswerJudge;
+import dev.holdfast.chaos.answer.Observation;
 import dev.holdfast.chaos.answer.Observer;
 import dev.holdfast.chaos.answer.Question;
-import dev.holdfast.chaos.answer.Target;
-import dev.holdfast.chaos.answer.Tally;
-import dev.holdfast.chaos.answer.Observation;
-import dev.holdfast.chaos.answer.AnswerJudge;
 import dev.holdfast.chaos.answer.Stopwatch;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.List;
+import dev.holdfast.chaos.answer.Tally;
+import dev.holdfast.chaos.answer.Target;
 import dev.holdfast.chaos.cluster.NodeProcess;
-import java.util.Locale;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
-/// Queries every node for the names of the [PlanRepository], and checks each answer when it arrives.
+/// Queries every node for the names of the [PlanRepository], and checks each answer when it
+/// arrives.
 final class CommitAnswers implements AutoCloseable {
 
-  private static final Observer.Pace PACE = new Observer.Pace(Duration.ofMillis(10), Duration.ofMillis(500));
+  private static final Observer.Pace PACE =
+      new Observer.Pace(Duration.ofMillis(10), Duration.ofMillis(500));
 
   /// The answer of a node that has just started, and is not up to date.
   private static final Answer NOT_YET = new Answer.Unexpected("SERVFAIL");
@@ -34,7 +36,12 @@ final class CommitAnswers implements AutoCloseable {
   private final Observer observer;
 
   CommitAnswers(Stopwatch stopwatch) {
-    this.observer = Observer.of(PlanRepository.LABELS.stream().map(CommitAnswers::question).toList(), PACE, stopwatch, this::check);
+    this.observer =
+        Observer.of(
+            PlanRepository.LABELS.stream().map(CommitAnswers::question).toList(),
+            PACE,
+            stopwatch,
+            this::check);
   }
 
   private static Question question(String label) {
@@ -45,16 +52,27 @@ final class CommitAnswers implements AutoCloseable {
     observer.begin(new Target(node.id(), node.dnsAddress(), Target.Transport.UDP));
   }
 
-  /// The answers of a node count from its first addresses on, because the first commit has to go live before.
+  /// The answers of a node count from its first addresses on, because the first commit has to go
+  /// live before.
   private synchronized void check(Observation seen) {
     Place place = new Place(seen.node(), seen.question());
     Answer answer = seen.answer();
-    if (answer instanceof Answer.Silence || answer.equals(NOT_YET) || !(answer instanceof Answer.Addresses || latest.containsKey(place))) {
+    if (answer instanceof Answer.Silence
+        || answer.equals(NOT_YET)
+        || !(answer instanceof Answer.Addresses || latest.containsKey(place))) {
       return;
     }
     Answer before = latest.put(place, answer);
     if (!judge.weigh(seen) && !answer.equals(before) && breaches.size() < MOST_BREACHES) {
-      breaches.add(String.format(Locale.ROOT, "%8.3f s  %s answered %s with %s after %s", seen.at().toNanos() / 1e9, seen.node(), seen.question().name(), text(answer), text(before)));
+      breaches.add(
+          String.format(
+              Locale.ROOT,
+              "%8.3f s  %s answered %s with %s after %s",
+              seen.at().toNanos() / 1e9,
+              seen.node(),
+              seen.question().name(),
+              text(answer),
+              text(before)));
     }
   }
 
@@ -63,7 +81,8 @@ final class CommitAnswers implements AutoCloseable {
   }
 
   synchronized boolean showLaterThan(int commit) {
-    return latest.values().stream().anyMatch(it -> it instanceof Answer.Addresses(long live) && live > commit);
+    return latest.values().stream()
+        .anyMatch(it -> it instanceof Answer.Addresses(long live) && live > commit);
   }
 
   /// A line for each name that one of `nodes` does not answer as the files of `commit` have it.
@@ -72,9 +91,12 @@ final class CommitAnswers implements AutoCloseable {
     for (NodeProcess node : nodes) {
       for (String label : PlanRepository.LABELS) {
         Answer wanted = new Answer.Addresses(PlanRepository.lastChange(label, commit));
-        Answer given = latest.getOrDefault(new Place(node.id(), question(label)), new Answer.Silence());
+        Answer given =
+            latest.getOrDefault(new Place(node.id(), question(label)), new Answer.Silence());
         if (!given.equals(wanted)) {
-          differences.add("%s still answers %s with %s instead of %s".formatted(node.id(), question(label).name(), text(given), text(wanted)));
+          differences.add(
+              "%s still answers %s with %s instead of %s"
+                  .formatted(node.id(), question(label).name(), text(given), text(wanted)));
         }
       }
     }

@@ -1,35 +1,37 @@
 package dev.holdfast.chaos.commits;
 
-import dev.holdfast.chaos.hold.Gate;
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.report.Check;
-import dev.holdfast.chaos.fault.GitPlanners;
-import org.eclipse.jgit.api.errors.GitAPIException;
-import java.util.concurrent.ConcurrentSkipListMap;
-import io.grpc.ClientInterceptor;
-import dev.holdfast.client.HoldfastClient;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import dev.holdfast.chaos.cluster.EmptyZone;
-import java.nio.file.Path;
 import dev.holdfast.chaos.answer.Stopwatch;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.random.RandomGenerator;
-import java.nio.file.Files;
-import java.util.LinkedHashMap;
+import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.chaos.cluster.EmptyZone;
 import dev.holdfast.chaos.cluster.NodeProcess;
-import java.util.stream.Stream;
 import dev.holdfast.chaos.fault.ActiveFault;
-import java.util.Set;
+import dev.holdfast.chaos.fault.GitPlanners;
+import dev.holdfast.chaos.hold.Gate;
+import dev.holdfast.chaos.report.Check;
+import dev.holdfast.client.HoldfastClient;
+import io.grpc.ClientInterceptor;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.eclipse.jgit.api.errors.GitAPIException;
 
-/// Commits to a repository all the time, and lets planners follow it. Enactors outside this class make their plans live.
+/// Commits to a repository all the time, and lets planners follow it. Enactors outside this class
+/// make their plans live.
 ///
-/// Each kind of delay has a planner of its own, so that faults can overlap. The lock of this object guards the repository and all clones.
+/// Each kind of delay has a planner of its own, so that faults can overlap. The lock of this object
+/// guards the repository and all clones.
 public final class CommitRun implements GitPlanners, AutoCloseable {
 
   /// Creates the clients of the planners.
@@ -39,7 +41,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
 
   private static final Duration BETWEEN_COMMITS = Duration.ofMillis(1500);
 
-  /// How long a delay waits for a planner or a newer commit. Another fault may have taken the quorum, so the delay then goes on without.
+  /// How long a delay waits for a planner or a newer commit. Another fault may have taken the
+  /// quorum, so the delay then goes on without.
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(15);
 
   /// How long a released planner works with its outdated files before its clone is pulled again.
@@ -58,12 +61,15 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final AtomicLong overtakenPlanners = new AtomicLong();
   private final AtomicLong heldPlans = new AtomicLong();
-  private final Thread committer = Thread.ofVirtual().name("committer").unstarted(this::keepCommitting);
+  private final Thread committer =
+      Thread.ofVirtual().name("committer").unstarted(this::keepCommitting);
   private volatile boolean isGoing = true;
 
   /// @param folder for the repository and its clones
   /// @param bound how long the first and the last commit may take until all nodes answer with them
-  public CommitRun(Cluster cluster, Clients clients, Path folder, Duration bound, Stopwatch stopwatch) throws IOException, GitAPIException {
+  public CommitRun(
+      Cluster cluster, Clients clients, Path folder, Duration bound, Stopwatch stopwatch)
+      throws IOException, GitAPIException {
     this.cluster = cluster;
     this.clients = clients;
     this.folder = folder;
@@ -73,7 +79,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   }
 
   /// Creates the zone and starts the planners. It returns when the first commit is live.
-  public void start(HoldfastClient operator) throws IOException, GitAPIException, InterruptedException {
+  public void start(HoldfastClient operator)
+      throws IOException, GitAPIException, InterruptedException {
     operator.zones().create(EmptyZone.named(PlanRepository.ZONE));
     for (Delay delay : Delay.values()) {
       startPlanner(delay, "git-planner-" + (planners.size() + 1), 1);
@@ -87,7 +94,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     answers.welcome(node);
   }
 
-  private synchronized void startPlanner(Delay delay, String name, int commit) throws IOException, GitAPIException {
+  private synchronized void startPlanner(Delay delay, String name, int commit)
+      throws IOException, GitAPIException {
     Path clone = Files.createTempDirectory(folder, name + "-");
     repository.cloneTo(clone, commit);
     planners.put(delay, new HeldPlanner(name, clone, clients, problems::add));
@@ -117,21 +125,25 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   public synchronized ActiveFault delay(Delay delay, RandomGenerator chance) throws Exception {
     HeldPlanner planner = planners.get(delay);
     delayed.add(delay);
-    int outdated = switch (delay) {
-      case PAUSED -> holdWithOwnCommit(planner, planner.beforeCall());
-      case BEFORE_SEAL -> holdPlan(planner);
-      case OLD_CLONE -> {
-        int commit = 1 + chance.nextInt(Math.max(1, repository.newest() / 2));
-        planner.stop();
-        startPlanner(delay, planner.name(), commit);
-        yield commit;
-      }
-    };
-    return new ActiveFault("%s at commit %d".formatted(planner.name(), outdated), () -> release(delay, outdated));
+    int outdated =
+        switch (delay) {
+          case PAUSED -> holdWithOwnCommit(planner, planner.beforeCall());
+          case BEFORE_SEAL -> holdPlan(planner);
+          case OLD_CLONE -> {
+            int commit = 1 + chance.nextInt(Math.max(1, repository.newest() / 2));
+            planner.stop();
+            startPlanner(delay, planner.name(), commit);
+            yield commit;
+          }
+        };
+    return new ActiveFault(
+        "%s at commit %d".formatted(planner.name(), outdated), () -> release(delay, outdated));
   }
 
-  /// The other planners get this commit only together with the next one, so it never becomes the head.
-  private int holdWithOwnCommit(HeldPlanner planner, Gate gate) throws IOException, GitAPIException {
+  /// The other planners get this commit only together with the next one, so it never becomes the
+  /// head.
+  private int holdWithOwnCommit(HeldPlanner planner, Gate gate)
+      throws IOException, GitAPIException {
     gate.shut();
     repository.commit();
     repository.pull(planner.folder());
@@ -139,7 +151,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   }
 
   /// No other planner gets the commit before this one has made a plan of it.
-  private int holdPlan(HeldPlanner planner) throws IOException, GitAPIException, InterruptedException {
+  private int holdPlan(HeldPlanner planner)
+      throws IOException, GitAPIException, InterruptedException {
     int commit = holdWithOwnCommit(planner, planner.beforeSeal());
     if (waitUntil(planner.beforeSeal()::holdsAnybody, STEP_TIMEOUT)) {
       heldPlans.incrementAndGet();
@@ -162,7 +175,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     }
   }
 
-  private static boolean waitUntil(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+  private static boolean waitUntil(BooleanSupplier condition, Duration timeout)
+      throws InterruptedException {
     Stopwatch waiting = Stopwatch.start();
     while (!condition.getAsBoolean()) {
       if (waiting.elapsed().compareTo(timeout) > 0) {
@@ -173,7 +187,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     return true;
   }
 
-  /// Makes a last commit, waits until all nodes answer with it, and stops the planners. Enactors must still work.
+  /// Makes a last commit, waits until all nodes answer with it, and stops the planners. Enactors
+  /// must still work.
   public Check stop() throws IOException, GitAPIException, InterruptedException {
     isGoing = false;
     committer.join();
@@ -189,7 +204,10 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
     counts.put("held plans", heldPlans.get());
     counts.put("answers", answers.tally().answers());
     counts.put("backward", answers.tally().backwardAnswers());
-    return Check.of("commits", "No node answers a name empty or with an older commit than before, and all nodes end with the last commit.", counts,
+    return Check.of(
+        "commits",
+        "No node answers a name empty or with an older commit than before, and all nodes end with the last commit.",
+        counts,
         Stream.concat(answers.breaches().stream(), problems.stream()).toList());
   }
 

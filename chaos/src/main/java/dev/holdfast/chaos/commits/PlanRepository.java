@@ -1,25 +1,26 @@
 package dev.holdfast.chaos.commits;
 
-import java.lang.invoke.MethodHandles;
 import dev.holdfast.agents.git.GitRepository;
+import dev.holdfast.chaos.answer.PlanAddresses;
 import dev.holdfast.chaos.answer.Question;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.eclipse.jgit.api.Git;
-import org.eclipse.jgit.api.MergeResult;
 import org.eclipse.jgit.api.MergeCommand;
+import org.eclipse.jgit.api.MergeResult;
 import org.eclipse.jgit.api.ResetCommand;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.PersonIdent;
-import dev.holdfast.chaos.answer.PlanAddresses;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.List;
-import java.io.IOException;
 
 /// The repository with the plan file of one zone. Its commits are numbered from 1.
 ///
-/// Each commit changes only one name. So a late planner has names that no newer plan protects by the fence, and a lost commit is not covered up by the next one.
+/// Each commit changes only one name. So a late planner has names that no newer plan protects by
+/// the fence, and a lost commit is not covered up by the next one.
 final class PlanRepository implements AutoCloseable {
 
   static final String ZONE = "commits.example.";
@@ -27,16 +28,20 @@ final class PlanRepository implements AutoCloseable {
   static final String PLANS = "plans";
 
   static {
-// That class keeps the user's settings, such as hooks and signing, away from JGit.
-try { MethodHandles.lookup().ensureInitialized(GitRepository.class); } catch (IllegalAccessException impossible) { throw new IllegalStateException("GitRepository is public", impossible); }
-}
+    // That class keeps the user's settings, such as hooks and signing, away from JGit.
+    try {
+      MethodHandles.lookup().ensureInitialized(GitRepository.class);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException("GitRepository is public", impossible);
+    }
+  }
 
-private final Path folder;
+  private final Path folder;
   private final Git git;
   private final List<ObjectId> commits = new ArrayList<>();
 
   PlanRepository(Path folder) throws IOException, GitAPIException {
-    
+
     this.folder = folder;
     Files.createDirectories(folder.resolve(PLANS));
     this.git = Git.init().setDirectory(folder.toFile()).call();
@@ -50,11 +55,23 @@ private final Path folder;
 
   void commit() throws IOException, GitAPIException {
     int number = newest() + 1;
-    Files.write(folder.resolve(PLANS, ZONE + "yaml"),
-        LABELS.stream().map(label -> "%s: {type: A, ttl: 5, values: %s}".formatted(label, PlanAddresses.of(lastChange(label, number), Question.Family.A))).toList());
+    Files.write(
+        folder.resolve(PLANS, ZONE + "yaml"),
+        LABELS.stream()
+            .map(label ->
+                "%s: {type: A, ttl: 5, values: %s}"
+                    .formatted(
+                        label, PlanAddresses.of(lastChange(label, number), Question.Family.A)))
+            .toList());
     git.add().addFilepattern(PLANS).call();
     PersonIdent author = new PersonIdent("chaos run", "chaos@example.net");
-    commits.add(git.commit().setAuthor(author).setCommitter(author).setMessage("Change " + number).call().copy());
+    commits.add(
+        git.commit()
+            .setAuthor(author)
+            .setCommitter(author)
+            .setMessage("Change " + number)
+            .call()
+            .copy());
   }
 
   int newest() {
@@ -63,18 +80,32 @@ private final Path folder;
 
   /// Makes a clone in `target` that has the files of `commit`.
   void cloneTo(Path target, int commit) throws GitAPIException {
-    try (Git clone = Git.cloneRepository().setURI(folder.toUri().toString()).setDirectory(target.toFile()).call()) {
-      clone.reset().setMode(ResetCommand.ResetType.HARD).setRef(commits.get(commit - 1).name()).call();
+    try (Git clone =
+        Git.cloneRepository()
+            .setURI(folder.toUri().toString())
+            .setDirectory(target.toFile())
+            .call()) {
+      clone
+          .reset()
+          .setMode(ResetCommand.ResetType.HARD)
+          .setRef(commits.get(commit - 1).name())
+          .call();
     }
   }
 
   /// Moves the clone in `target` forward to the newest commit.
-void pull(Path target) throws IOException, GitAPIException {
+  void pull(Path target) throws IOException, GitAPIException {
     try (Git clone = Git.open(target.toFile())) {
       clone.fetch().call();
-      MergeResult merge = clone.merge().include(commits.getLast()).setFastForward(MergeCommand.FastForwardMode.FF_ONLY).call();
+      MergeResult merge =
+          clone
+              .merge()
+              .include(commits.getLast())
+              .setFastForward(MergeCommand.FastForwardMode.FF_ONLY)
+              .call();
       if (!merge.getMergeStatus().isSuccessful()) {
-        throw new IOException("cannot pull commit %d into %s: %s".formatted(newest(), target, merge));
+        throw new IOException(
+            "cannot pull commit %d into %s: %s".formatted(newest(), target, merge));
       }
     }
   }

@@ -20,7 +20,7 @@ public interface FaultContext {
 
   Agents agents();
 
-GitPlanners planners();
+  GitPlanners planners();
 
   /// The DNS server beside the cluster, if the run has one.
   OutsideDns outside();

@@ -1,7 +1,9 @@
 package dev.holdfast.chaos.fault;
 
 import java.util.random.RandomGenerator;
+
 /// The planners of a run that follow a git repository.
+
 public interface GitPlanners {
 
   /// How a planner comes to work with outdated files.
@@ -14,6 +16,7 @@ public interface GitPlanners {
     OLD_CLONE
   }
 
-  /// Delays one planner, while the others make newer commits live. At the end of the fault, the planner works with its outdated files for a while.
+  /// Delays one planner, while the others make newer commits live. At the end of the fault, the
+  /// planner works with its outdated files for a while.
   ActiveFault delay(Delay delay, RandomGenerator chance) throws Exception;
 }

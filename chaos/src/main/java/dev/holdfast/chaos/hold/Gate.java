@@ -31,9 +31,11 @@ public final class Gate {
     }
   }
 
-  public synchronized boolean holdsAnybody() { return waiting > 0; }
+  public synchronized boolean holdsAnybody() {
+    return waiting > 0;
+  }
 
-/// Waits until an enactor is paused at the closed gate.
+  /// Waits until an enactor is paused at the closed gate.
   ///
   /// @param who named in the message if none arrives
   public synchronized void awaitArrival(String who, Duration timeout)

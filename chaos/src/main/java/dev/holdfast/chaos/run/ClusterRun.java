@@ -1,12 +1,12 @@
 package dev.holdfast.chaos.run;
 
-import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterException;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeHosts;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.fault.Clocks;
 import dev.holdfast.chaos.fault.Need;
 import dev.holdfast.chaos.fault.schedule.Schedule;
@@ -213,14 +213,17 @@ final class ClusterRun {
     DnsChecker dns = new DnsChecker(stopwatch, stretch);
     started.add(dns);
     started.add(crowd::abort);
-    try (CommitRun commits = new CommitRun(cluster, callers::through, folder.resolve("git"), BOUND, stopwatch);
-RunFaultContext stage =
+    try (CommitRun commits =
+            new CommitRun(cluster, callers::through, folder.resolve("git"), BOUND, stopwatch);
+        RunFaultContext stage =
             new RunFaultContext(cluster, network, clocks, crowd, commits, dns, stopwatch, output);
         LogArchiver archivist = LogArchiver.start(cluster, archive)) {
       crowd.start(cluster.nodes());
       cluster.nodes().forEach(dns::welcome);
-output.accept("starting planners with clones of a git repository");
-try (HoldfastClient operator = callers.forSetUp("git-operator")) { commits.start(operator); }
+      output.accept("starting planners with clones of a git repository");
+      try (HoldfastClient operator = callers.forSetUp("git-operator")) {
+        commits.start(operator);
+      }
       Optional<RegionRun> region = startRegion(cluster, callers);
       region.ifPresent(stage::add);
       region.ifPresent(started::add);
@@ -244,7 +247,7 @@ try (HoldfastClient operator = callers.forSetUp("git-operator")) { commits.start
       output.accept("all nodes run again");
       Convergence.Reached all = convergence.await(cluster.nodes(), BOUND);
       List<Check> additions = new ArrayList<>(List.of(commits.stop()));
-region.map(RegionRun::stop).ifPresent(additions::add);
+      region.map(RegionRun::stop).ifPresent(additions::add);
       if (outside.isPresent()) {
         additions.add(outside.get().stop());
       }

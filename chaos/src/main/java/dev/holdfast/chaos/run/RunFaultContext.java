@@ -1,13 +1,13 @@
 package dev.holdfast.chaos.run;
 
-import dev.holdfast.chaos.fault.GitPlanners;
-import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
+import dev.holdfast.chaos.commits.CommitRun;
 import dev.holdfast.chaos.fault.Agents;
 import dev.holdfast.chaos.fault.Clocks;
 import dev.holdfast.chaos.fault.FaultContext;
+import dev.holdfast.chaos.fault.GitPlanners;
 import dev.holdfast.chaos.fault.NodeSelection;
 import dev.holdfast.chaos.fault.OutsideDns;
 import dev.holdfast.chaos.net.Network;
@@ -49,7 +49,7 @@ final class RunFaultContext implements FaultContext, AutoCloseable {
   private final Optional<Clocks> clocks;
   private final WorkloadClients crowd;
   private final CommitRun commits;
-private final DnsChecker dns;
+  private final DnsChecker dns;
   private final Stopwatch stopwatch;
   private final Consumer<String> output;
   private final HoldfastClient observer;
@@ -63,7 +63,8 @@ private final DnsChecker dns;
       Optional<Network> network,
       Optional<Clocks> clocks,
       WorkloadClients crowd,
-      CommitRun commits, DnsChecker dns,
+      CommitRun commits,
+      DnsChecker dns,
       Stopwatch stopwatch,
       Consumer<String> output) {
     this.cluster = cluster;
@@ -71,7 +72,7 @@ private final DnsChecker dns;
     this.clocks = clocks;
     this.crowd = crowd;
     this.commits = commits;
-this.dns = dns;
+    this.dns = dns;
     this.stopwatch = stopwatch;
     this.output = output;
     this.observer =
@@ -101,10 +102,12 @@ this.dns = dns;
   }
 
   @Override
-  public GitPlanners planners() { return commits; }
+  public GitPlanners planners() {
+    return commits;
+  }
 
-@Override
-public OutsideDns outside() {
+  @Override
+  public OutsideDns outside() {
     return outside.orElseThrow();
   }
 
@@ -224,7 +227,7 @@ public OutsideDns outside() {
   public void welcome(NodeProcess node) {
     dns.welcome(node);
     crowd.welcome(node);
-commits.welcome(node);
+    commits.welcome(node);
     region.ifPresent(its -> its.welcome(node));
     signed.ifPresent(its -> its.welcome(node));
   }

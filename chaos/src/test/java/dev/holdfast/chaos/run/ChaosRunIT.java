@@ -25,7 +25,15 @@ class ChaosRunIT {
   private static final List<String> FAULTS =
       TestSize.choose(
           List.of("replace-node", "cut-one-way", "hold-enactor", "hold-plan"),
-          List.of("power-cut-all", "replace-node", "kill-leader", "cut-one-way", "hold-enactor", "hold-planner", "hold-plan", "old-clone"));
+          List.of(
+              "power-cut-all",
+              "replace-node",
+              "kill-leader",
+              "cut-one-way",
+              "hold-enactor",
+              "hold-planner",
+              "hold-plan",
+              "old-clone"));
   private static final long SEED = 3;
 
   @TempDir private Path folder;
@@ -62,7 +70,8 @@ class ChaosRunIT {
             "watches",
             "sessions",
             "state sums",
-            "DNS answers", "commits",
+            "DNS answers",
+            "commits",
             "DNSSEC",
             "equal states",
             "convergence",

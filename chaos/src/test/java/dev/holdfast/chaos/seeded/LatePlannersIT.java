@@ -1,35 +1,40 @@
 package dev.holdfast.chaos.seeded;
 
-import dev.holdfast.chaos.cluster.Cluster;
-import dev.holdfast.chaos.report.Check;
-import dev.holdfast.chaos.fault.GitPlanners;
-import dev.holdfast.chaos.commits.CommitRun;
-import dev.holdfast.chaos.history.History;
-import dev.holdfast.testing.mutation.Edit;
-import org.junit.jupiter.api.Tag;
-import dev.holdfast.client.HoldfastClient;
-import java.util.List;
-import dev.holdfast.chaos.run.client.RecordedClients;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import dev.holdfast.testing.TestTimeouts;
-import dev.holdfast.chaos.answer.Stopwatch;
-import java.util.concurrent.ExecutorService;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.Executors;
-import dev.holdfast.agents.enactor.Enactor;
-import dev.holdfast.chaos.cluster.ClusterOptions;
-import dev.holdfast.agents.enactor.EnactorOptions;
 
-/// Goal: late planners bring no old commit back at a real node, and the check of a chaos run finds it if they do.
+import dev.holdfast.agents.enactor.Enactor;
+import dev.holdfast.agents.enactor.EnactorOptions;
+import dev.holdfast.chaos.answer.Stopwatch;
+import dev.holdfast.chaos.cluster.Cluster;
+import dev.holdfast.chaos.cluster.ClusterOptions;
+import dev.holdfast.chaos.commits.CommitRun;
+import dev.holdfast.chaos.fault.GitPlanners;
+import dev.holdfast.chaos.history.History;
+import dev.holdfast.chaos.report.Check;
+import dev.holdfast.chaos.run.client.RecordedClients;
+import dev.holdfast.client.HoldfastClient;
+import dev.holdfast.testing.TestTimeouts;
+import dev.holdfast.testing.mutation.Edit;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: late planners bring no old commit back at a real node, and the check of a chaos run finds
+/// it if they do.
 @Tag("long")
 class LatePlannersIT {
 
   /// The store takes every version that is not the head for a newer one.
-  private static final Edit WITHOUT_ORDER = SeededBug.edit("protocol/src/main/java/dev/holdfast/protocol/sources/VersionOrder.java",
-      "return Standing.AT_HEAD;", "return Standing.AT_HEAD; } else if (ofHead.isOrdered()) { return Standing.NEWER;");
+  private static final Edit WITHOUT_ORDER =
+      SeededBug.edit(
+          "protocol/src/main/java/dev/holdfast/protocol/sources/VersionOrder.java",
+          "return Standing.AT_HEAD;",
+          "return Standing.AT_HEAD; } else if (ofHead.isOrdered()) { return Standing.NEWER;");
 
   private static final ClusterOptions ONE_NODE = ClusterOptions.small("late").withNodes("a");
 
@@ -40,14 +45,18 @@ class LatePlannersIT {
     Check check = run(ONE_NODE);
 
     assertThat(check.window()).isEmpty();
-    assertThat(check.counts()).containsEntry("late planners", 3L).containsEntry("held plans", 1L).containsEntry("backward", 0L);
+    assertThat(check.counts())
+        .containsEntry("late planners", 3L)
+        .containsEntry("held plans", 1L)
+        .containsEntry("backward", 0L);
   }
 
   @Test
   void theCheckFindsAStoreThatAcceptsOldCommits() throws Exception {
     ChangedNodes changes = new ChangedNodes(folder);
 
-    Check check = run(changes.with(List.of("a"), List.of(WITHOUT_ORDER), changes.withLists(ONE_NODE)));
+    Check check =
+        run(changes.with(List.of("a"), List.of(WITHOUT_ORDER), changes.withLists(ONE_NODE)));
 
     changes.assertLoaded();
     assertThat(check.held()).isFalse();
@@ -58,10 +67,20 @@ class LatePlannersIT {
     Stopwatch stopwatch = Stopwatch.start();
     try (Cluster cluster = Cluster.start(options);
         HoldfastClient operator = cluster.client("operator");
-        CommitRun commits = new CommitRun(cluster, new RecordedClients(cluster, new History(), stopwatch)::through, folder.resolve("git"), TestTimeouts.WAIT, stopwatch);
+        CommitRun commits =
+            new CommitRun(
+                cluster,
+                new RecordedClients(cluster, new History(), stopwatch)::through,
+                folder.resolve("git"),
+                TestTimeouts.WAIT,
+                stopwatch);
         ExecutorService enactor = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
-        var _ = enactor.submit(() -> { new Enactor(operator, EnactorOptions.DEFAULT, _ -> {}).run(); return null; });
+        var _ =
+            enactor.submit(() -> {
+              new Enactor(operator, EnactorOptions.DEFAULT, _ -> {}).run();
+              return null;
+            });
         commits.start(operator);
         for (GitPlanners.Delay delay : GitPlanners.Delay.values()) {
           commits.delay(delay, new Random(1)).cure().heal();

@@ -1,45 +1,49 @@
 package dev.holdfast.upgrade;
 
 import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
-import static org.awaitility.Awaitility.await;
-import io.grpc.Status;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import java.util.Set;
-import java.util.HashMap;
-import dev.holdfast.v1.DriftEntry;
-import java.util.Optional;
-import java.nio.file.Files;
-import dev.holdfast.v1.FollowHeadsResponse;
-import java.util.Collection;
-import dev.holdfast.process.Program;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.grpc.StatusRuntimeException;
-import dev.holdfast.v1.VersionStanding;
-import dev.holdfast.v1.GetHistoryResponse;
-import java.time.Instant;
-import dev.holdfast.v1.FollowedHead;
-import dev.holdfast.process.ChildProcess;
-import dev.holdfast.protocol.state.Formats;
-import java.util.List;
-import dev.holdfast.v1.DriftCause;
-import dev.holdfast.v1.HeadExtent;
-import java.util.TreeSet;
-import java.io.IOException;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import dev.holdfast.v1.ListDriftResponse;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.CleanupMode;
+import static org.awaitility.Awaitility.await;
 
-/// Goal: through a rolling upgrade from release 0.3.0, with planners of both releases, no name goes back, and none is retired that 0.3.0 would have kept for another team.
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.v1.DriftCause;
+import dev.holdfast.v1.DriftEntry;
+import dev.holdfast.v1.FollowHeadsResponse;
+import dev.holdfast.v1.FollowedHead;
+import dev.holdfast.v1.GetHistoryResponse;
+import dev.holdfast.v1.HeadExtent;
+import dev.holdfast.v1.ListDriftResponse;
+import dev.holdfast.v1.VersionStanding;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: through a rolling upgrade from release 0.3.0, with planners of both releases, no name goes
+/// back, and none is retired that 0.3.0 would have kept for another team.
 ///
-/// Three teams share one zone. The web team has a git repository, and the planners `first` and `second` with a clone each. The office and the lab have one planner with a plain folder each, and one name that the web team has too.
+/// Three teams share one zone. The web team has a git repository, and the planners `first` and
+/// `second` with a clone each. The office and the lab have one planner with a plain folder each,
+/// and one name that the web team has too.
 @Tag("long")
 class PlannerUpgradeEndToEnd {
 
@@ -49,7 +53,8 @@ class PlannerUpgradeEndToEnd {
   private static final String OFFICE = "office";
   private static final String LAB = "lab";
 
-  /// Release 0.3.0 retires nothing if a planner lacks half of the zone, so the zone needs names of no team.
+  /// Release 0.3.0 retires nothing if a planner lacks half of the zone, so the zone needs names of
+  /// no team.
   private static final int NAMES_BY_HAND = 40;
 
   /// After a failure, it has the logs of nodes and planners.
@@ -57,7 +62,8 @@ class PlannerUpgradeEndToEnd {
   Path folder;
 
   /// The names of the web team beside `www`.
-  private final Set<String> labels = new TreeSet<>(Set.of("api", "shop", "gone", "pending", "last", "with-office", "with-lab"));
+  private final Set<String> labels =
+      new TreeSet<>(Set.of("api", "shop", "pending", "last", "with-office", "with-lab"));
 
   private final Map<String, ChildProcess> planners = new HashMap<>();
   private Path old;
@@ -99,9 +105,17 @@ class PlannerUpgradeEndToEnd {
   private void startOldRelease() throws Exception {
     cluster.first.start(old);
     cluster.second.start(old);
-    api.call("CreateZone", new Subjects(api, cluster.dnsAddress()).fill("name: '%s' $soa apex {$ns}".formatted(ZONE)));
+    api.call(
+        "CreateZone",
+        new Subjects(api, cluster.dnsAddress()).fill("name: '%s' $soa apex {$ns}".formatted(ZONE)));
     api.call("SetHistoryLimit", "zone: '%s' contents: 20".formatted(ZONE));
-    api.call("PutRecordSets", IntStream.range(0, NAMES_BY_HAND).mapToObj(i -> "record_sets {name: 'host%d.%s' type: 'A' ttl_seconds: 5 values: '192.0.2.1'}".formatted(i, ZONE)).collect(Collectors.joining()));
+    api.call(
+        "PutRecordSets",
+        IntStream.range(0, NAMES_BY_HAND)
+            .mapToObj(i ->
+                "record_sets {name: 'host%d.%s' type: 'A' ttl_seconds: 5 values: '192.0.2.1'}"
+                    .formatted(i, ZONE))
+            .collect(Collectors.joining()));
     git(".", "init", "origin");
     commit(1);
     git(".", "clone", "origin", FIRST);
@@ -109,16 +123,19 @@ class PlannerUpgradeEndToEnd {
     write(OFFICE, entries(List.of("with-office", "printer", "phone", "door")));
     write(LAB, entries(List.of("with-lab", "scope")));
     cluster.start("enactor", cluster.command(old, "enactor"));
-    for (String planner : List.of(FIRST, SECOND, OFFICE, LAB)) {
-      start(planner, old);
-    }
-    for (String label : List.of("www", "printer", "scope")) {
-      awaitLive(label, "1");
-    }
-    cluster.until("all planners report", () -> drift().getPlannersCount() == planners.size());
-    // Release 0.3.0 finds the names of other teams only at its start, and then once an hour.
+    start(FIRST, old);
+    start(SECOND, old);
+    awaitLive("www", "1");
+  }
+
+  /// They start last, because release 0.3.0 finds the names of other teams only at its start, and
+  /// then once an hour.
+  private void startOtherTeams() throws IOException {
     start(OFFICE, old);
     start(LAB, old);
+    awaitLive("printer", "1");
+    awaitLive("scope", "1");
+    cluster.until("all planners report", () -> drift().getPlannersCount() == planners.size());
   }
 
   /// Returns the commit before the newest.
@@ -126,7 +143,11 @@ class PlannerUpgradeEndToEnd {
     allowRetirement(ZONE, Duration.ofDays(1));
     allowRetirement("gone." + ZONE, Duration.ofSeconds(1));
     labels.remove("pending");
+    labels.add("gone");
     String outdated = commit(1);
+    pull(outdated, FIRST, SECOND);
+    awaitLive("gone", "1");
+    startOtherTeams();
     labels.remove("gone");
     pull(commit(2), FIRST, SECOND);
     awaitLive("www", "2");
@@ -139,7 +160,9 @@ class PlannerUpgradeEndToEnd {
     cluster.second.start(NEW);
     cluster.lead(cluster.second);
     cluster.first.start(NEW);
-    cluster.until("the newest format is in use", () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
+    cluster.until(
+        "the newest format is in use",
+        () -> cluster.first.status().getFormatVersion() == Formats.NEWEST);
   }
 
   /// The store has no head yet, so the outdated commit becomes the first one.
@@ -194,7 +217,11 @@ class PlannerUpgradeEndToEnd {
     stop(LAB);
     api.call("ForgetPlanner", "planner: '%s' caller: '%s'".formatted(LAB, MixedCluster.CALLER));
     // Nothing may happen here, so there is no condition to wait for.
-    await().during(Duration.ofSeconds(5)).atMost(MixedCluster.TIMEOUT).failFast(() -> !history("with-office").equals(List.of("1"))).until(() -> true);
+    await()
+        .during(Duration.ofSeconds(5))
+        .atMost(MixedCluster.TIMEOUT)
+        .failFast(() -> !history("with-office").equals(List.of("1")))
+        .until(() -> true);
   }
 
   private void upgradeLastPlanner() throws IOException {
@@ -218,9 +245,20 @@ class PlannerUpgradeEndToEnd {
   /// Starts a planner, after it has stopped the process that had this name before.
   private void start(String planner, Path launcher, String... options) throws IOException {
     stop(planner);
-    List<String> words = new ArrayList<>(List.of("planner", planner + "/plans", "--name", planner, "--state-file", planner + ".state"));
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "planner",
+                planner + "/plans",
+                "--name",
+                planner,
+                "--settle",
+                "1s",
+                "--state-file",
+                planner + ".state"));
     words.addAll(List.of(options));
-    planners.put(planner, cluster.start(planner, cluster.command(launcher, words.toArray(String[]::new))));
+    planners.put(
+        planner, cluster.start(planner, cluster.command(launcher, words.toArray(String[]::new))));
   }
 
   private void stop(String planner) {
@@ -228,7 +266,10 @@ class PlannerUpgradeEndToEnd {
   }
 
   private void allowRetirement(String suffix, Duration delay) {
-    api.call("SetRetirement", "suffix: '%s' terms {delay {seconds: %d} budget: 100 window {seconds: 600}}".formatted(suffix, delay.toSeconds()));
+    api.call(
+        "SetRetirement",
+        "suffix: '%s' terms {delay {seconds: %d} budget: 100 window {seconds: 600}}"
+            .formatted(suffix, delay.toSeconds()));
   }
 
   /// @param www the last octet of that name's address
@@ -251,7 +292,8 @@ class PlannerUpgradeEndToEnd {
   }
 
   private void write(String place, String yaml) throws IOException {
-    Files.writeString(Files.createDirectories(folder.resolve(place, "plans")).resolve(ZONE + "yaml"), yaml);
+    Files.writeString(
+        Files.createDirectories(folder.resolve(place, "plans")).resolve(ZONE + "yaml"), yaml);
   }
 
   private void pull(String commit, String... clones) throws Exception {
@@ -269,22 +311,34 @@ class PlannerUpgradeEndToEnd {
   }
 
   private String git(String place, String... arguments) throws Exception {
-    List<String> words = new ArrayList<>(List.of("git", "-c", "user.name=web team", "-c", "user.email=web@example.net"));
+    List<String> words =
+        new ArrayList<>(
+            List.of("git", "-c", "user.name=web team", "-c", "user.email=web@example.net"));
     words.addAll(List.of(arguments));
-    return Program.of(words).in(folder.resolve(place)).withoutVariables(name -> name.startsWith("GIT_"))
-        .withVariables(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1")).output().strip();
+    return Program.of(words)
+        .in(folder.resolve(place))
+        .withoutVariables(name -> name.startsWith("GIT_"))
+        .withVariables(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1"))
+        .output()
+        .strip();
   }
 
   private void awaitHead(String commit) {
-    cluster.until("commit %s is the head, and no planner disagrees".formatted(commit), () -> {
-      FollowedHead head = head(FIRST);
-      return head.getVersion().getCheckout().getCommit().getId().equals(commit) && head.getExtent() == HeadExtent.HEAD_EXTENT_PLANNED
-          && drift().getEntriesList().stream().noneMatch(it -> it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES);
-    });
+    cluster.until(
+        "commit %s is the head, and no planner disagrees".formatted(commit),
+        () -> {
+          FollowedHead head = head(FIRST);
+          return head.getVersion().getCheckout().getCommit().getId().equals(commit)
+              && head.getExtent() == HeadExtent.HEAD_EXTENT_PLANNED
+              && drift().getEntriesList().stream()
+                  .noneMatch(it -> it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES);
+        });
   }
 
   private void awaitStanding(String planner, VersionStanding standing) {
-    cluster.until("planner %s has %s".formatted(planner, standing), () -> head(planner).getOwnCopy().getStanding() == standing);
+    cluster.until(
+        "planner %s has %s".formatted(planner, standing),
+        () -> head(planner).getOwnCopy().getStanding() == standing);
   }
 
   private FollowedHead head(String planner) {
@@ -292,12 +346,19 @@ class PlannerUpgradeEndToEnd {
     return heads.getHeadsList().stream().findFirst().orElse(FollowedHead.getDefaultInstance());
   }
 
-  /// Waits until a planner reports that it wants other records at a name, and fails if it writes them.
+  /// Waits until a planner reports that it wants other records at a name, and fails if it writes
+  /// them.
   private void awaitLeftAlone(String planner, String label, String live) {
-    cluster.until("planner %s leaves %s to newer files".formatted(planner, label), () -> {
-      assertThat(history(label)).as("the history of %s", label).endsWith(live);
-      return hasDrift(label, it -> it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES && it.getPlanner().equals(planner));
-    });
+    cluster.until(
+        "planner %s leaves %s to newer files".formatted(planner, label),
+        () -> {
+          assertThat(history(label)).as("the history of %s", label).endsWith(live);
+          return hasDrift(
+              label,
+              it ->
+                  it.getCause() == DriftCause.DRIFT_CAUSE_NEWER_FILES
+                      && it.getPlanner().equals(planner));
+        });
   }
 
   private void awaitDrift(String label, Predicate<DriftEntry> condition) {
@@ -305,7 +366,8 @@ class PlannerUpgradeEndToEnd {
   }
 
   private boolean hasDrift(String label, Predicate<DriftEntry> condition) {
-    return drift().getEntriesList().stream().anyMatch(condition.and(it -> it.getName().equals(label + "." + ZONE)));
+    return drift().getEntriesList().stream()
+        .anyMatch(condition.and(it -> it.getName().equals(label + "." + ZONE)));
   }
 
   private ListDriftResponse drift() {
@@ -313,14 +375,23 @@ class PlannerUpgradeEndToEnd {
   }
 
   private void awaitLive(String label, String address) {
-    cluster.until("%s has '%s'".formatted(label, address), () -> history(label).reversed().indexOf(address) == 0);
+    cluster.until(
+        "%s has '%s'".formatted(label, address),
+        () -> history(label).reversed().indexOf(address) == 0);
   }
 
-  /// The last octet of each address that a name has had, the oldest first. It is empty for a deletion.
+  /// The last octet of each address that a name has had, the oldest first. It is empty for a
+  /// deletion.
   private List<String> history(String label) {
     try {
-      var history = (GetHistoryResponse) api.call("GetHistory", "name: '%s.%s'".formatted(label, ZONE));
-      return history.getContentsList().reversed().stream().map(it -> it.getRecordSetsCount() == 0 ? "" : it.getRecordSets(0).getValues(0).replace("192.0.2.", "")).toList();
+      var history =
+          (GetHistoryResponse) api.call("GetHistory", "name: '%s.%s'".formatted(label, ZONE));
+      return history.getContentsList().reversed().stream()
+          .map(it ->
+              it.getRecordSetsCount() == 0
+                  ? ""
+                  : it.getRecordSets(0).getValues(0).replace("192.0.2.", ""))
+          .toList();
     } catch (StatusRuntimeException failed) {
       assertThat(failed.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
       return List.of();

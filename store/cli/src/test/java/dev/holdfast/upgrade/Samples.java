@@ -28,18 +28,23 @@ final class Samples {
   private static final List<String> ROLL_BACKS =
       List.of("endpoints: 'mail.$zone' # $live", "all_of_plan: $live");
 
-  private static final String SEAL = "generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1 ";
-private static final String OPEN = "source: PLAN_SOURCE_FILES planner: 'one' files_version {digest: 1} ";
-private static final String OFFER = "offer {source: 'team' checkout {} zones {zone: '$zone' extent: HEAD_EXTENT_PLANNED}}";
+  private static final String SEAL =
+      "generation: $open digest: '$digest' endpoint_count: 1 record_set_count: 1 ";
+  private static final String OPEN =
+      "source: PLAN_SOURCE_FILES planner: 'one' files_version {digest: 1} ";
+  private static final String OFFER =
+      "offer {source: 'team' checkout {} zones {zone: '$zone' extent: HEAD_EXTENT_PLANNED}}";
 
-/// By method. A further request is needed for fields that exclude those of the first one. A
+  /// By method. A further request is needed for fields that exclude those of the first one. A
   /// placeholder in a comment only prepares the store.
   private static final Map<String, List<String>> REQUESTS =
       Map.ofEntries(
           entry("AbandonPlan", List.of("generation: $plan")),
           entry("AbortRollOut", List.of("zone: '$zone' id: $rollout")),
-          entry("AcceptVersions", List.of("source: 'team' versions {zone: '$zone' version {digest: 1}}")),
-entry(
+          entry(
+              "AcceptVersions",
+              List.of("source: 'team' versions {zone: '$zone' version {digest: 1}}")),
+          entry(
               "AddToken",
               List.of(
                   "token_id: '$unique' principal: 'ada' secret_sha256: '%s'"
@@ -55,7 +60,7 @@ entry(
               "EnactPlan",
               List.of(ENACT + "all_endpoints: true", ENACT + "endpoints: 'mail.$zone'")),
           entry("ForgetSource", List.of("source: 'team'")),
-entry("ForgetTarget", List.of("target: '$target'")),
+          entry("ForgetTarget", List.of("target: '$target'")),
           entry("Freeze", List.of("zone: '$zone'", "")),
           entry("GrantOverride", List.of(OVERRIDE + "expires_in {seconds: 60} uses: 1", OVERRIDE)),
           entry(
@@ -67,8 +72,8 @@ entry("ForgetTarget", List.of("target: '$target'")),
                   "zone: '$zone' $soa serial: 7 generation: $plan",
                   "zone: '$zone' $soa serial: 7 " + PLANNED)),
           entry("JoinSource", List.of("planner: 'one' files {name_count: 1}")),
-entry("OfferVersions", List.of(OFFER)),
-entry(
+          entry("OfferVersions", List.of(OFFER)),
+          entry(
               "OpenPlan",
               List.of("", OPEN, OPEN + "states_definitions: true files {source: 'team'}")),
           entry("PreviewRollBack", ROLL_BACKS),
@@ -87,9 +92,7 @@ entry(
           entry("RevokeToken", List.of("token_id: '$token'")),
           entry("RollBack", ROLL_BACKS),
           entry("RollKey", List.of("zone: '$signed'")),
-          entry(
-              "SealPlan",
-              List.of(SEAL, SEAL + OFFER)),
+          entry("SealPlan", List.of(SEAL, SEAL + OFFER)),
           entry(
               "SetRetirement",
               List.of(
@@ -128,7 +131,7 @@ entry(
           entry("DeleteZoneRequest.name", ZONES),
           entry("FoundAddresses.addresses", List.of("'192.0.2.5'")),
           entry("GitCommit.id", List.of("'%s'".formatted("a".repeat(40)))),
-entry("OrphanList.names", NAMES),
+          entry("OrphanList.names", NAMES),
           entry("ParentServers.addresses", List.of("'$dns'")),
           entry("PoolMember.value", List.of("'127.0.0.5'")),
           entry("PoolRule.places", List.of("'EU'")),
@@ -142,7 +145,7 @@ entry("OrphanList.names", NAMES),
           entry("Variant.places", List.of("'EU'", "'text'")),
           entry("Variant.subnets", List.of("'192.0.2.0/24'", "'text'")),
           entry("VersionOffer.ancestors", List.of("'%s'".formatted("b".repeat(16)))),
-entry("algorithm", List.of("13", "15")),
+          entry("algorithm", List.of("13", "15")),
           entry("all_of_plan", GENERATIONS),
           entry("endpoint", NAMES),
           entry("endpoints", NAMES),

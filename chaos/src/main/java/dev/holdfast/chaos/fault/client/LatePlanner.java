@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.fault.client;
 
-import dev.holdfast.chaos.fault.GitPlanners;
-import dev.holdfast.chaos.fault.Fault;
 import dev.holdfast.chaos.fault.ActiveFault;
+import dev.holdfast.chaos.fault.Fault;
+import dev.holdfast.chaos.fault.FaultContext;
+import dev.holdfast.chaos.fault.GitPlanners;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import dev.holdfast.chaos.fault.FaultContext;
 
 /// Lets a planner work with a commit after newer ones have gone live.
 public record LatePlanner(GitPlanners.Delay delay) implements Fault {

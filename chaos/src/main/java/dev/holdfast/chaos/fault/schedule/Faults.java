@@ -1,11 +1,11 @@
 package dev.holdfast.chaos.fault.schedule;
 
-import dev.holdfast.chaos.fault.GitPlanners;
-import dev.holdfast.chaos.fault.client.LatePlanner;
 import dev.holdfast.chaos.fault.Fault;
+import dev.holdfast.chaos.fault.GitPlanners;
 import dev.holdfast.chaos.fault.NodeSelection;
 import dev.holdfast.chaos.fault.client.DuplicateEnactor;
 import dev.holdfast.chaos.fault.client.HoldEnactor;
+import dev.holdfast.chaos.fault.client.LatePlanner;
 import dev.holdfast.chaos.fault.client.RepeatRequests;
 import dev.holdfast.chaos.fault.client.SlowPlanner;
 import dev.holdfast.chaos.fault.client.StarveEnactor;
@@ -70,7 +70,10 @@ public final class Faults {
           new HoldEnactor(true),
           new StarveEnactor(),
           new DuplicateEnactor(),
-          new SlowPlanner(),new LatePlanner(GitPlanners.Delay.PAUSED),new LatePlanner(GitPlanners.Delay.BEFORE_SEAL),new LatePlanner(GitPlanners.Delay.OLD_CLONE),
+          new SlowPlanner(),
+          new LatePlanner(GitPlanners.Delay.PAUSED),
+          new LatePlanner(GitPlanners.Delay.BEFORE_SEAL),
+          new LatePlanner(GitPlanners.Delay.OLD_CLONE),
           new RepeatRequests(),
           new OutsideFault(OutsideFault.Kind.KILLED_ENACTOR),
           new OutsideFault(OutsideFault.Kind.DOWN),

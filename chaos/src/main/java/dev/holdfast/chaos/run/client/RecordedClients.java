@@ -1,6 +1,5 @@
 package dev.holdfast.chaos.run.client;
 
-import io.grpc.ClientInterceptor;
 import dev.holdfast.chaos.answer.Stopwatch;
 import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.NodeProcess;
@@ -8,6 +7,7 @@ import dev.holdfast.chaos.history.History;
 import dev.holdfast.chaos.history.Recorder;
 import dev.holdfast.client.ClientOptions;
 import dev.holdfast.client.HoldfastClient;
+import io.grpc.ClientInterceptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,11 +27,14 @@ public record RecordedClients(Cluster cluster, History history, Stopwatch stopwa
   }
 
   /// The same as [#anywhere], but each call also passes `interceptor`.
-public HoldfastClient through(String name, ClientInterceptor interceptor) {
-return HoldfastClient.connect(cluster.grpcAddresses(), LONG_TIMEOUTS.withCaller(name), List.of(new Recorder(history, name, stopwatch), interceptor));
-}
+  public HoldfastClient through(String name, ClientInterceptor interceptor) {
+    return HoldfastClient.connect(
+        cluster.grpcAddresses(),
+        LONG_TIMEOUTS.withCaller(name),
+        List.of(new Recorder(history, name, stopwatch), interceptor));
+  }
 
-/// A client for the calls that prepare a run. They must succeed, and the first calls to a new
+  /// A client for the calls that prepare a run. They must succeed, and the first calls to a new
   /// cluster take many seconds on a busy machine.
   public HoldfastClient forSetUp(String name) {
     return connect(

@@ -21,7 +21,7 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
     FilesVersion other = lastFiles(name);
     if (other.hasSource()
         || other.equals(FilesVersion.UNKNOWN)
-        || hasHad(other)
+        || (isOwn(other) && !isRetired(name))
         || lacksOnlyDefinition(name, wanted)) {
       return false;
     }
@@ -32,10 +32,24 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
     Optional<Commit> commit =
         zone.version().filter(it -> !it.isEdited()).flatMap(it -> it.checkout().commit());
     if (commit.isPresent()) {
+      // A known digest proves nothing here, because a revert has the digest of earlier files.
       return !commit.get().time().isAfter(name.editedAt());
     }
     return other.isNewerThan(files.version())
-        || (!zone.hasChangedSinceStart() && heads.hadEarlierPlanner(zone));
+        || (!earlierDigests.contains(other.digest())
+            && !zone.hasChangedSinceStart()
+            && (heads.hadEarlierPlanner(zone) || isHeadOlderThanFiles(zone)));
+  }
+
+  /// A restart must not let files pass that were held before it, even if the planners of the
+  /// earlier release are gone by then.
+  private boolean isHeadOlderThanFiles(FollowedZone zone) {
+    return zone.head().filter(it -> it.acceptedAt() <= files.version().since()).isPresent();
+  }
+
+  /// A retired name keeps the digest of the files that have created it.
+  private static boolean isRetired(EndpointStatus name) {
+    return name.waiting().isEmpty() && name.wanted().isEmpty();
   }
 
   /// Whether a plan without a source is from files that this planner has left behind. A planner
@@ -50,10 +64,8 @@ record EarlierPlanners(FilesInForce files, FollowedHeads heads, Set<Long> earlie
     return name.waiting().map(plan -> plan.origin().files()).orElse(name.provenance().files());
   }
 
-  private boolean hasHad(FilesVersion other) {
-    return other.digest() == files.digest().whole()
-        || other.digest() == files.digest().ofRecords()
-        || earlierDigests.contains(other.digest());
+  private boolean isOwn(FilesVersion other) {
+    return other.digest() == files.digest().whole() || other.digest() == files.digest().ofRecords();
   }
 
   /// Release 0.2.0 computes another digest of the same files. The pools that it has stored show

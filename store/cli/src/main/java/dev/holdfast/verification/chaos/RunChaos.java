@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "Injects faults into a real cluster, and checks the results that its clients got.",
       "Starts its own cluster and clients on this machine, and removes them at the end."
           + " The faults include killed and paused nodes, network partitions, failing disks,"
- + " wrong clocks, and late planners and enactors.",
+          + " wrong clocks, and late planners and enactors.",
       "Network faults need a network namespace for each node, and so either root or"
           + " unprivileged user namespaces. Without those, the nodes run on loopback and network"
           + " faults are left out.",

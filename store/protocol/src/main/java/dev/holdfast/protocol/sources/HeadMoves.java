@@ -252,7 +252,7 @@ public final class HeadMoves {
     stored =
         stored.with(
             head.moved(change.revision(), generation)
-                .with(progress(head.progress(), move, generation, planned)),
+                .with(progress(stored, move, generation, planned)),
             change);
     sources = sources.with(stored);
     if (isCertain) {
@@ -282,7 +282,8 @@ public final class HeadMoves {
   }
 
   private HeadProgress progress(
-      HeadProgress before, Offer.Move move, long generation, List<DomainName> planned) {
+      SourceZone stored, Offer.Move move, long generation, List<DomainName> planned) {
+    HeadProgress before = stored.head().progress();
     Extent extent = move.extent();
     if (!isCertain) {
       extent = Extent.NAMES_MISSING;
@@ -290,12 +291,25 @@ public final class HeadMoves {
       extent = extent.atMost(Extent.PARTLY_PLANNED);
     }
     HeadProgress next = before.reaching(extent, change.at());
+    if (before.isMixed() && hasEarlierPlanner(stored.zone())) {
+      // That planner may be ahead although the zone is as the head says, by a commit and its
+      // revert.
+      next = next.mixed(true);
+    }
     NameLookup lookup = new NameLookup(state.zones());
     if (planned.stream().anyMatch(owner -> !Fence.admits(generation, lookup.at(owner)))) {
       // A write has overtaken the plan while it was open.
       return next.doubted(change);
     }
     return planned.isEmpty() ? next : next.stopped(change.at());
+  }
+
+  private boolean hasEarlierPlanner(DomainName zone) {
+    return state.planners().byKey().entrySet().stream()
+        .anyMatch(it ->
+            it.getValue().zones().containsKey(zone)
+                && !it.getValue().summary().knowsSources()
+                && state.sources().membershipOf(it.getKey()).isEmpty());
   }
 
   /// A name that is in any files loses its mark, whichever source has set it.

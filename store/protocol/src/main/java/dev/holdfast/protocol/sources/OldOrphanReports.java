@@ -14,6 +14,7 @@ import dev.holdfast.protocol.state.State;
 import dev.holdfast.protocol.state.Transition;
 import dev.holdfast.protocol.write.LiveWriter;
 import dev.holdfast.record.DomainName;
+import dev.holdfast.source.Membership;
 import dev.holdfast.source.SourceZone;
 import dev.holdfast.source.Sources;
 import java.time.Instant;
@@ -117,7 +118,8 @@ public final class OldOrphanReports {
     for (Map.Entry<String, PlannerStatus> planner : before.planners().byKey().entrySet()) {
       PlannerStatus was = planner.getValue();
       PlannerStatus is = next.byKey().get(planner.getKey());
-      if (sources.membershipOf(planner.getKey()).isEmpty()
+      // The names of a planner that has joined only for the order are in no head either.
+      if (sources.membershipOf(planner.getKey()).filter(Membership::isCertain).isEmpty()
           && (is == null || is.zones() != was.zones())) {
         PlannerScope scope = PlannerScope.of(before, planner.getKey());
         sources =
