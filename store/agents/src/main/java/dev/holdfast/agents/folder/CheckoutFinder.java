@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds the commit or number of contents that were read earlier. It accesses the file system and
 /// so may hang; one thread at a time calls it.
@@ -160,14 +159,9 @@ final class CheckoutFinder implements AutoCloseable {
         clone = GitFolder.around(zones);
       }
     }
-    for (Path path : Stream.concat(Stream.of(source.path()), tops.stream()).toList()) {
-      Path file =
-          places.isSingle(path)
-              ? path.resolveSibling(NumberFile.NAME)
-              : path.resolve(NumberFile.NAME);
-      if (!FileStamp.of(file).equals(FileStamp.MISSING)) {
-        return number(file, links.real(file), clone);
-      }
+    Optional<Path> numberFile = NumberFile.find(source, places.layout());
+    if (numberFile.isPresent()) {
+      return number(numberFile.get(), links.real(numberFile.get()), clone);
     }
     if (repository.isPresent()
         && (!clone.equals(Optional.of(repository().folder())) || repository().isOutdated())) {
@@ -195,9 +189,7 @@ final class CheckoutFinder implements AutoCloseable {
         if (number.isPresent()) {
           return new Numbered(number.getAsLong(), clone);
         }
-        problem =
-            "it must contain only %s; write the number of these plan files into it"
-                .formatted(NumberFile.FORM);
+        problem = NumberFile.INVALID;
       } catch (IOException e) {
         problem = FileStamp.reason(e);
       }

@@ -5,7 +5,6 @@ import dev.holdfast.agents.planfile.SplitZone;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.record.InvalidRecordException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,12 +38,6 @@ final class ZonePlaces {
     return layout;
   }
 
-  /// Whether the path is a single plan file, a split zone or a configuration, and no folder of
-  /// zones.
-  boolean isSingle(Path path) {
-    return !Files.isDirectory(path) || layout.isNamedAsSplitZone(path);
-  }
-
   /// The plan files of the wanted zones. A split zone without files is given as its folder.
   Map<DomainName, List<Path>> files(Folders folders, Set<DomainName> wanted) throws IOException {
     Map<DomainName, List<Path>> files = new HashMap<>();
@@ -76,7 +69,7 @@ final class ZonePlaces {
   private List<Place> places(Folders folders) throws IOException {
     List<Place> places = new ArrayList<>();
     for (Path top : layout.tops()) {
-      if (isSingle(top)) {
+      if (layout.isSingle(top)) {
         String name = top.getFileName().toString();
         if (folders.names(top.toAbsolutePath().getParent()).contains(name)) {
           places.add(place(top.resolveSibling(""), name));

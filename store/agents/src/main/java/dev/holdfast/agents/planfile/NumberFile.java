@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// The file that gives plan files a number, so that they have an order without git.
 public final class NumberFile {
@@ -16,12 +19,26 @@ public final class NumberFile {
   /// What [#parse] accepts, for messages.
   public static final String FORM = "a whole number from 1 to " + Long.MAX_VALUE;
 
+  /// Why [#read] has found no number.
+  public static final String INVALID =
+      "it must contain only " + FORM + "; write the number of these plan files into it";
+
   private static final int MOST_BYTES = 1024;
 
   private NumberFile() {}
 
   public static boolean isNamedAsOne(Path file) {
     return file.endsWith(NAME);
+  }
+
+  /// Finds the file beside the path that the user has named, or else in a folder of its
+  /// configuration.
+  public static Optional<Path> find(PlanSource source, PlanLayout layout) {
+    return Stream.concat(Stream.of(source.path()), layout.tops().stream())
+        .distinct()
+        .map(it -> layout.isSingle(it) ? it.resolveSibling(NAME) : it.resolve(NAME))
+        .filter(it -> Files.exists(it, LinkOption.NOFOLLOW_LINKS))
+        .findFirst();
   }
 
   public static OptionalLong parse(String text) {

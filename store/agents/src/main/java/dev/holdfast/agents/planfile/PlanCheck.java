@@ -9,10 +9,13 @@ import dev.holdfast.record.RecordSets;
 import dev.holdfast.record.RecordType;
 import dev.holdfast.wanted.Definition;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -44,6 +47,12 @@ public record PlanCheck(
     } catch (InvalidPlanException invalid) {
       errors.addAll(invalid.all());
       unlisted = invalid.total() - errors.size();
+    }
+    Optional<Path> number =
+        NumberFile.find(source, folder.layout()).filter(_ -> source.number().isEmpty());
+    if (number.isPresent()
+        && (!Files.isRegularFile(number.get()) || NumberFile.read(number.get()).isEmpty())) {
+      errors.add(new PlanProblem(number.get().toString(), 0, "", NumberFile.INVALID));
     }
     PlannedContents files = folder.readSoFar();
     List<PlanProblem> warnings = new ArrayList<>(files.remarks());

@@ -2,6 +2,7 @@ package dev.holdfast.agents.planfile;
 
 import dev.holdfast.record.DomainName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,12 @@ public abstract sealed class PlanLayout permits FolderLayout, OctodnsLayout {
   public abstract boolean isNamedAsPlanFile(Path entry);
 
   public abstract boolean isNamedAsSplitZone(Path entry);
+
+  /// Whether the path is a single plan file, a split zone or a configuration, and no folder of
+  /// zones. This accesses the disk.
+  public boolean isSingle(Path path) {
+    return !Files.isDirectory(path) || isNamedAsSplitZone(path);
+  }
 
   /// The files that the configuration includes.
   public List<Path> included() {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.git.TestClone;
+import dev.holdfast.agents.planfile.PlanCheck;
 import dev.holdfast.agents.planfile.PlanFolder;
+import dev.holdfast.agents.planfile.PlanProblem;
 import dev.holdfast.agents.planfile.PlanSource;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Commit;
@@ -244,6 +246,7 @@ class FilesCheckoutTest {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Files.writeString(file, "\ufeff 042\t\r\n\r\n", charset);
       assertThat(read(origin.plans())).containsOnly("#42");
+      assertThat(PlanCheck.of(PlanSource.of(origin.plans())).errors()).isEmpty();
     }
     for (String bad :
         List.of(
@@ -256,6 +259,9 @@ class FilesCheckoutTest {
             "9223372036854775808",
             "1" + " ".repeat(2000) + "2")) {
       Files.writeString(file, bad);
+      assertThat(PlanCheck.of(PlanSource.of(origin.plans())).errors())
+          .map(PlanProblem::file)
+          .containsExactly(file.toString());
       assertThat(read(origin.plans()).getFirst())
           .startsWith(file + ": it must contain only a whole number");
     }
@@ -269,6 +275,12 @@ class FilesCheckoutTest {
                     false,
                     OptionalLong.of(9))))
         .containsOnly("#9");
+  }
+
+  @Test
+  void numberWaitsWhileGitWritesTheFilesBesideIt() throws IOException {
+    origin.write("plans/holdfast.version", "2").write(".git/index.lock", "");
+    assertThat(read(origin.plans()).getFirst()).contains("git is changing the files");
   }
 
   @Test
