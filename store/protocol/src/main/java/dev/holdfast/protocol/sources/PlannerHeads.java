@@ -61,7 +61,9 @@ public record PlannerHeads(
         .planners()
         .byKey()
         .forEach((other, status) -> {
-          if (after == 0 && state.sources().membershipOf(other).isEmpty()) {
+          if (after == 0
+              && !status.summary().knowsSources()
+              && state.sources().membershipOf(other).isEmpty()) {
             status.zones().keySet().stream()
                 .filter(scope::reachesFilesOf)
                 .forEach(ofEarlierPlanners::add);

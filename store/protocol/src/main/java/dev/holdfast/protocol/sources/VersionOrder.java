@@ -60,7 +60,8 @@ public final class VersionOrder {
       return Standing.NEWER;
     }
     Head head = stored.get().head();
-    return head.movedAt() > offer.base()
+    // A base in the future was read from another cluster.
+    return head.movedAt() > offer.base() || offer.base() > state.revision()
         ? Standing.HEAD_MOVED
         : new VersionOrder(state, offer, offered, head).standing();
   }
