@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.agents.git.TestClone;
 import dev.holdfast.agents.planfile.PlanFolder;
 import dev.holdfast.agents.planfile.PlanSource;
+import dev.holdfast.process.Program;
 import dev.holdfast.record.DomainName;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.testing.TestSize;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -56,7 +56,7 @@ class CheckoutCostIT {
           "commit refs/heads/main\ncommitter a <a> %d +0000\ndata 0\nM 644 inline count\ndata 6\n%06d\n"
               .formatted(1_000_000 + i, i));
     }
-    clone.feed(script.toString().getBytes(StandardCharsets.UTF_8), "fast-import");
+    clone.feed(script.toString(), "fast-import");
     String names =
         IntStream.range(0, NAMES)
             .mapToObj(i -> FolderFixture.entry("host" + i, i % 250))
@@ -91,23 +91,18 @@ class CheckoutCostIT {
   }
 
   private List<String> run(String mode, Path plans, String option) throws Exception {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                option,
-                "-Duser.home=" + temporary.resolve("home"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Measurement.class.getName(),
-                mode,
-                plans.toString())
-            .redirectErrorStream(true)
-            .start();
-    List<String> lines = process.inputReader().lines().toList();
-    assertThat(process.waitFor())
-        .as("%s", lines.stream().filter(it -> !it.startsWith("[")).toList())
-        .isZero();
-    return lines;
+    return Program.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            option,
+            "-Duser.home=" + temporary.resolve("home"),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Measurement.class.getName(),
+            mode,
+            plans.toString())
+        .output()
+        .lines()
+        .toList();
   }
 
   /// Prints the processor time of each step in its own thread.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.agents.git.TestClone;
 import dev.holdfast.agents.git.UnreadableRepositoryException;
+import dev.holdfast.process.Program;
 import dev.holdfast.source.Checkout;
 import dev.holdfast.source.Commit;
 import java.io.IOException;
@@ -235,7 +236,7 @@ class WatchedCheckoutsTest extends FolderFixture {
   void repositoryThatHangsStopsNoLook() throws Exception {
     Path head = origin.root().resolve(".git/HEAD");
     Path saved = Files.move(head, temporary.resolve("saved"));
-    assertThat(new ProcessBuilder("mkfifo", head.toString()).start().waitFor()).isZero();
+    Program.of("mkfifo", head.toString()).output();
     start(origin.plans(), Duration.ZERO, Optional.empty());
     lookUntil("www.a.example", 1);
     now = now.plusSeconds(11);

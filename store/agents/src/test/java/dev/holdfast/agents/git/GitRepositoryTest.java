@@ -50,7 +50,7 @@ class GitRepositoryTest {
         reached.getLast().addAll(reached.get(parent));
       }
     }
-    origin.feed(script.toString().getBytes(StandardCharsets.UTF_8), "fast-import");
+    origin.feed(script.toString(), "fast-import");
     try (GitRepository repository = open(origin)) {
       List<Commit> all =
           IntStream.range(0, reached.size())
@@ -137,15 +137,12 @@ class GitRepositoryTest {
   }
 
   private Commit odd(String text) throws IOException {
-    String id =
-        origin.feed(
-            ("tree " + "1".repeat(40) + "\n" + text).getBytes(StandardCharsets.ISO_8859_1),
-            "hash-object",
-            "-w",
-            "-t",
-            "commit",
-            "--literally",
-            "--stdin");
+    Path file =
+        Files.writeString(
+            temporary.resolve("commit"),
+            "tree " + "1".repeat(40) + "\n" + text,
+            StandardCharsets.ISO_8859_1);
+    String id = origin.git("hash-object", "-w", "-t", "commit", "--literally", file.toString());
     try (GitRepository repository = open(origin)) {
       return repository.commit(id);
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.agents.git;
 
+import dev.holdfast.process.ChildProcess;
+import dev.holdfast.process.Program;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,10 +48,10 @@ public record TestClone(Path root) {
   }
 
   public String git(String... arguments) throws IOException {
-    return feed(new byte[0], arguments);
+    return feed("", arguments);
   }
 
-  public String feed(byte[] input, String... arguments) throws IOException {
+  public String feed(String input, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("git"));
     Stream.of(
             "user.name=dns-team",
@@ -62,30 +62,34 @@ public record TestClone(Path root) {
             "core.fsync=none")
         .forEach(it -> command.addAll(List.of("-c", it)));
     command.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
-    builder.environment().keySet().removeIf(it -> it.startsWith("GIT_"));
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "GIT_CONFIG_GLOBAL",
-                "/dev/null",
-                "GIT_CONFIG_NOSYSTEM",
-                "1",
-                "GIT_DEFAULT_HASH",
-                "sha1",
-                "GIT_DEFAULT_REF_FORMAT",
-                "files"));
-    Process process = builder.start();
-    try (OutputStream in = process.getOutputStream()) {
-      in.write(input);
+    Program git =
+        Program.of(command)
+            .in(root)
+            .withoutVariables(it -> it.startsWith("GIT_"))
+            .withVariables(
+                Map.of(
+                    "GIT_CONFIG_GLOBAL",
+                    "/dev/null",
+                    "GIT_CONFIG_NOSYSTEM",
+                    "1",
+                    "GIT_DEFAULT_HASH",
+                    "sha1",
+                    "GIT_DEFAULT_REF_FORMAT",
+                    "files",
+                    "LC_ALL",
+                    "C"));
+    try (ChildProcess process = git.start()) {
+      try (var in = process.input()) {
+        in.write(input);
+      }
+      String output = process.output().readAllAsString().strip();
+      if (process.waitFor() != 0) {
+        throw new IOException("git %s: %s".formatted(List.of(arguments), output));
+      }
+      return output;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("git was interrupted", e);
     }
-    String output =
-        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException("git %s: %s".formatted(List.of(arguments), output));
-    }
-    return output;
   }
 }

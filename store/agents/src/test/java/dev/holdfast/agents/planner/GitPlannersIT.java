@@ -227,8 +227,12 @@ class GitPlannersIT {
   void plannerThatStartsFromAnOldCloneChangesNothing() throws Exception {
     List<Site> current = start(2);
     Site stale = new Site();
+    // This commit never becomes the head, so only the history shows that it is older.
+    commit(50);
+    Site skipped = new Site();
     String newest = publish(2, current);
     stale.run().awaitStanding(Standing.BEHIND);
+    skipped.run().awaitStanding(Standing.BEHIND);
     letAllCatchUp();
     awaitLive(newest, 2);
     assertThat(sealed).hasSize(2);
