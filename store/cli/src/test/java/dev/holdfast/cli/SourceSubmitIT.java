@@ -131,9 +131,13 @@ class SourceSubmitIT {
   @Test
   void aRepeatedJobEnactsWhatWaitsAndThenHasNothingToDo() throws Exception {
     commit(hosts(2, "www") + hosts(1, "old"));
-    assertThat(submit().succeeded().out()).contains("is sealed: 1 endpoint");
+    Cli sealed = submit().succeeded();
+    assertThat(sealed.out()).contains("is sealed: 1 endpoint");
+    assertThat(sealed.err()).isEmpty();
     assertThat(submit("--enact").succeeded().err()).contains("was sealed earlier");
     assertThat(live("www")).contains("192.0.2.2");
+    as("job", "drift", "--wait", dns.git("rev-parse", "HEAD"), "--source", source, "--for", "1m")
+        .succeeded();
 
     done("records put www.%s 5 A 192.0.2.9".formatted(zone));
     assertThat(diff()).contains("would stay as it is");
@@ -217,6 +221,16 @@ class SourceSubmitIT {
   }
 
   @Test
+  void theFirstVersionOvertakesAWaitingPlanThatHasNoSource() throws Exception {
+    done("records put cart.%s 5 A 192.0.2.7".formatted(zone));
+    Path file = Files.writeString(folder.resolve(zone + "yaml"), hosts(66, "cart"));
+    String plan = as("job", "plan", "submit", file.toString()).succeeded().out().split(" ")[1];
+    submitOtherTeam(hosts(7, "cart"));
+    assertThat(as("job", "plan", "enact", plan).exitCode()).isOne();
+    assertThat(live("cart")).contains("192.0.2.7");
+  }
+
+  @Test
   void onlyALaterCommitOfTheWholeFolderReportsAZoneWithoutFiles() throws Exception {
     Files.delete(dns.file(second));
     assertThat(submit().succeeded().err()).doesNotContain("no files");
@@ -231,7 +245,7 @@ class SourceSubmitIT {
 
   @Test
   void moreNamesThanFitIntoOneOfferAreMarked() throws Exception {
-    int count = Integer.getInteger("names", 2_500);
+    int count = 2_500;
     commit(
         hosts(
             1,

@@ -95,6 +95,7 @@ public final class SourceSubmission {
   private final FollowedHeads heads;
   private final Reconciler.Known known;
   private final Set<DomainName> innerZones = new HashSet<>();
+  private final Set<DomainName> submittedEarlier = new HashSet<>();
   private final List<Long> sealed = new ArrayList<>();
   private final List<Long> withdrawn = new ArrayList<>();
   private final Map<DomainName, Long> waiting = new HashMap<>();
@@ -142,8 +143,10 @@ public final class SourceSubmission {
   private Result run() {
     takeFiles();
     // An earlier submission may have marked a name, and ended before it dealt with the name's plan.
-    needy.add(
-        store.waitingFor("").stream().filter(owner -> heads.zoneOf(owner).isPresent()).toList());
+    store.waitingFor("").stream()
+        .filter(owner -> heads.zoneOf(owner).isPresent())
+        .forEach(submittedEarlier::add);
+    needy.add(submittedEarlier);
     // Each round sends one offer, which lists a limited number of names.
     for (int round = 0;
         round
@@ -214,7 +217,7 @@ public final class SourceSubmission {
   ///
   /// @return false if nothing was left to do
   private boolean step() {
-    SortedMap<DomainName, Action> work = compare(needy.take(Integer.MAX_VALUE), 0, false);
+    SortedMap<DomainName, Action> work = compare(needy.take(Integer.MAX_VALUE), false);
     if (work.isEmpty()) {
       long accepted = heads.acceptedOffers();
       boolean hasSent = heads.sendOffers();
@@ -290,7 +293,7 @@ public final class SourceSubmission {
             reason);
     try {
       // The store is read after the generation was drawn, so any later edit has a greater one.
-      SortedMap<DomainName, Action> work = compare(batch.names(), plan.revision(), true);
+      SortedMap<DomainName, Action> work = compare(batch.names(), true);
       if (work.isEmpty() || !work.values().stream().allMatch(Action.Propose.class::isInstance)) {
         throw new PlannerStore.OvertakenException("the names have changed");
       }
@@ -315,12 +318,11 @@ public final class SourceSubmission {
   /// Returns the names that need an action.
   ///
   /// @param repeatsAll whether a name is proposed even if a plan of these same files waits for it
-  private SortedMap<DomainName, Action> compare(
-      List<DomainName> names, long revision, boolean repeatsAll) {
+  private SortedMap<DomainName, Action> compare(List<DomainName> names, boolean repeatsAll) {
     SortedMap<DomainName, Action> work = new TreeMap<>();
     for (List<DomainName> some :
         names.stream().gather(Gatherers.windowFixed(Proposer.BATCH)).toList()) {
-      Map<DomainName, EndpointStatus> stored = store.inspect(some, revision);
+      Map<DomainName, EndpointStatus> stored = store.inspect(some, 0);
       for (DomainName owner : some) {
         EndpointStatus name = stored.get(owner);
         if (name == null && files.has(owner)) {
@@ -365,12 +367,26 @@ public final class SourceSubmission {
     Verdict verdict =
         new Reconciler(files, known, name.zone().filter(_ -> repeats).map(Set::of).orElse(Set.of()))
             .decide(name);
+    if (verdict.isSettled() && waitsFromBeforeSource(name)) {
+      verdict =
+          Verdict.of(new Action.Propose(files.contents().desired(name.owner()), Optional.empty()));
+    }
     if (!(verdict.action() instanceof Action.Propose(Command.Desired desired, var zone))) {
       return verdict;
     }
     return resolved.endpoints().containsKey(name.owner()) || !files.has(name.owner())
         ? new Verdict(new Action.Propose(withAddresses(desired), zone), verdict.drift())
         : new Verdict(new Action.None(), Optional.of(UNRESOLVED));
+  }
+
+  /// A job may have submitted earlier files without a source. The first version overtakes a plan
+  /// that still waits from that time, because it could go live later, and would hold up all
+  /// retirements until then.
+  private boolean waitsFromBeforeSource(EndpointStatus name) {
+    return submittedEarlier.contains(name.owner())
+        && files.has(name.owner())
+        && name.source().isEmpty()
+        && heads.zoneOf(name.owner()).orElseThrow().head().isEmpty();
   }
 
   private Command.Desired withAddresses(Command.Desired stated) {
