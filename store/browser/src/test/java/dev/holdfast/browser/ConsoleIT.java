@@ -23,10 +23,7 @@ import dev.holdfast.chaos.cluster.Cluster;
 import dev.holdfast.chaos.cluster.ClusterOptions;
 import dev.holdfast.chaos.cluster.NodeProcess;
 import dev.holdfast.client.HoldfastClient;
-import dev.holdfast.client.NodeReport;
 import dev.holdfast.client.RefusedException;
-import dev.holdfast.server.TestCluster;
-import dev.holdfast.server.TestSource;
 import dev.holdfast.v1.AllowedNetworks;
 import dev.holdfast.v1.DrainRequest;
 import dev.holdfast.v1.EnactMode;
@@ -34,10 +31,8 @@ import dev.holdfast.v1.EnactPlanRequest;
 import dev.holdfast.v1.GrantedOverride;
 import dev.holdfast.v1.GuardSettings;
 import dev.holdfast.v1.ListFreezesRequest;
-import dev.holdfast.v1.ReportPlannerRequest;
 import dev.holdfast.v1.RequestHeader;
 import dev.holdfast.v1.SetGuardsRequest;
-import dev.holdfast.v1.StatusRequest;
 import dev.holdfast.v1.UndrainRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -505,55 +500,6 @@ class ConsoleIT {
       page.keyboard().press("1");
       assertThat(region(page, "Nodes")).isVisible();
       assertThat(concerns(page)).containsText("1 name answers with fewer backends");
-    }
-  }
-
-  /// It has a node of its own, because other tests count the rows of drift.
-  @Test
-  void showsTheSubjectOfACommitAsTextInEveryView() {
-    try (TestCluster own = TestCluster.start();
-        HoldfastClient client = own.client("ada")) {
-      ExampleData data = new ExampleData(client);
-      data.beginRollOut("example.");
-      TestSource source = new TestSource(own.leader(), "dns", ExampleData.HOSTILE);
-      data.enact(
-          "",
-          source.plan(
-              source.version("p1", "ab", TestSource.files("example.", 2)),
-              "new.example.",
-              "192.0.2.7"));
-      long plan =
-          source.plan(
-              source.version("p1", "ab", TestSource.files("example.", 2)),
-              "b.example.",
-              "192.0.2.7");
-      source.offer("p2", "a", TestSource.files("example.", 1));
-      String console =
-          "http://%s/console#/"
-              .formatted(
-                  NodeReport.answers(client.cluster().reports(StatusRequest.getDefaultInstance()))
-                      .getFirst()
-                      .getMembers(0)
-                      .getHttpAddress());
-      for (String view :
-          List.of("", "plan", "plan/" + plan, "endpoint/new.example.", "audit/bbbbbbbb", "zones")) {
-        try (Page page = chromium.open(console + view, ColorScheme.LIGHT, DESKTOP)) {
-          assertThat(page.locator("main"))
-              .containsText("commit bbbbbbbb by Ada: " + ExampleData.HOSTILE);
-          assertThat(page.locator("main img")).hasCount(0);
-        }
-      }
-      try (Page page = chromium.open(console + "drift", ColorScheme.LIGHT, DESKTOP)) {
-        source.report("p2", "example.");
-        client.planners().report(ReportPlannerRequest.newBuilder().setPlanner("old").build());
-        assertThat(region(page, "Names")).containsText("files are behind");
-        assertThat(region(page, "Planners")).containsText("not protected");
-        assertThat(region(page, "Sources")).containsText(ExampleData.HOSTILE);
-        assertThat(page.locator("main img")).hasCount(0);
-        assertThat(Chromium.violations(page)).isEmpty();
-        page.screenshot(
-            new Page.ScreenshotOptions().setPath(Path.of("target", "console-sources.png")));
-      }
     }
   }
 

@@ -133,7 +133,9 @@ final class AcceptVersion extends ClusterCommand {
   }
 
   private static boolean waitsItself(SourceHead head) {
-    return head.getMixed() && head.getState() != HeadState.HEAD_STATE_NO_FILES;
+    return head.getMixed()
+        && head.getState() != HeadState.HEAD_STATE_NO_FILES
+        && head.getState() != HeadState.HEAD_STATE_LIVE;
   }
 
   /// The planner's name is enough, unless several callers run a planner of that name.
