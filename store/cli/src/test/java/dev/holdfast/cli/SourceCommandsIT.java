@@ -44,6 +44,7 @@ class SourceCommandsIT {
         .contains("in one.back., two.back.: commit aaaaaaaa by Ada");
     source.offer("p2", "a", files("one.back.", 1), files("two.back.", 1));
 
+    source.report("p2", "one.back.", "two.back.");
     assertThat(done("drift --wait aaaaaaa --source back")).contains("wholly live in 2 zones");
     Cli rejected = run("drift --wait ccccccc --source back --for 20s");
     assertThat(rejected.exitCode()).isOne();

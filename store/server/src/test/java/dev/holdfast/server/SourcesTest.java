@@ -328,21 +328,23 @@ class SourcesTest {
   @Test
   void aPlannerGetsTimeToReportTheZonesOfItsCommit() {
     dns.offer("p1", "a", files(ZONE, 1));
-    State state = state();
+    assertThat(List.of(30, 60)).map(this::isLiveAfter).containsExactly(false, true);
 
-    assertThat(List.of(1, 2))
-        .map(seconds ->
-            new CommitProgress(
-                    HeadSurvey.of(
-                        new WaitingNames(),
-                        state,
-                        state.clock().plusSeconds(seconds),
-                        Optional.empty()),
-                    request("aaaaaaa").build(),
-                    "")
-                .response()
-                .getLive())
-        .containsExactly(false, true);
+    dns.report("p1", ZONE);
+    assertThat(isLiveAfter(2)).isTrue();
+  }
+
+  private boolean isLiveAfter(int seconds) {
+    return new CommitProgress(
+            HeadSurvey.of(
+                new WaitingNames(),
+                state(),
+                state().clock().plusSeconds(seconds),
+                Optional.empty()),
+            request("aaaaaaa").build(),
+            "")
+        .response()
+        .getLive();
   }
 
   @Test

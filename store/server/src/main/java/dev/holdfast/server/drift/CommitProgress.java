@@ -1,18 +1,22 @@
 package dev.holdfast.server.drift;
 
 import dev.holdfast.contract.Limits;
+import dev.holdfast.drift.PlannerStatus;
 import dev.holdfast.protocol.state.State;
 import dev.holdfast.server.drift.HeadSurvey.Place;
 import dev.holdfast.server.translation.Field;
 import dev.holdfast.server.translation.SourceMessages;
 import dev.holdfast.server.translation.SourceRequests;
 import dev.holdfast.source.Checkout;
+import dev.holdfast.source.Head;
 import dev.holdfast.source.Source;
 import dev.holdfast.source.SourceZone;
+import dev.holdfast.source.Standing;
 import dev.holdfast.v1.CheckCommitRequest;
 import dev.holdfast.v1.CheckCommitResponse;
 import dev.holdfast.v1.HeadState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +39,8 @@ public final class CommitProgress {
 
   private static final Pattern NUMBER = Pattern.compile("0*[1-9][0-9]{0,17}");
 
-  /// A planner reports its zones twice a second, apart from its offers. So it may move the heads of
-  /// the other zones just before it reports a new zone whose file is broken.
+  /// A report that was already under way when a head moved does not have the zones of the new
+  /// commit.
   private static final Duration REPORT_DELAY = Duration.ofSeconds(2);
 
   private static final int LISTED_ZONES = 20;
@@ -194,10 +198,24 @@ public final class CommitProgress {
                     || source(place.source()).historyOf(head).stream().anyMatch(this::matches));
   }
 
-  /// Files that are submitted once have no planner, and so no copy.
+  /// A planner sends reports and offers in separate threads. So it may move the heads of the other
+  /// zones before it reports a new zone whose file is broken or still settling. Its next report
+  /// shows that, unless it has stopped.
   private boolean mayLackReport(SourceZone stored) {
-    return !stored.head().copies().isEmpty()
-        && stored.head().by().at().plus(REPORT_DELAY).isAfter(state.clock());
+    Instant moved = stored.head().by().at();
+    List<String> planners =
+        stored.head().copies().stream()
+            .filter(it -> it.standing() == Standing.AT_HEAD)
+            .map(Head.Copy::planner)
+            .toList();
+    boolean isReported =
+        planners.stream()
+            .flatMap(it -> Stream.ofNullable(state.planners().byKey().get(it)))
+            .anyMatch(it -> !it.reportedAt().isBefore(moved));
+    return !planners.isEmpty()
+        && moved
+            .plus(isReported ? REPORT_DELAY : PlannerStatus.SILENT_AFTER)
+            .isAfter(state.clock());
   }
 
   private Source source(String name) {

@@ -68,7 +68,7 @@ public final class DriftMessages {
           "Update this planner's files; until then it only checks backends in the zone. To go back to its files on purpose, "
               + ACCEPT;
       case DRIFT_CAUSE_FILES_DIVERGED ->
-          "Bring this planner's clone to the newest commit of the source's branch. If the history was rewritten and this planner is right, "
+          "Bring this planner's clone to the newest commit of the source's branch. If this planner's commit is the right one, as after a forced push, "
               + ACCEPT;
       case DRIFT_CAUSE_FILES_NOT_COMPARABLE ->
           "Give this planner's files a commit or a number, as the source has. To change how the source is ordered, "
