@@ -3,10 +3,13 @@ package dev.holdfast.chaos.simulation;
 import dev.holdfast.chaos.simulation.judge.BreachException;
 import dev.holdfast.chaos.simulation.protections.Protections;
 import dev.holdfast.chaos.simulation.protections.RareOrdersTest;
+import dev.holdfast.chaos.simulation.sources.RareDeliveriesTest;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Finds the first seed that breaks a promise. It is loaded together with a changed product, in a
 /// class loader of its own, so its results are plain text.
@@ -52,12 +55,18 @@ public final class FirstBrokenSeed {
         .orElse("");
   }
 
-  /// Plays one script of [RareOrdersTest].
+  /// Plays one script of [RareOrdersTest] or [RareDeliveriesTest].
   ///
   /// @return the broken property, and on the next line the failure; empty if the script passes
   public static String play(String script) throws ReflectiveOperationException {
+    Method method =
+        Stream.of(RareOrdersTest.class, RareDeliveriesTest.class)
+            .flatMap(it -> Stream.of(it.getMethods()))
+            .filter(it -> it.getName().equals(script))
+            .findFirst()
+            .orElseThrow();
     try {
-      RareOrdersTest.class.getMethod(script).invoke(new RareOrdersTest());
+      method.invoke(method.getDeclaringClass().getConstructor().newInstance());
       return "";
     } catch (InvocationTargetException failed) {
       Throwable cause = failed.getCause();

@@ -56,7 +56,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/Protocol.java",
                     "return state.requests().spent().contains(id)",
                     "return id.isEmpty()"))
-            .from(7),
+            .from(11),
         Mutation.of(
                 "a leader stamps by its own clock",
                 List.of("expiry in time"),
@@ -76,7 +76,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/plans/RollBackTransition.java",
                     "state.has(Feature.ONLY_REAL_CHANGES)",
                     "false"))
-            .from(32),
+            .from(44),
         Mutation.of(
                 "a deleted zone leaves a floor under all others",
                 List.of("zones are apart"),
@@ -84,7 +84,7 @@ final class FoundFaults {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "if (!state.has(Feature.FLOORS_BY_ZONE)) {",
                     "if (last > 0) {"))
-            .from(26),
+            .from(48),
         Mutation.of(
                 "open plans are never given up",
                 List.of("no wedge"),

@@ -54,6 +54,11 @@ final class Mutant implements AutoCloseable {
     return call("huntInProtections", first, seeds);
   }
 
+  /// See [FirstBrokenSeed#huntInSources].
+  String huntInSources(long first, long seeds) {
+    return call("huntInSources", first, seeds);
+  }
+
   /// See [FirstBrokenSeed#describe].
   String describe(long seed) {
     return call("describe", seed);

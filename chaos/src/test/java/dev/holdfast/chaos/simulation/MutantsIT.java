@@ -47,10 +47,22 @@ class MutantsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.holdfast.chaos.simulation.ScriptedBugs#all")
+  @MethodSource({
+    "dev.holdfast.chaos.simulation.ScriptedBugs#all",
+    "dev.holdfast.chaos.simulation.SourceBugs#scripted"
+  })
   void eachScriptFindsItsBug(Mutation mutation, @TempDir Path folder) throws IOException {
     try (Mutant mutant = Mutant.of(mutation, folder)) {
       assertFound(mutation, mutant.play(mutation.name()));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.holdfast.chaos.simulation.SourceBugs#all")
+  void findsEachMissingRuleOfTheSources(Mutation mutation, @TempDir Path folder)
+      throws IOException {
+    try (Mutant mutant = Mutant.of(mutation, folder)) {
+      assertFound(mutation, mutant.huntInSources(mutation.firstSeed(), SEEDS));
     }
   }
 

@@ -49,7 +49,7 @@ final class Mutations {
                     PROTOCOL + "protocol/zones/ZoneTransitions.java",
                     "deleted = deleted.with(name, state.zones().find(name).orElseThrow().serial());",
                     ""))
-            .from(15),
+            .from(25),
         NO_NEVER_EMPTY,
         Mutation.of(
             "request ids ignored",
@@ -73,7 +73,7 @@ final class Mutations {
                     PROTOCOL + "protocol/plans/CleanUpTransitions.java",
                     "return state.targets().claim(plan.generation(), state.clock())",
                     "return state.targets().claim(-1, state.clock())"))
-            .from(6),
+            .from(7),
         Mutation.of(
             "a freeze holds against atomic changes only",
             List.of("freezes hold"),

@@ -22,7 +22,11 @@ final class PlannerBugs {
                 edit(
                     PLANNER + "Findings.java",
                     "if (!verdict.isSettled()) {",
-                    "if (verdict.drift().isPresent()) {"))
+                    "if (verdict.drift().isPresent()) {"),
+                edit(
+                    PLANNER + "FollowedZone.java",
+                    "head.orElseThrow().doubtedAt() <= agreed.get().at",
+                    "true"))
             .from(10),
         Mutation.of(
                 "a plan for a name that has left the files stays",

@@ -43,7 +43,7 @@ final class ProtectionBugs {
                     WRITE + "Proposals.java",
                     "} else if (!definition.isEmpty()) {",
                     "} else if (!definition.isEmpty() && !writer.undoes()) {"))
-            .from(38),
+            .from(58),
         Mutation.of(
                 "an edit does not wait for its new checks",
                 FAIL_OVER,
@@ -54,12 +54,12 @@ final class ProtectionBugs {
                 FAIL_OVER,
                 edit(WRITE + "RemovalLimit.java", "!leavesPoolOf(", "number >= 0 || leavesPoolOf("),
                 edit(WRITE + "RemovalLimit.java", "lost.size() - entering", "lost.size()"))
-            .from(8),
+            .from(44),
         Mutation.of(
                 "a drain takes the last working address without force",
                 FAIL_OVER,
                 edit(SELECTION, "drained.filter(this::works).isPresent()", "drained.isPresent()"))
-            .from(79),
+            .from(100),
         Mutation.of(
                 "the clients of a dead region get no healthy one",
                 FAIL_OVER,
@@ -87,7 +87,7 @@ final class ProtectionBugs {
                     WRITE + "AnswerWriter.java",
                     "!update.before().definition().hasTargets()",
                     "update.before().definition().isEmpty()"))
-            .from(8),
+            .from(44),
         Mutation.of(
             "a name that answers with dead addresses counts as degraded",
             TRUTH,
@@ -117,7 +117,7 @@ final class ProtectionBugs {
                 FAIL_OVER,
                 edit(SELECTION, "works ? weight(member) : 0", "works ? 1 : 0"),
                 edit(SELECTION, "value()) ? weight(member) : 0", "value()) ? 1 : 0"))
-            .from(172));
+            .from(230));
   }
 
   private static List<Mutation> ofOrphans() {
@@ -139,7 +139,7 @@ final class ProtectionBugs {
                     MARKED,
                     "|| byPermission.get(permission.get().suffix()) > permission.get().terms().budget()",
                     ""))
-            .from(3));
+            .from(24));
   }
 
   private static List<Mutation> ofPermissions() {
@@ -177,7 +177,7 @@ final class ProtectionBugs {
                     WRITE + "RetirementLimit.java",
                     "!lifted.contains(it.name())",
                     "lifted.isEmpty()"))
-            .from(93),
+            .from(99),
         Mutation.of(
                 "a retirement cannot use the whole budget",
                 PROGRESS,
@@ -189,7 +189,7 @@ final class ProtectionBugs {
   }
 
   private static List<Mutation> ofEveryWrite() {
-    return List.of(Mutations.NO_FENCE.from(23), Mutations.NO_NEVER_EMPTY.from(15));
+    return List.of(Mutations.NO_FENCE.from(73), Mutations.NO_NEVER_EMPTY.from(15));
   }
 
   private static List<Mutation> ofZoneGuard() {
@@ -201,7 +201,7 @@ final class ProtectionBugs {
                     WRITE + "Writer.java",
                     "RollBack _ -> new Row(Counted.NO",
                     "RollBack _ -> new Row(Counted.YES"))
-            .from(17),
+            .from(25),
         Mutation.of(
                 "the zone guard judges each slice by itself",
                 CONTAINMENT,
@@ -248,7 +248,7 @@ final class ProtectionBugs {
                     WRITE + "ChangeLimit.java",
                     "Zones after = refunded(zones);",
                     "Zones after = zones;"))
-            .from(17),
+            .from(25),
         Mutation.of(
                 "a new name below a wildcard does not count",
                 CONTAINMENT,
@@ -256,7 +256,7 @@ final class ProtectionBugs {
                     WRITE + "NewNames.java",
                     "return wildcardOver(name, plan).isPresent()",
                     "return plan < 0"))
-            .from(13),
+            .from(15),
         Mutation.of(
                 "the apex does not go last",
                 CONTAINMENT,
@@ -264,7 +264,7 @@ final class ProtectionBugs {
                     PROTOCOL + "protocol/plans/Enactment.java",
                     "apexes.add(name);",
                     "write(writer, plan, owner, contents, name);"))
-            .from(32),
+            .from(43),
         Mutation.of(
                 "a stage passes that has changed nothing",
                 CONTAINMENT,

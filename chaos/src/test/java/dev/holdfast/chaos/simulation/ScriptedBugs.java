@@ -67,7 +67,7 @@ final class ScriptedBugs {
         of(
             "anEditStaysWholeAfterAPeerHadNewerFiles",
             "containment",
-            edit(PLANNER + "Verdict.java", "|| it.cause() == Drift.Cause.NEWER_FILES", "")),
+            edit(PLANNER + "Proposer.java", "if (!zones.isEmpty()) {", "if (zones == null) {")),
         of(
             "aLatePlannerNeitherKeepsNorRestoresARetiredName",
             "AssertionError",
@@ -77,7 +77,7 @@ final class ScriptedBugs {
                 "if (version.digest() != 0) {")));
   }
 
-  private static Mutation of(String script, String property, Edit edit) {
+  static Mutation of(String script, String property, Edit edit) {
     return Mutation.of(script, List.of(property), edit);
   }
 }

@@ -63,11 +63,6 @@ record Ledger(
             owner.isWithin(part.zone) && head(part).orElseThrow().entries.containsKey(owner));
   }
 
-  boolean wasInAHead(DomainName owner) {
-    return known.stream()
-        .anyMatch(it -> owner.isWithin(it.zone) && it.files.entries.containsKey(owner));
-  }
-
   Ledger copy() {
     return new Ledger(
         new LinkedHashMap<>(heads),

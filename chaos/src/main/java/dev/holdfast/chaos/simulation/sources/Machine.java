@@ -63,7 +63,7 @@ final class Machine {
     planning =
         () -> {
           hasWork = planner.followFiles();
-          planner.report();
+          while (planner.report()) {}
         };
   }
 

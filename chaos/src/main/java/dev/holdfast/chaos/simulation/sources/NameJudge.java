@@ -63,7 +63,9 @@ final class NameJudge {
     }
     // Release 0.3.0 retires by votes, whatever has become of the plan.
     if (!(command instanceof Command.ReportOrphans)) {
-      LAYOUTS.forEach(layout -> judgeAnswers(before, after, command, layout));
+      LAYOUTS.stream()
+          .filter(layout -> owners.stream().anyMatch(layout.names::contains))
+          .forEach(layout -> judgeAnswers(before, after, command, layout));
     }
   }
 
@@ -144,13 +146,17 @@ final class NameJudge {
 
   /// The records and the heads have stayed as they are for this time.
   void lasted(State state, Duration time) {
+    ledger.liveWithout().keySet().removeIf(ledger::isInAHead);
+    if (time.isZero()) {
+      return;
+    }
     Set<DomainName> ofLiveHeads = new HashSet<>();
     for (Ledger.Part part : ledger.heads().keySet()) {
       if (part.zone().equals(Layout.SHOP) && outstanding(state, part).isEmpty()) {
         ofLiveHeads.addAll(part.repository().team.layout().names);
       }
     }
+    ofLiveHeads.removeIf(ledger::isInAHead);
     ofLiveHeads.forEach(owner -> ledger.liveWithout().merge(owner, time, Duration::plus));
-    ledger.liveWithout().keySet().removeIf(ledger::isInAHead);
   }
 }

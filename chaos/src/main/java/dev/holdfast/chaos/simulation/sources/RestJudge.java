@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /// At rest, each zone is as the newest files that a running planner has, or the drift lists what
 /// differs.
@@ -101,13 +100,9 @@ final class RestJudge {
   }
 
   /// After the delay, the names that have left all files are gone.
-  ///
-  /// @param restored whether a person may have brought the name back after its retirement
-  void judgeRetirements(Predicate<DomainName> restored) {
+  void judgeRetirements() {
     for (DomainName owner : Layout.ALL) {
-      if (!store.state().zones().contents(owner).isEmpty()
-          && !store.ledger().isInAHead(owner)
-          && !restored.test(owner)) {
+      if (!store.state().zones().contents(owner).isEmpty() && !store.ledger().isInAHead(owner)) {
         throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
       }
     }

@@ -130,7 +130,7 @@ final class Run implements Scenario.Play<Situation> {
     if (!isUpgrade) {
       world.pass(Operator.RETIREMENT_DELAY);
       agents.round();
-      judge.judgeRetirements(_ -> false);
+      judge.judgeRetirements();
     }
     world.count(Situation.ARRIVED);
   }

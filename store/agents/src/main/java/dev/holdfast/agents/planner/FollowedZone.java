@@ -256,7 +256,8 @@ final class FollowedZone {
     boolean lags = had.filter(it -> it.version().isSameAs(own)).isPresent();
     return !lags
         || head.get().isContested()
-        || (!saysWhatHeadSays() && standingSince.isBefore(lateSince));
+        || ((!saysWhatHeadSays() || head.get().extent() == Extent.PARTLY_PLANNED)
+            && standingSince.isBefore(lateSince));
   }
 
   /// For a zone without files: whether the planner had them, and the store still expects them.

@@ -1,0 +1,293 @@
+package dev.holdfast.chaos.simulation;
+
+import static dev.holdfast.chaos.simulation.Mutation.PROTOCOL;
+import static dev.holdfast.chaos.simulation.Mutation.edit;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Bugs that the simulation of sources must find. Each takes away one rule by which the store
+/// orders plan files and retires their names.
+final class SourceBugs {
+  private static final String SOURCES = PROTOCOL + "protocol/sources/";
+  private static final String PLANNER =
+      "../store/agents/src/main/java/dev/holdfast/agents/planner/";
+  private static final String ORDER = SOURCES + "VersionOrder.java";
+  private static final String MOVES = SOURCES + "HeadMoves.java";
+  private static final String LIVENESS = SOURCES + "HeadLiveness.java";
+  private static final String MARKED = SOURCES + "MarkedNames.java";
+  private static final String LIMIT = PROTOCOL + "protocol/write/RetirementLimit.java";
+  private static final String ZONE = PLANNER + "FollowedZone.java";
+  private static final List<String> BACK = List.of("no way back");
+  private static final List<String> RACE = List.of("no way back", "wholly live", "retirement");
+  private static final List<String> STUCK = List.of("newest or listed", "progress");
+  private static final List<String> NOT_LIVE = List.of("wholly live", "newest or listed");
+  private static final List<String> DELETED = List.of("retirement", "keeps answering");
+
+  private SourceBugs() {}
+
+  static List<Mutation> all() {
+    return Stream.of(ofOrder(), ofWaysBack(), ofMoves(), ofLiveness(), ofRetirement(), ofUpgrade())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /// The bug that each script of `RareDeliveriesTest` must find.
+  static List<Mutation> scripted() {
+    return Stream.concat(ofScriptsOnHeads().stream(), ofScriptsOnNames().stream()).toList();
+  }
+
+  private static List<Mutation> ofScriptsOnHeads() {
+    return List.of(
+        ScriptedBugs.of(
+            "unknownFilesWaitWhileAnotherPlannerHasTheHead",
+            "no way back",
+            edit(ORDER, "hadHead() || isUncontested", "true")),
+        ScriptedBugs.of(
+            "outvotedFilesDoNotPassWhenTheOtherPlannerFallsSilent",
+            "AssertionFailedError",
+            edit(ORDER, "it.standing() == Standing.OUTVOTED", "false")),
+        ScriptedBugs.of(
+            "aForcedPushPassesOnceAllPlannersHaveIt",
+            "AssertionFailedError",
+            edit(ORDER, "if (haveAllLeftTheHead()) {", "if (head == null) {")),
+        ScriptedBugs.of(
+            "aCommitAndItsRevertInOnePullCancelThePlanOfTheCommit",
+            "wholly live",
+            edit(ZONE, "if (!knowsAllChanges) {", "if (agreed.isEmpty()) {")),
+        ScriptedBugs.of(
+            "theFirstOfTwoSourcesDecidesTheirName",
+            "progress",
+            edit(
+                PROTOCOL + "source/Sources.java",
+                ".map(SourceZone::source)",
+                ".map(SourceZone::source).filter(String::isEmpty)")),
+        ScriptedBugs.of(
+            "aComparisonFromBeforeAnAbandonmentConfirmsNothing",
+            "wholly live",
+            edit(MOVES, "before.doubtedAt() > offer.base()", "false")),
+        ScriptedBugs.of(
+            "aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead",
+            "no way back",
+            edit(LIVENESS, "doubts.doubtWhereItWaits(plan, true)", "{}")),
+        ScriptedBugs.of(
+            "anEarlierPlannerYieldsToThePlanThatReplacesItsOwn",
+            "AssertionFailedError",
+            edit(PLANNER + "Proposer.java", "replaced.since() + 1", "0")),
+        ScriptedBugs.of(
+            "aTeamKeepsItsOwnSourceAfterAnotherHasListedItsNames",
+            "newest or listed",
+            edit(SOURCES + "SourceTransitions.java", "shared > 0 ? marked : 0", "marked")));
+  }
+
+  private static List<Mutation> ofScriptsOnNames() {
+    return List.of(
+        ScriptedBugs.of(
+            "aHostStaysWhileARecordByHandPointsToIt",
+            "keeps answering",
+            edit(LIMIT, "isHost(update, draft.zones())", "false")),
+        ScriptedBugs.of(
+            "nothingIsRetiredAfterAPutHasOvertakenAnOpenPlan",
+            "keeps answering",
+            edit(MOVES, "return next.doubted(change);", "return next;")),
+        ScriptedBugs.of(
+            "nothingIsRetiredAfterAPutHasOvertakenASealedPlan",
+            "keeps answering",
+            edit(LIVENESS, "|| isAwaited(was)", "")),
+        ScriptedBugs.of(
+            "aNameReturnsThatIsRetiredWhileItsPlannerPauses",
+            "wholly live",
+            edit(SOURCES + "RetirementTransitions.java", ".moved(change.revision(), 0)", "")),
+        ScriptedBugs.of(
+            "aRollBackOutsideTheHeadKeepsTheWildcard",
+            "wholly live",
+            edit(MOVES, "if (isRolledBack(name)) {", "if (name == null) {")),
+        ScriptedBugs.of(
+            "aSourceDoesNotRetireTheOrphansOfAnotherTeam",
+            "retirement",
+            edit(SOURCES + "OldOrphanVotes.java", "owners(it).equals(owners(list))", "true")));
+  }
+
+  private static List<Mutation> ofOrder() {
+    return List.of(
+        Mutation.of(
+            "the files read last win",
+            BACK,
+            edit(
+                ORDER,
+                "if (byItself == Standing.NEWER) {",
+                "if (!offered.hadHead() && reported.isEmpty()) { return Standing.NEWER; } if (byItself == Standing.NEWER) {")),
+        Mutation.of(
+                "a commit that lacks the head is newer",
+                BACK,
+                edit(ORDER, "case APART -> Standing.DIVERGED", "case APART -> Standing.NEWER"))
+            .from(11),
+        Mutation.of(
+                "times decide although the clone has the history",
+                STUCK,
+                edit(
+                    ORDER,
+                    "switch (offered.ancestry())",
+                    "switch (offered.ancestry() == Checkout.Ancestry.AFTER ? Checkout.Ancestry.UNKNOWN : offered.ancestry())"))
+            .from(29),
+        Mutation.of(
+                "a shallow clone is always newer",
+                BACK,
+                edit(
+                    ORDER,
+                    ".isAfter(ofHead.commit().orElseThrow().time())",
+                    ".getEpochSecond() > 0"))
+            .from(145),
+        Mutation.of(
+                "a lower number is newer",
+                BACK,
+                edit(ORDER, "own.number() > ofHead.number()", "true"))
+            .from(7),
+        Mutation.of(
+                "former digests are forgotten",
+                BACK,
+                edit(ORDER, "head.formerDigests().contains(version.digest())", "false"))
+            .from(51));
+  }
+
+  private static List<Mutation> ofWaysBack() {
+    return List.of(
+        Mutation.of(
+                "one planner takes the zone back for all",
+                BACK,
+                edit(ORDER, "if (others.isEmpty()) {", "if (others.isEmpty() || hadHead()) {"))
+            .from(7),
+        Mutation.of(
+                "a planner that never had the head goes back",
+                BACK,
+                edit(
+                    ORDER,
+                    "return hadHead() && !isOutvoted();",
+                    "return !offer.planner().isEmpty();"))
+            .from(2),
+        Mutation.of(
+                "a restart with an old clone counts as a forced push",
+                BACK,
+                edit(ORDER, "isOrdered() && version.checkout().commit().isPresent()", "false"))
+            .from(2),
+        Mutation.of(
+                "a commit that people went back from returns",
+                BACK,
+                edit(ORDER, "source.rejected().contains(own.key())", "false"))
+            .from(52),
+        Mutation.of(
+                "an operator accepts every version at once",
+                BACK,
+                edit(ORDER, "head.accepted().filter(version::isSameAs)", "head.accepted()"))
+            .from(3),
+        Mutation.of(
+            "an accepted version stays refused",
+            STUCK,
+            edit(ORDER, "head.accepted().filter(version::isSameAs).isPresent()", "false")));
+  }
+
+  private static List<Mutation> ofMoves() {
+    return List.of(
+        Mutation.of(
+                "a head moves without compare-and-set",
+                RACE,
+                edit(ORDER, "head.movedAt() > offer.base()", "false"))
+            .from(51),
+        Mutation.of(
+                "a plan is sealed without a check of its version",
+                RACE,
+                edit(MOVES, "if (!standing.mayPlan()) {", "if (plan == null) {"))
+            .from(13),
+        Mutation.of(
+                "a version without edits leaves the head",
+                STUCK,
+                edit(
+                    ZONE,
+                    "standing != Standing.AT_HEAD",
+                    "standing != Standing.AT_HEAD && !saysWhatHeadSays()"))
+            .from(2));
+  }
+
+  private static List<Mutation> ofLiveness() {
+    return List.of(
+        Mutation.of(
+            "a head is live while its plan waits",
+            NOT_LIVE,
+            edit(LIVENESS, "&& planWaits.getAsBoolean()", "&& false")),
+        Mutation.of(
+                "an abandoned plan leaves no doubt",
+                NOT_LIVE,
+                edit(LIVENESS, "doubts.doubtWhereItWaits(plan, false)", "{}"))
+            .from(4),
+        Mutation.of(
+                "an aborted roll-out leaves no doubt",
+                NOT_LIVE,
+                edit(LIVENESS, "it.live().change().isUndo()", "false"))
+            .from(74),
+        Mutation.of(
+                "a rolled-back name counts as live",
+                NOT_LIVE,
+                edit(LIVENESS, "if (!stored.rolledBack().isEmpty()) {", "if (stored == null) {"))
+            .from(22),
+        Mutation.of(
+            "a restored head counts as live",
+            NOT_LIVE,
+            edit(PROTOCOL + "protocol/Restoration.java", ".doubted(by)", "")));
+  }
+
+  private static List<Mutation> ofRetirement() {
+    return List.of(
+        Mutation.of(
+                "the delay runs while the head is not live",
+                DELETED,
+                edit(
+                    MARKED,
+                    ".plus(it.marks().get(name.owner()).liveTime())",
+                    ".with(it.marks().get(name.owner()).at())"))
+            .from(4),
+        Mutation.of(
+                "a script deletes a name that is in the files",
+                DELETED,
+                edit(LIMIT, "state.sources().have(update.before())", "false"))
+            .from(12),
+        Mutation.of(
+                "a name is retired that another source has",
+                DELETED,
+                edit(
+                    LIMIT,
+                    "state.sources().have(update.before())",
+                    "!isOfOrphans && state.sources().have(update.before())"),
+                edit(MARKED, "if (state.sources().have(name)) {", "if (name == null) {"),
+                edit(SOURCES + "RetirementTransitions.java", "|| state.sources().have(name)", ""))
+            .from(11),
+        Mutation.of(
+                "an orphan that stays hides the wildcard from a retired name",
+                DELETED,
+                edit(SOURCES + "OrphanSurvey.java", "keepHiddenNames(when, due);", ""))
+            .from(139),
+        Mutation.of(
+            "a name that leaves the files gets no mark",
+            STUCK,
+            edit(MOVES, "if (!stored.names().containsKey(owner)) {", "if (owner != null) {")));
+  }
+
+  private static List<Mutation> ofUpgrade() {
+    return List.of(
+        Mutation.of(
+                "an upgraded planner overwrites newer files of the earlier release",
+                BACK,
+                edit(
+                    PLANNER + "EarlierPlanners.java",
+                    "!commit.get().time().isAfter(name.editedAt())",
+                    "false"))
+            .from(20),
+        Mutation.of(
+                "a name is retired beside a planner of the earlier release",
+                DELETED,
+                edit(
+                    MARKED,
+                    "return own.isEmpty()",
+                    "if (own.isEmpty()) { return false; } return own.isEmpty()"))
+            .from(15));
+  }
+}

@@ -1,0 +1,278 @@
+package dev.holdfast.chaos.simulation.sources;
+
+import static dev.holdfast.chaos.simulation.sources.Layout.RED;
+import static dev.holdfast.chaos.simulation.sources.Layout.address;
+import static dev.holdfast.chaos.simulation.sources.Team.Order.GIT;
+import static dev.holdfast.chaos.simulation.sources.Team.Order.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.QuietAgents;
+import dev.holdfast.chaos.simulation.engine.SeededRandom;
+import dev.holdfast.dns.text.RdataText;
+import dev.holdfast.protocol.state.Command;
+import dev.holdfast.protocol.state.Formats;
+import dev.holdfast.record.RecordSet;
+import dev.holdfast.record.RecordSets;
+import dev.holdfast.record.RecordType;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Orders of events that few random runs have. The judges check every command, and `MutantsIT` runs
+/// each script with the bug that it must find.
+@ExtendWith(QuietAgents.class)
+public class RareDeliveriesTest {
+  private final SeededRandom chance = new SeededRandom(0);
+  private final World world = new World(false);
+  private final Store store = new Store(world, Formats.NEWEST);
+  private final Agents agents = new Agents(world, store, 1000, chance);
+  private final Operator operator = new Operator(world, store);
+  private Repository red;
+
+  @Test
+  public void unknownFilesWaitWhileAnotherPlannerHasTheHead() {
+    contestUnknownFiles();
+    assertThat(live("n1")).isEqualTo(address(3));
+  }
+
+  @Test
+  public void outvotedFilesDoNotPassWhenTheOtherPlannerFallsSilent() {
+    contestUnknownFiles();
+    restFor(Duration.ofMinutes(3));
+    agents.machines.removeFirst();
+    restFor(Duration.ofMinutes(2));
+    assertThat(live("n1")).isEqualTo(address(3));
+  }
+
+  @Test
+  public void aForcedPushPassesOnceAllPlannersHaveIt() {
+    begin(GIT, 2);
+    commit("n1", 2);
+    agents.machines.forEach(Machine::pull);
+    agents.rest();
+    red.forceBack(1);
+    deliver(0);
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(2));
+
+    deliver(1);
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
+  @Test
+  public void aCommitAndItsRevertInOnePullCancelThePlanOfTheCommit() {
+    begin(GIT, 2);
+    commit("n1", 2);
+    deliver(0);
+    red.revert();
+    deliver(1);
+    agents.enact();
+    assertThat(live("n1")).isEqualTo(address(1));
+  }
+
+  @Test
+  public void theFirstOfTwoSourcesDecidesTheirName() {
+    begin(GIT, 1);
+    red.commit(files -> files.put(Layout.SHARED, address(1)));
+    deliver(0);
+    Repository blue = repository(Layout.BLUE, GIT, "blue");
+    blue.commit(files -> files.put(Layout.SHARED, address(2)));
+    agents.addMachine(blue, false).pull();
+    agents.rest();
+    assertThat(store.state().zones().contents(Layout.SHARED)).isEqualTo(address(1));
+  }
+
+  @Test
+  public void aComparisonFromBeforeAnAbandonmentConfirmsNothing() {
+    begin(GIT, 1);
+    commit("n1", 2);
+    deliver(0);
+    red.commit(_ -> {});
+    Caller planner = pauseBeforeWrite(1);
+    operator.send(new Command.AbandonPlan(store.state().lastGeneration()));
+    planner.resume();
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(2));
+  }
+
+  @Test
+  public void aHostStaysWhileARecordByHandPointsToIt() {
+    begin(GIT, 1);
+    operator.put(RED.name("post"), record(RecordType.MX, "10 " + RED.name("o1")));
+    red.commit(files -> RED.optional.forEach(files::remove));
+    deliver(0);
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("o1")).isEqualTo(address(1));
+    assertThat(live("o2")).isEqualTo(RecordSets.NONE);
+  }
+
+  @Test
+  public void nothingIsRetiredAfterAPutHasOvertakenAnOpenPlan() {
+    begin(GIT, 1);
+    red.commit(RED::swapWildcard);
+    Caller planner = pauseBeforeWrite(2);
+    operator.put(RED.wildcard, record(RecordType.TXT, "token"));
+    agents.machines.clear();
+    planner.resume();
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("b.w")).isEqualTo(address(1));
+  }
+
+  @Test
+  public void nothingIsRetiredAfterAPutHasOvertakenASealedPlan() {
+    begin(GIT, 1);
+    red.commit(RED::swapWildcard);
+    deliver(0);
+    operator.put(RED.wildcard, record(RecordType.TXT, "token"));
+    agents.machines.clear();
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("b.w")).isEqualTo(address(1));
+  }
+
+  @Test
+  public void aNameReturnsThatIsRetiredWhileItsPlannerPauses() {
+    begin(GIT, 1);
+    red.commit(files -> files.remove(RED.name("o1")));
+    deliver(0);
+    red.revert();
+    Caller planner = pauseBeforeWrite(1);
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("o1")).isEqualTo(RecordSets.NONE);
+
+    planner.resume();
+    agents.rest();
+    assertThat(live("o1")).isEqualTo(address(1));
+  }
+
+  @Test
+  public void aRollBackOutsideTheHeadKeepsTheWildcard() {
+    begin(GIT, 2);
+    long firstPlan = store.state().lastGeneration();
+    red.commit(RED::swapWildcard);
+    deliver(0);
+    agents.enact();
+    operator.rollBack(new Command.Selection.LiveFrom(firstPlan));
+    red.revert();
+    deliver(1);
+    restFor(Duration.ofMinutes(1));
+    assertThat(live("b.w")).isEqualTo(RecordSets.NONE);
+    assertThat(live("*.w")).isEqualTo(address(2));
+  }
+
+  @Test
+  public void aPlanOfTheEarlierReleaseEndsTheLivenessOfTheHead() {
+    begin(GIT, 1);
+    agents.addMachine(red, true);
+    commit("n1", 2);
+    deliver(1);
+    agents.enact();
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(2));
+  }
+
+  @Test
+  public void anEarlierPlannerYieldsToThePlanThatReplacesItsOwn() {
+    begin(NONE, 1);
+    commit("n1", 2);
+    deliver(0);
+    agents.rest();
+    agents.addMachine(red, true);
+    agents.rest();
+    operator.accept(red.tip());
+    agents.rest();
+    assertThat(live("n1")).isEqualTo(address(2));
+  }
+
+  @Test
+  public void aTeamKeepsItsOwnSourceAfterAnotherHasListedItsNames() {
+    beginWithTwoEarlierTeams();
+
+    // The report of the first planner replaces that of the silent one.
+    world.pass(Duration.ofMinutes(2));
+    deliver(0);
+    agents.machines.forEach(Machine::upgrade);
+    agents.rest();
+    assertThat(store.state().sources().byName()).hasSize(2);
+  }
+
+  @Test
+  public void aSourceDoesNotRetireTheOrphansOfAnotherTeam() {
+    Repository blue = beginWithTwoEarlierTeams();
+    operator.freeze(Layout.BLUE.wildcard);
+    blue.commit(Layout.BLUE::swapWildcard);
+    deliver(1);
+    deliver(0);
+    agents.machines.forEach(Machine::upgrade);
+    restFor(Duration.ofMinutes(1));
+    assertThat(store.state().zones().contents(Layout.BLUE.name("b.w"))).isEqualTo(address(1));
+  }
+
+  private Repository repository(Layout layout, Team.Order order, String source) {
+    return new Repository(new Team(layout, order, source), world, chance);
+  }
+
+  private void begin(Team.Order order, int planners) {
+    operator.createZones();
+    red = repository(RED, order, "");
+    for (int i = 0; i < planners; i++) {
+      agents.addMachine(red, false);
+    }
+    agents.rest();
+  }
+
+  /// Returns the repository of the second team.
+  private Repository beginWithTwoEarlierTeams() {
+    begin(GIT, 0);
+    Repository blue = repository(Layout.BLUE, GIT, "");
+    agents.addMachine(red, true);
+    agents.addMachine(blue, true);
+    agents.round();
+    return blue;
+  }
+
+  /// The second planner gets files without an order that the first one has skipped.
+  private void contestUnknownFiles() {
+    begin(NONE, 2);
+    commit("n1", 2);
+    commit("n1", 3);
+    deliver(0);
+    agents.rest();
+    agents.machines.get(1).checkOut(1);
+    agents.rest();
+  }
+
+  private void commit(String label, int address) {
+    red.commit(files -> files.put(RED.name(label), address(address)));
+  }
+
+  /// One clone pulls, and its planner takes a step.
+  private void deliver(int machine) {
+    agents.machines.get(machine).pull();
+    agents.machines.get(machine).step();
+  }
+
+  private Caller pauseBeforeWrite(int write) {
+    Machine machine = agents.machines.getFirst();
+    machine.pull();
+    machine.caller().takeUntil(write, false, machine::work);
+    assertThat(machine.caller().isPaused()).isTrue();
+    return machine.caller();
+  }
+
+  private void restFor(Duration time) {
+    Instant end = world.now().plus(time);
+    while (world.now().isBefore(end)) {
+      agents.rest();
+    }
+  }
+
+  private RecordSets live(String label) {
+    return store.state().zones().contents(RED.name(label));
+  }
+
+  private static RecordSets record(RecordType type, String value) {
+    return RecordSets.of(RecordSet.of(type, Layout.TTL_SECONDS, RdataText.parse(type, value)));
+  }
+}
