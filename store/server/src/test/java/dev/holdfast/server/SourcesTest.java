@@ -133,6 +133,16 @@ class SourcesTest {
   }
 
   @Test
+  void aLatePlannerWithTheSameRecordsIsListedWhileTheZoneNeedsARepair() {
+    long plan = dns.plan(dns.version("p1", "ab", files(ZONE, 1)), "a.example.", "192.0.2.2");
+    dns.report("p2", ZONE);
+    dns.offer("p2", "a", files(ZONE, 1));
+    change(new Command.AbandonPlan(plan));
+
+    assertThat(causes()).containsExactly(DRIFT_CAUSE_FILES_BEHIND);
+  }
+
+  @Test
   void listsDifferentErrorsOfTwoPlannersInOneZone() {
     report("p1", "no repository", true);
     report("p2", "no such type", true);

@@ -15,8 +15,10 @@ import picocli.CommandLine.Parameters;
 /// Lists the heads.
 @Command(
     name = "list",
-    description =
-        "Lists the version that each source has in each zone, whether it is wholly live, and the planners that have another version.",
+    description = {
+      "Lists the version that each source has in each zone.",
+      "It also shows whether that version is wholly live, and which planners have another one."
+    },
     footer = {"  holdfast source list", "  holdfast source list eu.example. --output json"})
 final class ListSources extends ClusterCommand {
 

@@ -227,14 +227,16 @@ public final class HeadSurvey {
         .takeWhile(it -> name.apply(it).isWithin(top));
   }
 
-  /// Why a planner's version is drift. An older version with the head's records is none, because it
-  /// lacks nothing in this zone.
+  /// Why a planner's version is drift. An older version with the head's records is none, unless the
+  /// zone needs a repair, which that planner may not make.
   Optional<DriftCause> causeOf(SourceZone stored, Head.Copy copy) {
     Optional<DriftCause> cause =
         switch (copy.standing()) {
           case BEHIND ->
               Optional.of(DriftCause.DRIFT_CAUSE_FILES_BEHIND)
-                  .filter(_ -> copy.version().digest() != stored.head().version().digest());
+                  .filter(_ ->
+                      copy.version().digest() != stored.head().version().digest()
+                          || stored.extent() == HeadProgress.Extent.PARTLY_PLANNED);
           case DIVERGED -> Optional.of(DriftCause.DRIFT_CAUSE_FILES_DIVERGED);
           case NOT_COMPARABLE -> Optional.of(DriftCause.DRIFT_CAUSE_FILES_NOT_COMPARABLE);
           case CONTESTED, OUTVOTED -> Optional.of(DriftCause.DRIFT_CAUSE_FILES_CONTESTED);
