@@ -80,12 +80,22 @@ final class RestJudge {
                                     .orElseThrow())));
   }
 
+  private DriftSurvey survey() {
+    return new DriftSurvey(
+        new WaitingNames(), NameConditions.NONE, store.state(), world.now(), Optional.empty());
+  }
+
+  private List<String> details(DomainName owner) {
+    DriftSurvey survey = survey();
+    return survey.byCause(key -> key.name().equals(owner)).values().stream()
+        .flatMap(List::stream)
+        .map(it -> survey.message(it).getDetail())
+        .toList();
+  }
+
   private Set<DriftSurvey.Key> drift() {
     Set<DriftSurvey.Key> keys = new HashSet<>();
-    new DriftSurvey(
-            new WaitingNames(), NameConditions.NONE, store.state(), world.now(), Optional.empty())
-        .entries(Optional.empty())
-        .forEachRemaining(entry -> keys.add(entry.key()));
+    survey().entries(Optional.empty()).forEachRemaining(entry -> keys.add(entry.key()));
     return keys;
   }
 
@@ -103,7 +113,8 @@ final class RestJudge {
   void judgeRetirements() {
     for (DomainName owner : Layout.ALL) {
       if (!store.state().zones().contents(owner).isEmpty() && !store.ledger().isInAHead(owner)) {
-        throw Property.PROGRESS.broken("a name that has left the files is not retired", owner);
+        throw Property.PROGRESS.broken(
+            "a name that has left the files is not retired", owner, details(owner));
       }
     }
   }
