@@ -274,6 +274,19 @@ final class SourceBugs {
   private static List<Mutation> ofUpgrade() {
     return List.of(
         Mutation.of(
+                "accepting one version lets another replace what the earlier release wrote",
+                BACK,
+                edit(
+                    SOURCES + "SourceTransitions.java",
+                    "!one.version().isSameAs(head.version())",
+                    "false"))
+            .from(1995),
+        Mutation.of(
+                "a planner that a restored store has forgotten disputes the marks",
+                STUCK,
+                edit(SOURCES + "OldOrphanReports.java", "status.summary().knowsSources()", "false"))
+            .from(914),
+        Mutation.of(
                 "an upgraded planner overwrites newer files of the earlier release",
                 BACK,
                 edit(

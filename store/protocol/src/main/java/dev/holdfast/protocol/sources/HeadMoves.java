@@ -246,6 +246,11 @@ public final class HeadMoves {
     Head head = stored.head();
     if (standing != Standing.AT_HEAD) {
       replaced.merge(head.version().checkout(), standing == Standing.CHOSEN, Boolean::logicalOr);
+      if (head.accepted().filter(version::isSameAs).isPresent()) {
+        // The operator prefers this version to what planners of an earlier release have written.
+        head = head.with(head.progress().mixed(false));
+        stored = stored.with(head, change);
+      }
       head = head.followedBy(version, change);
       chosen += standing == Standing.CHOSEN ? 1 : 0;
     }

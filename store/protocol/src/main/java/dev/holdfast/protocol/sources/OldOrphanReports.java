@@ -120,7 +120,8 @@ public final class OldOrphanReports {
       PlannerStatus is = next.byKey().get(planner.getKey());
       // The names of a planner that has joined only for the order are in no head either.
       if (sources.membershipOf(planner.getKey()).filter(Membership::isCertain).isEmpty()
-          && (is == null || is.zones() != was.zones())) {
+          && (is == null || is.zones() != was.zones())
+          && !isYetToJoin(sources, planner.getKey(), was)) {
         PlannerScope scope = PlannerScope.of(before, planner.getKey());
         sources =
             sources.revised(it ->
@@ -133,6 +134,14 @@ public final class OldOrphanReports {
       }
     }
     return before.with(afterDepartures(before, next)).with(sources);
+  }
+
+  /// Whether the planner has no names of its own outside the heads. That is so for one that a
+  /// restored store has forgotten, but not for one that still has its list from before an upgrade.
+  private static boolean isYetToJoin(Sources sources, String planner, PlannerStatus status) {
+    return status.summary().knowsSources()
+        && sources.membershipOf(planner).isEmpty()
+        && status.zones().values().stream().allMatch(it -> it.orphans().isEmpty());
   }
 
   private static SourceZone disputed(SourceZone stored, Predicate<DomainName> isLost) {

@@ -187,7 +187,14 @@ public final class SourceTransitions {
           sources.with(
               found
                   .get()
-                  .with(head.with(head.progress().mixed(false)).accepting(one.version()), change));
+                  .with(
+                      head.with(
+                              head.progress()
+                                  .mixed(
+                                      head.progress().isMixed()
+                                          && !one.version().isSameAs(head.version())))
+                          .accepting(one.version()),
+                      change));
     }
     return Transition.of(
         state.with(sources), new Outcome.VersionsAccepted(command.versions().size()));

@@ -1,0 +1,37 @@
+package dev.holdfast.chaos.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.chaos.simulation.sources.Situation;
+import dev.holdfast.chaos.simulation.sources.SourceSimulation;
+import dev.holdfast.testing.TestSize;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A late planner brings no old files back, and no retirement leaves a name without an address.
+/// [MutantsIT] shows that such runs find bugs.
+@ExtendWith(QuietAgents.class)
+class SourceSimulationIT {
+
+  @Test
+  void theSameSeedsGiveTheSameRuns() {
+    assertThat(simulate(10).counts()).isEqualTo(simulate(10).counts());
+  }
+
+  @Test
+  @Tag("long")
+  void noPropertyIsBrokenAndEverySituationOccurs() {
+    assertThat(simulate(TestSize.choose(1_000, 10_000)).counts())
+        .allSatisfy((situation, count) -> assertThat(count).as(situation.words()).isPositive());
+  }
+
+  private static ScenarioReport<Situation> simulate(long seeds) {
+    ScenarioReport<Situation> report =
+        SourceSimulation.run(SimulationOptions.of(1, seeds), _ -> {});
+    System.out.println(report.text());
+    assertThat(report.breach()).isEmpty();
+    assertThat(report.counts()).containsEntry(Situation.ARRIVED, seeds);
+    return report;
+  }
+}
