@@ -23,9 +23,14 @@ import dev.holdfast.v1.Orphan;
 import dev.holdfast.v1.OrphanList;
 import dev.holdfast.v1.ReadOptions;
 import dev.holdfast.v1.ReportPlannerRequest;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +50,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /// Goal: `plan submit --source` follows the rules of planners, and `plan diff` foresees what it
 /// does. Access control is on, and each caller has only its roles for the test's names.
@@ -335,11 +346,39 @@ class SourceSubmitIT {
   }
 
   @Test
-  void anAliasGetsTheAddressesOfItsTargetWithoutAPlanner() throws Exception {
-    commit(hosts(7, "www old") + "'': {type: ALIAS, ttl: 5, value: www.%s}\n".formatted(zone));
-    submit("--enact").succeeded();
-    assertThat(done("records get " + zone)).contains("192.0.2.7");
+  void anAliasGetsTheAddressesOfAnOutsideTargetOrIsLeftOut() throws Exception {
+    commit(hosts(1, "www old") + "cdn: {type: ALIAS, ttl: 5, value: edge.example.net.}\n");
+    Cli unresolved = submit("--enact");
+    assertThat(unresolved.exitCode()).isOne();
+    assertThat(unresolved.err()).contains("cdn.%s is left out".formatted(zone));
+    try (ServerSocket resolver = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+      Thread.startVirtualThread(() -> resolveAllNames(resolver, "192.0.2.7"));
+      submit("--enact", "--resolver", "127.0.0.1:" + resolver.getLocalPort()).succeeded();
+    }
+    assertThat(live("cdn")).contains("192.0.2.7");
     assertThat(submit("--enact").succeeded().out()).contains("nothing was submitted");
+  }
+
+  private static void resolveAllNames(ServerSocket resolver, String address) {
+    while (!resolver.isClosed()) {
+      try (Socket caller = resolver.accept()) {
+        DataInputStream in = new DataInputStream(caller.getInputStream());
+        Message message = new Message(in.readNBytes(in.readUnsignedShort()));
+        message.getHeader().setFlag(Flags.QR);
+        message.getHeader().setFlag(Flags.RA);
+        if (message.getQuestion().getType() == Type.A) {
+          message.addRecord(
+              new ARecord(
+                  message.getQuestion().getName(), DClass.IN, 60, InetAddress.ofLiteral(address)),
+              Section.ANSWER);
+        }
+        DataOutputStream out = new DataOutputStream(caller.getOutputStream());
+        out.writeShort(message.toWire().length);
+        out.write(message.toWire());
+      } catch (IOException _) {
+        // The test has closed the resolver, or the command reports the failed lookup.
+      }
+    }
   }
 
   @Test
