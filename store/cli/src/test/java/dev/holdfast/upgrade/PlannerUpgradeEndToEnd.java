@@ -2,7 +2,6 @@ package dev.holdfast.upgrade;
 
 import static dev.holdfast.upgrade.UpgradeEndToEnd.NEW;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.process.ChildProcess;
 import dev.holdfast.process.Program;
@@ -48,6 +47,11 @@ import org.junit.jupiter.api.io.TempDir;
 class PlannerUpgradeEndToEnd {
 
   private static final String ZONE = "planned.test.";
+
+  /// Only the web team plans here, so its source takes over the names that wait for their
+  /// retirement.
+  private static final String OWN_ZONE = "own." + ZONE;
+
   private static final String FIRST = "first";
   private static final String SECOND = "second";
   private static final String OFFICE = "office";
@@ -77,21 +81,22 @@ class PlannerUpgradeEndToEnd {
       cluster = started;
       api = cluster.first.api();
       startOldRelease();
+      upgradeLastNode();
       String outdated = leaveOneNamePendingAndOneRetired();
-      upgradeNodes();
       upgradePlannerWithOutdatedClone(outdated);
       letOldPlannerGetMistakeAndRevertFirst();
       restartOldPlannerWithOutdatedClone();
       letOldPlannerGetRevertFirst();
       dropNamesOfOtherTeams();
-      upgradeLastPlanner();
+      start(OFFICE, NEW, "--source", OFFICE);
+      awaitStanding(OFFICE, VersionStanding.VERSION_STANDING_AT_HEAD);
       workOnHeads(outdated);
 
       assertThat(history("www")).containsExactly("1", "2", "3", "2", "4", "2", "5");
-      for (String retired : List.of("gone", "pending", "last")) {
+      for (String retired : List.of("gone", "pending.own", "last")) {
         assertThat(history(retired)).as(retired).containsExactly("1", "");
       }
-      for (String kept : List.of("with-office", "printer", "with-lab", "scope")) {
+      for (String kept : List.of("with-office", "printer", "with-lab", "scope", "pending")) {
         assertThat(history(kept)).as(kept).containsExactly("1");
       }
       cluster.command(old, "backup", "save", "old.backup", "--timeout", "3m").output();
@@ -104,10 +109,13 @@ class PlannerUpgradeEndToEnd {
 
   private void startOldRelease() throws Exception {
     cluster.first.start(old);
-    cluster.second.start(old);
-    api.call(
-        "CreateZone",
-        new Subjects(api, cluster.dnsAddress()).fill("name: '%s' $soa apex {$ns}".formatted(ZONE)));
+    cluster.second.start(NEW);
+    for (String zone : List.of(ZONE, OWN_ZONE)) {
+      api.call(
+          "CreateZone",
+          new Subjects(api, cluster.dnsAddress())
+              .fill("name: '%s' $soa apex {$ns}".formatted(zone)));
+    }
     api.call("SetHistoryLimit", "zone: '%s' contents: 20".formatted(ZONE));
     api.call(
         "PutRecordSets",
@@ -117,11 +125,12 @@ class PlannerUpgradeEndToEnd {
                     .formatted(i, ZONE))
             .collect(Collectors.joining()));
     git(".", "init", "origin");
+    write("origin", OWN_ZONE, entries(List.of("a", "b", "c", "pending")));
     commit(1);
     git(".", "clone", "origin", FIRST);
     git(".", "clone", "origin", SECOND);
-    write(OFFICE, entries(List.of("with-office", "printer", "phone", "door")));
-    write(LAB, entries(List.of("with-lab", "scope")));
+    write(OFFICE, ZONE, entries(List.of("with-office", "printer", "phone", "door")));
+    write(LAB, ZONE, entries(List.of("with-lab", "scope")));
     cluster.start("enactor", cluster.command(old, "enactor"));
     start(FIRST, old);
     start(SECOND, old);
@@ -141,7 +150,9 @@ class PlannerUpgradeEndToEnd {
   /// Returns the commit before the newest.
   private String leaveOneNamePendingAndOneRetired() throws Exception {
     allowRetirement(ZONE, Duration.ofDays(1));
+    allowRetirement(OWN_ZONE, Duration.ofDays(1));
     allowRetirement("gone." + ZONE, Duration.ofSeconds(1));
+    write("origin", OWN_ZONE, entries(List.of("a", "b", "c")));
     labels.remove("pending");
     labels.add("gone");
     String outdated = commit(1);
@@ -152,13 +163,15 @@ class PlannerUpgradeEndToEnd {
     pull(commit(2), FIRST, SECOND);
     awaitLive("www", "2");
     awaitLive("gone", "");
-    awaitDrift("pending", it -> it.getCause() == DriftCause.DRIFT_CAUSE_RETIRING);
+    for (String label : List.of("pending", "pending.own")) {
+      awaitDrift(label, it -> it.getCause() == DriftCause.DRIFT_CAUSE_RETIRING);
+    }
     return outdated;
   }
 
-  private void upgradeNodes() throws IOException {
-    cluster.second.start(NEW);
-    cluster.lead(cluster.second);
+  /// No name has left the files yet. A restart of one of two voters can take so long that planners
+  /// count as lost, and release 0.3.0 would then keep such names.
+  private void upgradeLastNode() throws IOException {
     cluster.first.start(NEW);
     cluster.until(
         "the newest format is in use",
@@ -216,17 +229,9 @@ class PlannerUpgradeEndToEnd {
     catchUp();
     stop(LAB);
     api.call("ForgetPlanner", "planner: '%s' caller: '%s'".formatted(LAB, MixedCluster.CALLER));
-    // Nothing may happen here, so there is no condition to wait for.
-    await()
-        .during(Duration.ofSeconds(5))
-        .atMost(MixedCluster.TIMEOUT)
-        .failFast(() -> !history("with-office").equals(List.of("1")))
-        .until(() -> true);
-  }
-
-  private void upgradeLastPlanner() throws IOException {
-    start(OFFICE, NEW, "--source", OFFICE);
-    awaitLive("pending", "");
+    // This delay ends after those of the two names, so the leader has judged them by then.
+    allowRetirement(OWN_ZONE, Duration.ofSeconds(4));
+    awaitLive("pending.own", "");
   }
 
   private void workOnHeads(String outdated) throws Exception {
@@ -277,7 +282,8 @@ class PlannerUpgradeEndToEnd {
     // Git has whole seconds, and the commit must be later than the last change in the store.
     long second = Instant.now().getEpochSecond();
     cluster.until("the next second", () -> Instant.now().getEpochSecond() > second);
-    write("origin", entries(labels) + entry("www", www));
+
+    write("origin", ZONE, entries(labels) + entry("www", www));
     git("origin", "add", ".");
     git("origin", "commit", "--message", "Change the zone");
     return git("origin", "rev-parse", "HEAD");
@@ -291,9 +297,9 @@ class PlannerUpgradeEndToEnd {
     return "%s: {type: A, ttl: 5, value: 192.0.2.%d}\n".formatted(label, address);
   }
 
-  private void write(String place, String yaml) throws IOException {
+  private void write(String place, String zone, String yaml) throws IOException {
     Files.writeString(
-        Files.createDirectories(folder.resolve(place, "plans")).resolve(ZONE + "yaml"), yaml);
+        Files.createDirectories(folder.resolve(place, "plans")).resolve(zone + "yaml"), yaml);
   }
 
   private void pull(String commit, String... clones) throws Exception {
