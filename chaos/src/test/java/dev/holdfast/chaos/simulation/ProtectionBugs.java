@@ -123,11 +123,6 @@ final class ProtectionBugs {
   private static List<Mutation> ofOrphans() {
     return List.of(
         Mutation.of(
-                "a name is retired while a planner has a broken file",
-                RETIREMENT,
-                edit(MARKED, "!status.zones().get(zone.get()).problem().isEmpty()", "false"))
-            .from(81),
-        Mutation.of(
                 "the delay does not begin when a name leaves the files",
                 RETIREMENT,
                 edit(MARKED, ".plus(it.marks().get(name.owner()).liveTime())", ""))
@@ -144,11 +139,6 @@ final class ProtectionBugs {
 
   private static List<Mutation> ofPermissions() {
     return List.of(
-        Mutation.of(
-                "the delay does not begin anew with a permission",
-                RETIREMENT,
-                edit(MARKED, "permission.by().at(),", ""))
-            .from(57),
         Mutation.of(
                 "a retirement takes nothing from its budget",
                 RETIREMENT,

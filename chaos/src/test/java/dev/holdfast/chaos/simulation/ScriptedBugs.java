@@ -6,6 +6,7 @@ import static dev.holdfast.chaos.simulation.Mutation.edit;
 
 import dev.holdfast.testing.mutation.Edit;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The bug that each script of `RareOrdersTest` must find. A mutation has the name of its script.
 /// Some of the bugs are false alarms of a judge.
@@ -21,6 +22,29 @@ final class ScriptedBugs {
   private ScriptedBugs() {}
 
   static List<Mutation> all() {
+    return Stream.concat(ofEditsAndAnswers().stream(), ofLeavingNames().stream()).toList();
+  }
+
+  private static List<Mutation> ofLeavingNames() {
+    return List.of(
+        of(
+            "aPlanForANameThatHasLeftTheFilesIsWithdrawn",
+            "AssertionError",
+            edit(PLANNER + "Planner.java", "withdrawals.add(generation);", "")),
+        of(
+            "noNameIsRetiredWhileAPlannerHasBrokenFiles",
+            "retirement",
+            edit(
+                PROTOCOL + "protocol/sources/MarkedNames.java",
+                "!status.zones().get(zone.get()).problem().isEmpty()",
+                "false")),
+        of(
+            "theDelayBeginsAnewWithAPermission",
+            "retirement",
+            edit(PROTOCOL + "protocol/sources/MarkedNames.java", "permission.by().at(),", "")));
+  }
+
+  private static List<Mutation> ofEditsAndAnswers() {
     return List.of(
         of(
             "filesThatDifferOnlyInAKeptTypeBeginAtTheFirstStage",

@@ -211,6 +211,14 @@ final class SourceBugs {
   private static List<Mutation> ofLiveness() {
     return List.of(
         Mutation.of(
+            "what a planner has proposed counts as live",
+            NOT_LIVE,
+            edit(
+                PLANNER + "Findings.java",
+                "if (!verdict.isSettled()) {",
+                "if (verdict.drift().isPresent()) {"),
+            edit(ZONE, "head.orElseThrow().doubtedAt() <= agreed.get().at", "true")),
+        Mutation.of(
             "a head is live while its plan waits",
             NOT_LIVE,
             edit(LIVENESS, "&& planWaits.getAsBoolean()", "&& false")),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.chaos.simulation.sources.Situation;
 import dev.holdfast.chaos.simulation.sources.SourceSimulation;
 import dev.holdfast.testing.TestSize;
+import java.util.EnumSet;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,8 +24,11 @@ class SourceSimulationIT {
   @Test
   @Tag("long")
   void noPropertyIsBrokenAndEverySituationOccurs() {
-    assertThat(simulate(TestSize.choose(1_000, 10_000)).counts())
-        .allSatisfy((situation, count) -> assertThat(count).as(situation.words()).isPositive());
+    Map<Situation, Long> counts = simulate(TestSize.choose(1_000, 10_000)).counts();
+
+    // A way back to a dropped commit is too rare for this, and has a script in RareDeliveriesTest.
+    assertThat(EnumSet.complementOf(EnumSet.of(Situation.BACK_TO_DROPPED)))
+        .allSatisfy(it -> assertThat(counts.get(it)).as(it.words()).isPositive());
   }
 
   private static ScenarioReport<Situation> simulate(long seeds) {

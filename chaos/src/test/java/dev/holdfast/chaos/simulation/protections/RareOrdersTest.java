@@ -235,4 +235,42 @@ public class RareOrdersTest {
     run.agents.round();
     assertThat(run.addresses("n1")).isEmpty();
   }
+
+  @Test
+  public void aPlanForANameThatHasLeftTheFilesIsWithdrawn() {
+    Script run = new Script(1);
+    run.write("a.w", fixed(3));
+    run.agents.plan(0, true);
+    run.remove("a.w");
+    run.agents.plan(0, true);
+    run.agents.rest();
+    assertThat(run.addresses("a.w")).isEmpty();
+  }
+
+  @Test
+  public void noNameIsRetiredWhileAPlannerHasBrokenFiles() {
+    Script run = new Script(1);
+    run.operator.allowRetiring(SHOP, 1);
+    run.remove("n1");
+    run.agents.round();
+    run.agents.breakFiles();
+    run.world.pass(Commands.RETIREMENT_DELAY);
+    run.agents.rest();
+    assertThat(run.addresses("n1")).isNotEmpty();
+  }
+
+  @Test
+  public void theDelayBeginsAnewWithAPermission() {
+    Script run = new Script(1);
+    run.remove("n1");
+    run.agents.rest();
+    run.world.pass(Commands.RETIREMENT_DELAY);
+    run.operator.allowRetiring(SHOP, 1);
+    run.agents.round();
+    assertThat(run.addresses("n1")).isNotEmpty();
+
+    run.world.pass(Commands.RETIREMENT_DELAY);
+    run.agents.round();
+    assertThat(run.addresses("n1")).isEmpty();
+  }
 }

@@ -209,6 +209,22 @@ public class RareDeliveriesTest {
     assertThat(store.state().zones().contents(Layout.BLUE.name("b.w"))).isEqualTo(address(1));
   }
 
+  /// This is a known gap, so no bug belongs to this script.
+  @Test
+  void aDroppedCommitThatTheStoreNeverSawCountsAsNewer() {
+    begin(GIT, 1);
+    commit("n1", 2);
+    deliver(0);
+    commit("n1", 3);
+    Snapshot dropped = red.tip();
+    red.forceBack(2);
+    deliver(0);
+    agents.rest();
+    agents.addMachine(red, false).checkOut(dropped.number);
+    agents.rest();
+    assertThat(world.counts()).containsKey(Situation.BACK_TO_DROPPED);
+  }
+
   private Repository repository(Layout layout, Team.Order order, String source) {
     return new Repository(new Team(layout, order, source), world, chance);
   }
