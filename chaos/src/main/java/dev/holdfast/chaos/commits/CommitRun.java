@@ -107,6 +107,8 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
         commitAndPull();
         Thread.sleep(BETWEEN_COMMITS);
       }
+      // A planner that was released a moment ago gets the last commit too.
+      commitAndPull();
     } catch (IOException | GitAPIException | InterruptedException | RuntimeException problem) {
       problems.add("the commits ended early: " + problem);
     }
@@ -189,10 +191,9 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
 
   /// Makes a last commit, waits until all nodes answer with it, and stops the planners. Enactors
   /// must still work.
-  public Check stop() throws IOException, GitAPIException, InterruptedException {
+  public Check stop() throws InterruptedException {
     isGoing = false;
     committer.join();
-    commitAndPull();
     requireLive(repository.newest());
     for (HeldPlanner planner : planners.values()) {
       planner.stop();
@@ -214,6 +215,7 @@ public final class CommitRun implements GitPlanners, AutoCloseable {
   @Override
   public void close() {
     isGoing = false;
+    committer.interrupt();
     planners.values().forEach(HeldPlanner::close);
     answers.close();
     repository.close();

@@ -16,6 +16,7 @@ import org.eclipse.jgit.api.ResetCommand;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.StoredConfig;
 
 /// The repository with the plan file of one zone. Its commits are numbered from 1.
 ///
@@ -45,7 +46,15 @@ final class PlanRepository implements AutoCloseable {
     this.folder = folder;
     Files.createDirectories(folder.resolve(PLANS));
     this.git = Git.init().setDirectory(folder.toFile()).call();
+    collectGarbageInForeground(git);
     commit();
+  }
+
+  /// A collection in the background locks the branch, and a pull can then fail halfway.
+  private static void collectGarbageInForeground(Git repository) throws IOException {
+    StoredConfig config = repository.getRepository().getConfig();
+    config.setBoolean("gc", null, "autoDetach", false);
+    config.save();
   }
 
   /// The number of the commit whose addresses `label` has in the files of `commit`.
@@ -79,12 +88,13 @@ final class PlanRepository implements AutoCloseable {
   }
 
   /// Makes a clone in `target` that has the files of `commit`.
-  void cloneTo(Path target, int commit) throws GitAPIException {
+  void cloneTo(Path target, int commit) throws IOException, GitAPIException {
     try (Git clone =
         Git.cloneRepository()
             .setURI(folder.toUri().toString())
             .setDirectory(target.toFile())
             .call()) {
+      collectGarbageInForeground(clone);
       clone
           .reset()
           .setMode(ResetCommand.ResetType.HARD)
