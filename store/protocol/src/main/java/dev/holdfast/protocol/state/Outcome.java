@@ -87,11 +87,13 @@ public sealed interface Outcome {
           it.terms().map(Retirement.Terms::text).orElse("no names are retired");
       case SourceJoined it -> "joined source " + it.source();
       case VersionsOffered it ->
-          "%d zones went back, %d names left the files".formatted(it.chosen(), it.marked());
-      case VersionsAccepted it -> "accepted for %d zones".formatted(it.zones());
-      case SourceForgotten it -> "%d zones forgotten".formatted(it.zones());
+          counted(it.marked(), "name")
+              + " left the files"
+              + (it.chosen() == 0 ? "" : ", " + counted(it.chosen(), "zone") + " went back");
+      case VersionsAccepted it -> "accepted for " + counted(it.zones(), "zone");
+      case SourceForgotten it -> counted(it.zones(), "zone") + " forgotten";
       case Retired it ->
-          "%d names retired as generation %d".formatted(it.names().size(), it.generation());
+          counted(it.names().size(), "name") + " retired as generation " + it.generation();
       case GateTried _ -> "trial recorded";
       case PlannerForgotten _ -> "forgotten";
       case Frozen frozen -> frozen.subjects() + " frozen";
@@ -123,6 +125,10 @@ public sealed interface Outcome {
       case TokenRevoked _ -> "revoked";
       case Refused _ -> "refused";
     };
+  }
+
+  private static String counted(int number, String thing) {
+    return number + " " + thing + (number == 1 ? "" : "s");
   }
 
   @Stored(1)
