@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A planner against a real node, beside plans and reports as release 0.3.0 sends them.
+@Tag("thorough")
 class EarlierPlannersTest {
 
   private static final String ONE = "192.0.2.1";

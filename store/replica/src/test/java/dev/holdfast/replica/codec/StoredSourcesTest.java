@@ -21,10 +21,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: sources and their heads are wholly in checksums and backups, except for the part of a
 /// backup that an earlier release reads.
+@Tag("thorough")
 class StoredSourcesTest {
 
   private static final List<State> STATES = Story.ofNewestFormat();
