@@ -79,6 +79,11 @@ final class FollowedZone {
     return version.isPresent() && standing.mayPlan();
   }
 
+  /// Whether the files are older than the head, but have the same records.
+  boolean isBehindWithSameRecords() {
+    return version.isPresent() && standing == Standing.BEHIND && saysWhatHeadSays();
+  }
+
   boolean hasChangedSinceStart() {
     return hasChangedSinceStart;
   }

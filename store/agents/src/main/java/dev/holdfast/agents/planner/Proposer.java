@@ -94,6 +94,7 @@ final class Proposer {
       List<DomainName> owners, Reconciler reconciler, long revision) {
     Map<DomainName, Verdict> verdicts = new LinkedHashMap<>();
     List<DomainName> compared = new ArrayList<>();
+    List<DomainName> onlyReported = new ArrayList<>();
     for (DomainName owner : owners) {
       Optional<FollowedZone> refused =
           known.heads().plannable(owner).isPresent()
@@ -101,6 +102,11 @@ final class Proposer {
               : known.heads().zoneOf(owner);
       if (refused.isEmpty()) {
         compared.add(owner);
+      } else if (refused.get().isBehindWithSameRecords()) {
+        // Such files are no drift themselves, and no other planner may be there to list a change by
+        // hand.
+        compared.add(owner);
+        onlyReported.add(owner);
       } else {
         verdicts.put(
             owner,
@@ -127,6 +133,9 @@ final class Proposer {
                     ? 0
                     : replaced.since() + 1);
       }
+    }
+    for (DomainName owner : onlyReported) {
+      verdicts.put(owner, new Verdict(new Action.Defer(), verdicts.get(owner).drift()));
     }
     return verdicts;
   }

@@ -1060,6 +1060,20 @@ class PlannerTest {
     }
 
     @Test
+    void listsAChangeByHandWhileItIsBehindWithTheSameRecords() throws Exception {
+      planner.checkout = Checkout.of(1);
+      planner.publish(a("www", ONE));
+      other.checkout = Checkout.of(2);
+      other.publish(a("www", ONE));
+      put("www", "A", TWO);
+
+      planner.restart();
+
+      assertThat(planner.run()).isEmpty();
+      assertThat(planner.drift()).containsOnly(entry("www", Cause.CHANGED_BY_HAND));
+    }
+
+    @Test
     void asksForItsSourceIfItSharesOnlyAFewNames() throws Exception {
       planner.publish(many(5));
 
