@@ -300,6 +300,10 @@ public final class HeadMoves {
       // That planner may be ahead although the zone is as the head says, by a commit and its
       // revert.
       next = next.mixed(true);
+      if (state.sources().find(offer.source(), stored.zone()).isEmpty()
+          && mayHaveMissedEarlierPlanner()) {
+        next = next.doubted(change);
+      }
     }
     NameLookup lookup = new NameLookup(state.zones());
     if (planned.stream().anyMatch(owner -> !Fence.admits(generation, lookup.at(owner)))) {
@@ -307,6 +311,19 @@ public final class HeadMoves {
       return next.doubted(change);
     }
     return planned.isEmpty() ? next : next.stopped(change.at());
+  }
+
+  /// Whether a planner of an earlier release may have sealed a plan after the files were compared.
+  /// A zone without a head has no record of that.
+  private boolean mayHaveMissedEarlierPlanner() {
+    return state.plans().all().stream()
+        .filter(plan -> plan.origin().isPlanner() && plan.origin().sourceFiles().isEmpty())
+        .anyMatch(plan ->
+            switch (plan) {
+              case Plan.Open _ -> false;
+              case Plan.Sealed it -> it.sealed().revision() > offer.base();
+              case Plan.Cleaned it -> it.cleaned().revision() > offer.base();
+            });
   }
 
   private boolean hasEarlierPlanner(DomainName zone) {
