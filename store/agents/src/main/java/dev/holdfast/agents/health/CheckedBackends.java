@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The backends of one planner: the names that need each, and the results that the store does not
 /// have yet. Backends are kept under their [HealthCheck#key].
@@ -80,6 +81,9 @@ final class CheckedBackends {
 
     /// What the store has from this planner, which may be from an earlier run.
     Optional<Boolean> storedDown = Optional.empty();
+
+    /// Whether the stored result has not counted, so that the next one may change the verdict.
+    boolean isUncounted;
 
     Backend(HealthCheck check, String name) {
       this.check = check;
@@ -226,7 +230,7 @@ final class CheckedBackends {
     } else {
       failedLookups.remove(backend);
     }
-    if (wasDown.isPresent() && wasDown.get() != isDown) {
+    if ((isDown && backend.isUncounted) || (wasDown.isPresent() && wasDown.get() != isDown)) {
       queue(backend.name, urgent);
     } else {
       queue(backend.name, isDown ? newlyDown : others);
@@ -278,11 +282,32 @@ final class CheckedBackends {
 
   /// The changes to send next. They stay in their queues until they are [#sent].
   Part nextPart() {
+    return nextPart(_ -> true);
+  }
+
+  /// The next changes of checks that the stored report has, which therefore need no more space.
+  Part nextPartOfStored() {
+    return nextPart(name -> isStored(name) || removed.contains(name));
+  }
+
+  boolean hasUrgentOfStored() {
+    return urgent.stream().anyMatch(this::isStored);
+  }
+
+  private boolean isStored(String name) {
+    Backend backend = backends.get(name);
+    return backend != null && backend.storedDown.isPresent();
+  }
+
+  private Part nextPart(Predicate<String> isWanted) {
     Part part = new Part(new ArrayList<>(), new ArrayList<>());
     int octets = 0;
     int count = 0;
     for (Set<String> queue : List.of(urgent, removed, newlyDown, others)) {
       for (String name : queue) {
+        if (!isWanted.test(name)) {
+          continue;
+        }
         if (octets >= PART_OCTETS || count++ == PART_BACKENDS) {
           return part;
         }
@@ -317,6 +342,8 @@ final class CheckedBackends {
             .setCheck(name)
             .setProblem(shortened(own.problem(), Limits.PROBLEM))
             .setWeight(own.weight())
+            .setCheckedAfter(own.checkedAfter())
+            .setIsTentative(own.isTentative())
             .addAllPools(backend.poolNames);
     own.addresses()
         .ifPresent(found ->
@@ -339,6 +366,7 @@ final class CheckedBackends {
 
   /// Takes in changes of the stored report. Own results that the store lacks or has otherwise are
   /// sent again: the report may have expired, or a delayed request may have overwritten them.
+  /// Results that have not counted are checked again.
   void take(AgreedHealth changes) {
     if (changes.getFromStart()) {
       unlisted = new HashSet<>(backends.keySet());
@@ -347,10 +375,7 @@ final class CheckedBackends {
       Backend backend = backends.get(change.getCheck());
       if (backend != null) {
         unlisted.remove(backend.name);
-        backend.storedDown = Optional.of(change.getReportedDown());
-        if (backend.own.filter(own -> own.isDown() != change.getReportedDown()).isPresent()) {
-          queue(backend.name, urgent);
-        }
+        take(backend, change);
       } else if (!hasReadReport) {
         leftOver.add(change.getCheck());
       }
@@ -363,10 +388,27 @@ final class CheckedBackends {
     }
   }
 
+  private void take(Backend backend, AgreedBackend stored) {
+    backend.storedDown = Optional.of(stored.getReportedDown());
+    backend.isUncounted = stored.getNotCounted();
+    backend.own.ifPresent(own -> {
+      if (own.isDown() != stored.getReportedDown()) {
+        queue(backend.name, urgent);
+      } else if (backend.isUncounted && !isQueued(backend.name)) {
+        checks.confirm(backend.check, own);
+      }
+    });
+  }
+
+  private boolean isQueued(String name) {
+    return urgent.contains(name) || newlyDown.contains(name) || others.contains(name);
+  }
+
   private void sendAgain(String name) {
     Backend backend = backends.get(name);
-    if (backend != null && backend.own.isPresent()) {
-      queue(name, backend.own.get().isDown() ? newlyDown : others);
+    if (backend != null) {
+      backend.storedDown = Optional.empty();
+      backend.own.ifPresent(own -> queue(name, own.isDown() ? newlyDown : others));
     }
   }
 

@@ -32,6 +32,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,7 @@ public final class HealthChecks implements AutoCloseable {
   private final Duration interval;
   private final Duration timeout;
   private final Probe probe;
+  private final LongSupplier nanos;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Queue healthy;
   private final Queue others;
@@ -80,6 +82,9 @@ public final class HealthChecks implements AutoCloseable {
   private volatile TargetResolver resolver = TargetResolver.NONE;
   private volatile List<Network> networks = List.of();
 
+  /// The store's revision as far as it is known. It is never 0, with which any result would count.
+  private volatile long revision = 1;
+
   private final Map<HealthCheck, Backend> backends = new HashMap<>();
   private long added;
   private String trouble = "";
@@ -90,10 +95,20 @@ public final class HealthChecks implements AutoCloseable {
   /// @param problem why the backend went down; empty while it is up
   /// @param weight 0 if the backend has reported none
   /// @param addresses that were found for the target of an ALIAS or a CNAME
-  record Result(String problem, int weight, Optional<List<Rdata>> addresses) {
+  /// @param checkedAfter a revision of the store that was known before any of this was observed
+  /// @param isTentative see [BackendState#isTentative]
+  record Result(
+      String problem,
+      int weight,
+      Optional<List<Rdata>> addresses,
+      long checkedAfter,
+      boolean isTentative) {
 
-    Result(String problem, int weight) {
-      this(problem, weight, Optional.empty());
+    /// Whether both have found the same, however long ago.
+    boolean agreesWith(Result other) {
+      return problem.equals(other.problem)
+          && weight == other.weight
+          && addresses.equals(other.addresses);
     }
 
     boolean isDown() {
@@ -118,6 +133,15 @@ public final class HealthChecks implements AutoCloseable {
     String source = "Backend";
     String problem = "";
 
+    /// The revision before the check that last read a usable weight.
+    long weighedAfter;
+
+    /// Observations from before this revision have not counted in the store.
+    long outdatedBefore;
+
+    /// Whether the next result that can count is passed on even if it has not changed.
+    boolean isRepeating;
+
     /// Changes only while the backend is in no queue.
     volatile long dueNanos;
 
@@ -137,7 +161,11 @@ public final class HealthChecks implements AutoCloseable {
       if (state.health() == Health.UNKNOWN) {
         return Optional.empty();
       }
-      return Optional.of(new Result(problem, weight.weight().orElse(0), found));
+      // A weight outlasts checks that read none, so it can be older than the health.
+      int current = weighedAfter < outdatedBefore ? 0 : weight.weight().orElse(0);
+      long after =
+          current == 0 ? state.checkedAfter() : Math.min(state.checkedAfter(), weighedAfter);
+      return Optional.of(new Result(problem, current, found, after, state.isTentative()));
     }
   }
 
@@ -163,8 +191,8 @@ public final class HealthChecks implements AutoCloseable {
       }
     }
 
-    synchronized void remove(Backend backend) {
-      waiting.remove(backend);
+    synchronized boolean remove(Backend backend) {
+      return waiting.remove(backend);
     }
 
     /// Waits until a check is due.
@@ -192,11 +220,13 @@ public final class HealthChecks implements AutoCloseable {
   }
 
   HealthChecks(Duration interval, Duration timeout, Probe probe) {
-    this(interval, timeout, probe, socketsOfQueue());
+    this(interval, timeout, probe, socketsOfQueue(), System::nanoTime);
   }
 
   /// @param sockets the most checks of one queue that run at a time
-  HealthChecks(Duration interval, Duration timeout, Probe probe, int sockets) {
+  /// @param nanos measures how long a check has taken
+  HealthChecks(Duration interval, Duration timeout, Probe probe, int sockets, LongSupplier nanos) {
+    this.nanos = nanos;
     this.interval = interval;
     this.timeout = timeout;
     this.probe = probe;
@@ -228,7 +258,8 @@ public final class HealthChecks implements AutoCloseable {
     List.of(newlyUp, newlyDown, cameUp, wentDown, keptWeight).forEach(LogBudget::summarise);
   }
 
-  /// Passes each check whose [#result] has changed to `listener`, without holding a lock.
+  /// Passes each check whose [#result] has changed or is confirmed to `listener`, without holding a
+  /// lock.
   void listen(Consumer<HealthCheck> listener) {
     this.listener = listener;
   }
@@ -264,6 +295,31 @@ public final class HealthChecks implements AutoCloseable {
     if (backend != null) {
       healthy.remove(backend);
       others.remove(backend);
+    }
+  }
+
+  /// Dates the checks that begin from here on.
+  void reached(long storeRevision) {
+    revision = Math.max(1, storeRevision);
+  }
+
+  /// Passes the check to the listener again once it has a result that can replace `uncounted`. A
+  /// tentative result only has to complete its series. Any other needs a series that begins later.
+  synchronized void confirm(HealthCheck check, Result uncounted) {
+    Backend backend = backends.get(check);
+    if (backend.isRepeating) {
+      return;
+    }
+    backend.isRepeating = true;
+    if (!uncounted.isTentative()) {
+      backend.outdatedBefore = revision;
+      backend.state.repeatAfter(revision);
+    }
+    // A lookup would otherwise wait for the end of its TTL.
+    long latest = System.nanoTime() + interval.toNanos();
+    if (backend.answers.isPresent() && backend.dueNanos - latest > 0 && healthy.remove(backend)) {
+      backend.dueNanos = latest;
+      healthy.add(backend);
     }
   }
 
@@ -328,7 +384,7 @@ public final class HealthChecks implements AutoCloseable {
     if (backends.get(backend.check) == backend) {
       long now = System.nanoTime();
       Duration wait =
-          backend.answers.isPresent()
+          backend.answers.isPresent() && !backend.isRepeating
               ? backend.answers.get().untilNext(interval)
               : backend.times.untilNext(lastNanos, now);
       backend.dueNanos = now + wait.toNanos();
@@ -339,6 +395,7 @@ public final class HealthChecks implements AutoCloseable {
   /// A new backend has its weight before it is up.
   private void run(Backend backend) throws InterruptedException {
     HealthCheck check = backend.check;
+    long began = revision;
     Optional<String> failure = Optional.empty();
     OptionalInt weight = OptionalInt.empty();
     Optional<TargetResolver.Answer> answer = Optional.empty();
@@ -366,7 +423,7 @@ public final class HealthChecks implements AutoCloseable {
     } catch (IOException failed) {
       failure = Optional.of(failed.getMessage());
     }
-    if (add(backend, failure, weight, answer)) {
+    if (add(backend, began, failure, weight, answer)) {
       listener.accept(check);
     }
   }
@@ -436,9 +493,11 @@ public final class HealthChecks implements AutoCloseable {
     };
   }
 
-  /// @return whether the result of the backend has changed
+  /// @param began the revision before the check
+  /// @return whether the result of the backend has to be reported
   private synchronized boolean add(
       Backend backend,
+      long began,
       Optional<String> failure,
       OptionalInt weight,
       Optional<TargetResolver.Answer> answer) {
@@ -447,11 +506,14 @@ public final class HealthChecks implements AutoCloseable {
     }
     Optional<Result> before = backend.result();
     try {
-      weight.ifPresent(backend.weight::add);
+      if (weight.isPresent()) {
+        backend.weight.add(weight.getAsInt());
+        backend.weighedAfter = began;
+      }
     } catch (IllegalArgumentException sudden) {
       keepWeight(backend, sudden.getMessage());
     }
-    if (backend.state.add(failure.isEmpty())) {
+    if (backend.state.add(failure.isEmpty(), began)) {
       backend.problem = failure.map(it -> it.isEmpty() ? "the check failed" : it).orElse("");
       if (failure.isPresent()) {
         if ((before.isEmpty() ? newlyDown : wentDown).allows()) {
@@ -465,14 +527,26 @@ public final class HealthChecks implements AutoCloseable {
         answer.ifPresentOrElse(
             recent::add, () -> recent.addFailure(backend.state.health() == Health.DOWN)));
     backend.found = backend.answers.map(RecentAnswers::addresses).orElse(backend.resolved);
-    return !backend.result().equals(before);
+    return backend
+        .result()
+        .filter(now -> endsRepetition(backend, now) || before.filter(now::agreesWith).isEmpty())
+        .isPresent();
+  }
+
+  private static boolean endsRepetition(Backend backend, Result result) {
+    boolean ends =
+        backend.isRepeating
+            && !result.isTentative()
+            && result.checkedAfter() >= backend.outdatedBefore;
+    backend.isRepeating &= !ends;
+    return ends;
   }
 
   /// Empty without a usable weight; the last one stays then.
   private OptionalInt readWeight(Backend backend, Capacity capacity) throws InterruptedException {
     try {
       return OptionalInt.of(await(() -> probe.weight(backend.check, capacity), timeout));
-    } catch (IOException unusable) {
+    } catch (IOException | NotCheckedException unusable) {
       keepWeight(backend, unusable.getMessage());
       return OptionalInt.empty();
     }
@@ -484,16 +558,21 @@ public final class HealthChecks implements AutoCloseable {
     }
   }
 
-  private <T> T await(Callable<T> work, Duration longest) throws IOException, InterruptedException {
+  private <T> T await(Callable<T> work, Duration longest)
+      throws IOException, NotCheckedException, InterruptedException {
     return awaitAny(List.of(work), longest);
   }
 
   /// Returns the first result, and interrupts the rest of the work.
   private <T> T awaitAny(List<Callable<T>> work, Duration longest)
-      throws IOException, InterruptedException {
+      throws IOException, NotCheckedException, InterruptedException {
+    long start = nanos.getAsLong();
     try {
       return threads.invokeAny(work, longest.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
+      if (nanos.getAsLong() - start > longest.plus(LATE).toNanos()) {
+        throw new NotCheckedException("the planner was paused during the check");
+      }
       throw new IOException("no answer within %d ms".formatted(longest.toMillis()), late);
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof Probe.NoSocketException lacking

@@ -18,6 +18,10 @@ public interface PoolHealth extends AutoCloseable {
   /// `all` differs from the table of the last call.
   void check(SortedTable<DomainName, List<Checked>> all);
 
+  /// Declares that [#check] has been given the names of both the files and the store. Until then, a
+  /// check that is missing may only be unread, so the planner keeps its earlier vote on it.
+  default void markComplete() {}
+
   /// Sends changed results to the store, or renews the report, if that is due. A failure of the
   /// store is logged once and shown by [#trouble].
   void exchange();

@@ -19,6 +19,7 @@ import dev.holdfast.v1.AgreedHealth;
 import dev.holdfast.v1.GetAgreedHealthRequest;
 import dev.holdfast.v1.ReportBackendsRequest;
 import dev.holdfast.v1.RequestHeader;
+import dev.holdfast.v1.ResponseHeader;
 import dev.holdfast.v1.UpdateBackendsRequest;
 import dev.holdfast.wanted.HealthCheck;
 import io.grpc.Status;
@@ -34,12 +35,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reports a planner's results to the store. It reads its stored report back, to send again what
-/// the store has lost.
+/// the store has lost, and to check again what has not counted.
+///
+/// Each result names a revision of the store from before its checks. So the first checks wait for
+/// one read of that revision; without it, the first failure of a backend would have to be repeated.
 ///
 /// | if the store | the planner |
 /// |---|---|
 /// | takes the report | sends only changes, and reads only changes |
 /// | is in a format without parts | sends whole reports, as far as one request holds them |
+/// | has no space for new checks | reports trouble, and goes on with the checks that the store has |
 /// | refuses the report, or does not answer | reports trouble, and tries again |
 public final class ReportedHealth implements PoolHealth {
 
@@ -79,6 +84,13 @@ public final class ReportedHealth implements PoolHealth {
   private String position = "";
   private boolean hasMore;
   private boolean sendsWhole;
+  private boolean isComplete;
+
+  /// Whether the last call with new checks has reached a limit, and none without them has failed.
+  private boolean lacksSpace;
+
+  /// The definitions whose checks start as soon as the store's revision has been read.
+  private Optional<SortedTable<DomainName, List<Checked>>> waiting = Optional.empty();
 
   /// The whole report that the store has, if that is certain.
   private Optional<Part> storedWhole = Optional.empty();
@@ -128,12 +140,25 @@ public final class ReportedHealth implements PoolHealth {
 
   @Override
   public synchronized void check(SortedTable<DomainName, List<Checked>> all) {
+    if (backends.size() == 0) {
+      waiting = Optional.of(all);
+    } else {
+      start(all);
+    }
+    notifyAll();
+  }
+
+  private void start(SortedTable<DomainName, List<Checked>> all) {
     boolean hasFitted = backends.unstarted() == 0;
     backends.check(all);
     if (hasFitted) {
       surplus().ifPresent(log::warn);
     }
-    notifyAll();
+  }
+
+  @Override
+  public synchronized void markComplete() {
+    isComplete = true;
   }
 
   private synchronized void update(HealthCheck check) {
@@ -148,8 +173,12 @@ public final class ReportedHealth implements PoolHealth {
   public void exchange() {
     synchronized (exchanging) {
       try {
-        if (locked(this::untilCallNanos) == 0) {
-          call();
+        if (locked(() -> lacksSpace && !retry.isOver())) {
+          if (locked(backends::hasUrgentOfStored)) {
+            send(locked(backends::nextPartOfStored));
+          }
+        } else if (locked(this::untilCallNanos) == 0) {
+          callWithinLimits();
         }
       } catch (RefusedException
           | ThrottledException
@@ -163,7 +192,42 @@ public final class ReportedHealth implements PoolHealth {
     }
   }
 
+  /// New checks for which the store has no space must not delay the fail-over of the others.
+  private void callWithinLimits() {
+    try {
+      call();
+    } catch (OverLimitException full) {
+      if (locked(() -> sendsWhole || waiting.isPresent())) {
+        throw full;
+      }
+      failed(full.getMessage(), AFTER_REFUSAL);
+      send(locked(backends::nextPartOfStored));
+      synchronized (this) {
+        lacksSpace = true;
+      }
+    }
+  }
+
+  private void startWaitingChecks() {
+    var request = GetAgreedHealthRequest.newBuilder().setPlanner(planner).build();
+    try {
+      checks.reached(client.backends().agreed(request).getHeader().getRevision());
+    } catch (BrokenException failure) {
+      // A node without this method does not ask for the age of results.
+      if (failure.code() != Status.Code.UNIMPLEMENTED) {
+        throw failure;
+      }
+    }
+    synchronized (this) {
+      start(waiting.orElseThrow());
+      waiting = Optional.empty();
+    }
+  }
+
   private void call() {
+    if (locked(() -> waiting.isPresent())) {
+      startWaitingChecks();
+    }
     int size = locked(backends::size);
     if (locked(() -> !sendsWhole || tryParts.isOver()) && exchangeParts()) {
       succeeded();
@@ -210,7 +274,7 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   private void send(Part part) {
-    AgreedHealth agreed =
+    var response =
         client
             .backends()
             .update(
@@ -220,15 +284,14 @@ public final class ReportedHealth implements PoolHealth {
                     .addAllBackends(part.backends())
                     .addAllRemoved(part.removed())
                     .setPosition(locked(() -> position))
-                    .build())
-            .getAgreed();
+                    .build());
     synchronized (this) {
       sendsWhole = false;
       storedWhole = Optional.empty();
       renewal.set(RENEWAL);
       batch.set(BATCH);
       backends.sent(part);
-      take(agreed);
+      take(response.getHeader(), response.getAgreed());
     }
   }
 
@@ -238,16 +301,18 @@ public final class ReportedHealth implements PoolHealth {
             .setPlanner(planner)
             .setPosition(locked(() -> position))
             .build();
-    take(client.backends().agreed(request).getAgreed());
+    var response = client.backends().agreed(request);
+    take(response.getHeader(), response.getAgreed());
   }
 
-  private synchronized void take(AgreedHealth agreed) {
+  private synchronized void take(ResponseHeader header, AgreedHealth agreed) {
+    checks.reached(header.getRevision());
     backends.take(agreed);
     position = agreed.getPosition();
     hasMore = agreed.getMore();
 
     // The votes of the last run count until this run has replaced them, as if it had not stopped.
-    if (backends.hasAllResults() || restart.isOver()) {
+    if (isComplete && waiting.isEmpty() && (backends.hasAllResults() || restart.isOver())) {
       backends.removeLeftOver();
     }
   }
@@ -277,11 +342,15 @@ public final class ReportedHealth implements PoolHealth {
     ReportBackendsRequest.Builder request =
         ReportBackendsRequest.newBuilder().setHeader(header()).setPlanner(planner);
     try {
-      client
-          .backends()
-          .report(
-              (unchanged ? request.setUnchanged(true) : request.addAllBackends(whole.backends()))
-                  .build());
+      var response =
+          client
+              .backends()
+              .report(
+                  (unchanged
+                          ? request.setUnchanged(true)
+                          : request.addAllBackends(whole.backends()))
+                      .build());
+      checks.reached(response.getHeader().getRevision());
     } catch (RefusedException refusal) {
       if (unchanged && refusal.names(Rule.NO_BACKEND_REPORT)) {
         sendWhole(whole, false);
@@ -299,6 +368,7 @@ public final class ReportedHealth implements PoolHealth {
 
   private synchronized void succeeded() {
     retry.set(Duration.ZERO);
+    lacksSpace = false;
     if (trouble.isPresent()) {
       log.info("The health of backends is reported again");
       trouble = Optional.empty();
@@ -312,6 +382,7 @@ public final class ReportedHealth implements PoolHealth {
     }
     trouble = Optional.of(text);
     retry.set(pause);
+    lacksSpace = false;
   }
 
   private long untilWriteNanos() {
@@ -326,7 +397,10 @@ public final class ReportedHealth implements PoolHealth {
   }
 
   private long untilCallNanos() {
-    long untilRead = hasMore ? 0 : Long.MAX_VALUE;
+    if (lacksSpace && backends.hasUrgentOfStored()) {
+      return 0;
+    }
+    long untilRead = hasMore || waiting.isPresent() ? 0 : Long.MAX_VALUE;
     return trouble.isPresent() ? retry.leftNanos() : Math.min(untilRead, untilWriteNanos());
   }
 

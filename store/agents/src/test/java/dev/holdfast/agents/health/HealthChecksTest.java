@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,17 +92,16 @@ class HealthChecksTest {
       backend.answerWith("{\"free\": 40}");
       checks.start(List.of(check));
       awaitDown(check, false);
-      assertThat(checks.result(check)).contains(new HealthChecks.Result("", 40));
+      assertThat(weightIfUp(check)).contains(40);
       for (String unusable : List.of("{\"free\": -1}", "{}", "x".repeat(100_000))) {
         backend.answerWith(unusable);
         awaitRequests(backend);
-        assertThat(checks.result(check)).contains(new HealthChecks.Result("", 40));
+        assertThat(weightIfUp(check)).contains(40);
       }
       backend.answerWith("{\"free\": 80}");
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> assertThat(checks.result(check)).contains(new HealthChecks.Result("", 80)));
+          .untilAsserted(() -> assertThat(weightIfUp(check)).contains(80));
     }
   }
 
@@ -109,7 +110,9 @@ class HealthChecksTest {
   void findsAFailureWhileOtherChecksWaitForTheirTimeouts() throws IOException {
     try (TestBackend backend = new TestBackend("127.0.0.1", 0);
         ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
-        HealthChecks few = new HealthChecks(TestPools.OFTEN, Duration.ofHours(1), new Probe(), 2)) {
+        HealthChecks few =
+            new HealthChecks(
+                TestPools.OFTEN, Duration.ofHours(1), new Probe(), 2, System::nanoTime)) {
       HealthCheck web = check(backend.port());
       few.start(List.of(web));
       await().atMost(Duration.ofMinutes(1)).until(() -> few.result(web).isPresent());
@@ -146,6 +149,28 @@ class HealthChecksTest {
               () -> log.lines().stream().anyMatch(it -> it.contains(web + " is down: status 503")));
       assertThat(log.lines()).hasSizeLessThan(all.size());
     }
+  }
+
+  @Test
+  void doesNotCountATimeoutDuringItsOwnPause() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    LongSupplier leaping = () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+        HealthChecks paused =
+            new HealthChecks(TestPools.OFTEN, Duration.ofMillis(10), new Probe(), 1, leaping)) {
+      HealthCheck check = TestPools.check(silent.getLocalPort(), "/", TestPools.OFTEN);
+      paused.start(List.of(check));
+
+      await()
+          .atMost(TestTimeouts.WAIT)
+          .until(() -> paused.trouble().isPresent() || paused.result(check).isPresent());
+
+      assertThat(paused.result(check)).isEmpty();
+    }
+  }
+
+  private Optional<Integer> weightIfUp(HealthCheck check) {
+    return checks.result(check).filter(it -> !it.isDown()).map(HealthChecks.Result::weight);
   }
 
   private static List<HealthCheck> many(int port, int count) {

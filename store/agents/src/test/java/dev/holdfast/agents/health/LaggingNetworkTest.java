@@ -63,7 +63,7 @@ class LaggingNetworkTest {
   private Result replay(int rise, int fall, FailurePolicy policy) {
     Random random = new Random(20_251_020);
     List<BackendState> states = members.stream().map(_ -> new BackendState(rise, fall)).toList();
-    states.forEach(state -> state.add(true));
+    states.forEach(state -> state.add(true, 1));
     boolean[] failing = new boolean[BACKENDS];
     PooledSet set =
         new PooledSet(
@@ -77,7 +77,7 @@ class LaggingNetworkTest {
     for (int check = 0; check < CHECKS_IN_FOUR_HOURS * BACKENDS; check++) {
       int backend = check % BACKENDS;
       failing[backend] = random.nextDouble() < (failing[backend] ? FAILS_AGAIN : BEGINS_TO_FAIL);
-      states.get(backend).add(!failing[backend]);
+      states.get(backend).add(!failing[backend], 1);
       RecordSet now =
           Selection.of(set, down(states), Optional.of(published), _ -> true).orElseThrow();
       if (!now.equals(published)) {

@@ -221,6 +221,7 @@ class ReportedHealthTest {
     backend.answerWith(503);
 
     health.check(pools(List.of(slow, web)));
+    health.markComplete();
     exchangeUntil(() -> isDown(web));
     assertThat(listed(slow).orElseThrow().getDown()).isFalse();
 
@@ -251,7 +252,6 @@ class ReportedHealthTest {
       health.close();
       health = new ReportedHealth(new HealthChecks(OFTEN, LONG), nowhere, planner);
       health.check(pools(List.of(web)));
-      await().atMost(LONG).until(() -> backend.requests().size() > 1);
 
       health.exchange();
 
